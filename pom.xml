@@ -41,6 +41,7 @@
     <module>chaos-tests/simulation</module>
     <module>chaos-tests/benchmarks</module>
     <module>ops/compatibility</module>
+    <module>ops/lint</module>
   </modules>
 
   <properties>
@@ -123,8 +124,6 @@
     <jazzer.hooks>false</jazzer.hooks>
     <!-- What every JVM of ours needs to be started with: Agrona's and the archive checksum's access to the JDK. -->
     <lockstep.jvm>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</lockstep.jvm>
-    <!-- They take most of a build's time: the launcher leaves them out for those who only want to run it. -->
-    <source.checks>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</source.checks>
   </properties>
 
   <dependencyManagement>
@@ -347,15 +346,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-options</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>${source.checks}</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>

@@ -37,8 +37,6 @@
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
-    <!-- Only orders the build: the simulation's tests fill all cores, and would starve the members in these tests. -->
-    <dependency><groupId>io.lockstep</groupId><artifactId>simulation</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>offsite</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.opensearch.test</groupId><artifactId>framework</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.opensearch</groupId><artifactId>opensearch-core</artifactId><scope>test</scope></dependency>

@@ -71,13 +71,8 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <compilerArgs combine.self="override">
-                <!-- Most of this module is generated: no lint for it. -->
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>${source.checks}</arg>
-              </compilerArgs>
+              <!-- Most of this module is generated, and has warnings. -->
+              <compilerArgs combine.self="override"/>
             </configuration>
           </execution>
         </executions>

@@ -10,8 +10,6 @@
 
   <properties>
     <test.jit>-XX:+TieredCompilation</test.jit>
-    <!-- No other module runs beside this one, and most of its tests use one thread. -->
-    <forkCount>2</forkCount>
     <test.timeout>5 m</test.timeout>
   </properties>
 

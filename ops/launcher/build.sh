@@ -60,9 +60,8 @@ compile() {
     for jar in "$home"/{*,*/*}/target/*-"$version".jar; do
         [ ! -f "$jar" ] || { cp -p "$jar" "$jar.new" && mv -f "$jar.new" "$jar"; }
     done
-    touch "$home/target/.unchecked"
     # The build is too short for the optimising compiler to pay off.
-    if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" maven -q package -T 2 -Dsource.checks=-XDunchecked \
+    if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" maven -q package -T 2 -pl '!ops/lint' \
         -DskipTests -Dmaven.test.skip=true >"$log" 2>&1; then
         grep -E ERROR "$log" | head -40 >&2
         fail "the build failed. See $log"

@@ -2,13 +2,16 @@
 # ./lockstep test. Sourced by the launcher.
 # shellcheck disable=SC2154
 
+# shellcheck source=ops/launcher/lint.sh
+. "$home/ops/launcher/lint.sh"
+
 long_parts=(components cells members simulation benchmarks python drills wheels package upgrade)
 
 test_usage() {
     cat <<EOF
 Usage: lockstep test [--quick | --long [PART]] [MAVEN_OPTIONS...]
-Builds everything, runs the linters and tests, and lists the slowest and the skipped test classes. Python is checked too, unless the
-options select modules or tests. See ops/docs/development/testing.md.
+Builds everything, runs the linters and tests, and lists the slowest and the skipped test classes. Options that select modules or
+tests leave out Python and Error Prone. See ops/docs/development/testing.md.
 
   --quick        Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
                  differ from the upstream branch.
@@ -43,28 +46,66 @@ test_command() {
 }
 
 run_regular_tests() {
-    local given=" ${options[*]:-} " output=cat
+    local given=" ${options[*]:-} "
     [[ $given != *' -Dtest='* ]] || options+=(-DexcludedGroups=) # a named test runs even if it is tagged long
-    if [ -n "$is_quick" ]; then select_quick_checks; else select_all_checks; fi
-    [[ $given =~ \ (-pl|--projects|-Dtest=|-DskipTests) ]] || output=print_and_check_python
-    # Three modules at a time, because many tests wait. The modules that run whole cells depend on each other, and so take turns.
-    maven verify ${options[@]+"${options[@]}"} -T 3 2>&1 | summarise | "$output"
+    [ -z "$is_quick" ] || options+=('-DexcludedGroups=slow,long' -Dcyclonedx.skip -Dtest.jit=-XX:TieredStopAtLevel=1)
+    if [[ $given =~ \ (-pl|--projects|-Dtest=) ]]; then
+        run_maven verify -T 3
+        return
+    fi
+    echo Building
+    run_maven -q -T 2 verify -DskipTests -Dspotless.check.skip -Dcyclonedx.skip \
+        dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt || return
+    if [[ $given = *' -DskipTests'* ]]; then
+        lint_java
+    elif [ -n "$is_quick" ]; then
+        beside lint_java beside check_python test_packages io/lockstep
+    else
+        # Tests of whole cells take turns, because their members must not starve. The linters use the time in which they wait.
+        local status=0
+        beside lint_java test_components_and_cell || status=1
+        beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} && return "$status"
+    fi
 }
 
-# Passes Maven's output on. Python is checked beside the last modules: its jars are built by then, and their tests mostly wait.
-print_and_check_python() {
-    local line status=0 log=$home/target/python-check.log
+test_components_and_cell() {
+    local status=0
+    beside test_simulation test_packages '!io/lockstep/'{simulation,cell,chaostests,benchmarks,compatibility} || status=1
+    test_packages io/lockstep/cell && return "$status"
+}
+
+test_simulation() {
+    test_packages io/lockstep/simulation
+}
+
+check_python() {
+    "$home/gateway-ingress/python/check" ${is_quick:+--quick}
+}
+
+# beside FUNCTION COMMAND…   runs both at once, prints the function's output last, and fails if either does.
+beside() {
+    local status=0 log=$home/target/$1.log
     mkdir -p "$home/target"
-    while IFS= read -r line; do
-        printf '%s\n' "$line"
-        [[ $line = *'Building Lockstep chaos tests'* ]] || continue
-        # A pipeline runs both at once. A background job would ignore Ctrl-C.
-        { "$home/gateway-ingress/python/check" ${is_quick:+--quick} </dev/null >"$log" 2>&1 | cat <&3; } 3<&0 || status=1
-        cat "$log"
-        return "$status"
-    done
-    echo "Python was not checked, because the build did not reach the chaos tests."
-    return 1
+    # shellcheck disable=SC2260 # a pipeline, because a background job would ignore Ctrl-C
+    "$1" </dev/null >"$log" 2>&1 | "${@:2}" || status=1
+    cat "$log"
+    return "$status"
+}
+
+run_maven() {
+    maven "$@" ${options[@]+"${options[@]}"} 2>&1 | summarise
+}
+
+# select_packages PACKAGE…   prints the option that selects their tests. A leading ! excludes a package.
+select_packages() {
+    printf '%s' -Dtest=
+    printf '%s/**/*Test,' "$@"
+}
+
+# test_packages PACKAGE…   tests the last build without changing it: jar:jar only tells Maven where the modules' jars are.
+test_packages() {
+    echo "Testing ${*//io\/lockstep\//}"
+    run_maven jar:jar -Djar.skipIfEmpty surefire:test "$(select_packages "$@")" -Dsurefire.failIfNoSpecifiedTests=false -T 3
 }
 
 run_long_part() {
@@ -93,12 +134,9 @@ run_long_part() {
     return "$status"
 }
 
-# run_long_classes PACKAGE…   runs the tests that are tagged long, without the linters. A leading ! excludes a package.
+# run_long_classes PACKAGE…   runs the tests that are tagged long.
 run_long_classes() {
-    mkdir -p "$home/target"
-    touch "$home/target/.unchecked"
-    maven package -Dsource.checks=-XDunchecked -Dgroups=long -DexcludedGroups= "-Dtest=$(printf '%s/**/*Test,' "$@")" \
-        -Dsurefire.failIfNoSpecifiedTests=false ${options[@]+"${options[@]}"} 2>&1 | summarise
+    run_maven package -Dgroups=long -DexcludedGroups= "$(select_packages "$@")" -Dsurefire.failIfNoSpecifiedTests=false
 }
 
 print_test_summary() (
@@ -107,58 +145,12 @@ print_test_summary() (
         "$home"/{*,*/*}/target/surefire-reports/TEST-*.xml
 )
 
-# recompile MODULE…   Maven compiles, and so lints, only modules whose classes are missing or stale.
-recompile() {
-    local module
-    for module in "$@"; do
-        rm -rf "$module"/target/{classes/io,test-classes/io,maven-status}
-    done
-}
-
-select_all_checks() {
-    [ -f "$home/target/.unchecked" ] || return 0
-    recompile "$home"/{*,*/*}
-    rm "$home/target/.unchecked"
-}
-
-# Prints the Java files that differ from the upstream branch, or from HEAD if there is none. Fails outside a Git repository.
-changed_java_files() (
-    cd "$home" || return
-    base=$(git merge-base HEAD '@{upstream}' 2>/dev/null || git rev-parse HEAD 2>/dev/null) || return
-    git diff --name-only --relative --diff-filter=d "$base" -- '*/src/*.java'
-    git ls-files --others --exclude-standard -- '*/src/*.java'
-)
-
-# Error Prone takes most of a build's time, and the files that are already upstream have passed it. Adds to `options`.
-select_quick_checks() {
-    local files file checks pattern=''
-    options+=('-DexcludedGroups=slow,long' -Dcyclonedx.skip -Dtest.jit=-XX:TieredStopAtLevel=1)
-    # A longer list would not fit into one argument.
-    if ! files=$(changed_java_files) || [ ${#files} -gt 100000 ]; then
-        select_all_checks
-        return
-    fi
-    for file in $files; do
-        recompile "$home/${file%%/src/*}"
-        pattern+=${pattern:+|}$file
-    done
-    if [ -n "$pattern" ]; then
-        checks=$(sed -n 's/.*<source.checks>\(.*\)<.*/\1/p' "$home/pom.xml")
-        options+=("-Dsource.checks=$checks -XepExcludedPaths:(?!.*/($pattern)).*" "-DspotlessFiles=.*/($pattern)")
-    else
-        options+=(-Dsource.checks=-XDunchecked -Dspotless.check.skip)
-    fi
-    mkdir -p "$home/target"
-    touch "$home/target/.unchecked"
-}
-
-# Shows a line or two for each module, and all errors. A line without a level belongs to the one above it.
+# Shows the totals of each module, and all errors. A line without a level belongs to the one above it.
 summarise() {
     local line shown=1
     while IFS= read -r line; do
         case "$line" in
-            *'[INFO] Building Lockstep'* | *'[INFO] Tests run:'*[0-9] | *'[INFO] BUILD'* | *'[INFO] Total time'*) shown=1 ;;
-            *'[INFO] Lockstep'*' SUCCESS ['*) shown=1 ;;
+            *'[INFO] Tests run:'*[0-9] | *'[INFO] BUILD'* | *'[INFO] Total time'*) shown=1 ;;
             *'[INFO]'* | *'[WARNING] Overwriting '*) shown='' ;; # a second build warns about each library
             '['*) shown=1 ;;
         esac

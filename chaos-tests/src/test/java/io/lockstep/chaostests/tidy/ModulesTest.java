@@ -62,6 +62,7 @@ final class ModulesTest {
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs commands connect edge events\
          gateway-egress gateway-ingress market-files process services state-machine strategies venue-simulator
         ops/compatibility:
+        ops/lint:
         """;
 
     private static List<String> modules() throws IOException {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The class paths and options that the launcher selects. Scripts that print their arguments replace the JVM and Maven. */
 final class LauncherTest {
@@ -35,7 +37,7 @@ final class LauncherTest {
         script(
                 "jdk/bin/java",
                 "IFS=:; printf '['; for jar in $CLASSPATH; do printf ' %s' \"${jar##*/}\"; done; echo ' ]' \"$@\"");
-        script("jdk/bin/mvn", "echo \"$@\"; echo '[INFO] Building Lockstep chaos tests'; echo last module");
+        script("jdk/bin/mvn", "echo \"$@\"");
         try (Stream<Path> scripts = Files.list(ROOT.resolve("ops/launcher"))) {
             for (final Path each : scripts.toList()) {
                 write("ops/launcher/" + each.getFileName(), Files.readString(each));
@@ -69,7 +71,7 @@ final class LauncherTest {
                 "ops/config/node.conf",
                 "ops/cli/pom.xml",
                 "codecs/pom.xml",
-                "codecs/src/main/Old.java");
+                "codecs/src/main/java/Old.java");
         touch("ops/cli/target/cli-VERSION.jar", "ops/cli/target/lib/aeron.jar");
         touch("ops/cell/target/cell-VERSION.jar", "ops/cell/target/lib/aeron.jar", "ops/cell/target/lib/edge.jar");
     }
@@ -220,7 +222,7 @@ final class LauncherTest {
         assertThat(lockstep(2, "test", "--long", "sells")).contains("no part sells", "cells");
 
         script("gateway-ingress/python/check", "echo checked Python; exit 1");
-        assertThat(lockstep(1, "test")).contains("last module", "checked Python");
+        assertThat(lockstep(1, "test")).contains("compatibility/**/*Test", "checked Python");
 
         script("jdk/bin/mvn", "exit 1");
         lockstep(1, "test", "--long", "cells");
@@ -237,16 +239,37 @@ final class LauncherTest {
                         "-c",
                         "git init -q && git add codecs ops && git -c user.name=a -c user.email=a@a.test commit -qm a"));
         assertThat(lockstep(0, "test", "--quick"))
-                .contains("-DexcludedGroups=slow", "-XDunchecked", "checked Python --quick");
+                .contains("-DexcludedGroups=slow", "checked Python --quick")
+                .doesNotContain("JavaLint");
 
-        touch("codecs/src/main/New.java", "codecs/target/classes/io/New.class", "ops/cli/target/classes/io/Cli.class");
+        final Path linted = home.resolve("target/linted-files.txt");
+        touch("codecs/src/main/java/New.java");
+        assertThat(lockstep(0, "test", "--quick"))
+                .contains("JavaLint", "-DspotlessFiles=.*/(codecs/src/main/java/New.java)");
+        assertThat(linted).hasContent("codecs/src/main/java/New.java");
         assertThat(lockstep(0, "test", "-pl", "codecs", "--quick"))
-                .contains("-pl codecs", "-Xplugin:ErrorProne", "-XepExcludedPaths:(?!.*/(codecs/src/main/New.java)).*")
-                .doesNotContain("-XDunchecked", "checked Python");
-        assertThat(home.resolve("codecs/target/classes/io")).doesNotExist();
-        assertThat(home.resolve("ops/cli/target/classes/io")).exists();
+                .contains("-pl codecs")
+                .doesNotContain("checked Python");
 
-        assertThat(lockstep(0, "test")).doesNotContain("-D").contains("checked Python");
-        assertThat(home.resolve("ops/cli/target/classes/io")).doesNotExist();
+        assertThat(lockstep(0, "test"))
+                .doesNotContain("excludedGroups", "spotlessFiles")
+                .contains("JavaLint", "checked Python");
+        assertThat(linted).content().contains("Old.java", "New.java");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java, JavaLint",
+        "mvn, spotless:check",
+        "mvn, -Dtest=!",
+        "mvn, -Dtest=io/lockstep/simulation",
+        "mvn, -Dtest=io/lockstep/cell",
+        "mvn, -Dtest=io/lockstep/chaostests"
+    })
+    void shouldFailIfOneStageFailsAndStillRunTheOthers(String program, String argument) throws Exception {
+        installSourceTree();
+        script("jdk/bin/" + program, "[[ $* != *'" + argument + "'* ]]");
+
+        assertThat(lockstep(1, "test")).contains("Testing cell", "checked Python");
     }
 }

@@ -1,0 +1,32 @@
+# shellcheck shell=bash
+# The static checks of ./lockstep test: Error Prone, NullAway, the format, and that the SBOM can be generated. Sourced by test.sh.
+# shellcheck disable=SC2154
+
+# Needs a finished build, and runs at the lowest priority.
+lint_java() (
+    cd "$home" || return
+    sh -c 'renice -n 19 -p $PPID' >/dev/null 2>&1 || true
+    local files goals=(spotless:check) status=0 tools=ops/lint/target
+    # A longer list would not fit into one argument.
+    if [ -n "$is_quick" ] && files=$(changed_java_files) && [ ${#files} -lt 100000 ]; then
+        [ -n "$files" ] || return 0
+        goals+=("-DspotlessFiles=.*/(${files//$'\n'/|})")
+    else
+        files=$(find {*,*/*}/src/{main,test}/java -name '*.java')
+        goals+=(cyclonedx:makeAggregateBom)
+    fi
+    echo "$files" >target/linted-files.txt
+    echo "Linting $(grep -c . target/linted-files.txt) Java files"
+    run_maven -q "${goals[@]}" || status=1
+    # shellcheck disable=SC2086 # several options
+    "$jdk/bin/java" @.mvn/jvm.config $MAVEN_OPTS -cp "$tools/classes:$(cat "$tools/test-class-path.txt")" \
+        io.lockstep.lint.JavaLint target/linted-files.txt && return "$status"
+)
+
+# Prints the Java files that differ from the upstream branch, or from HEAD if there is none. Fails outside a Git repository.
+changed_java_files() {
+    local base sources=(':(glob)'{'*','*/*'}'/src/*/java/**/*.java')
+    base=$(git merge-base HEAD '@{upstream}' 2>/dev/null || git rev-parse HEAD 2>/dev/null) || return
+    git diff --name-only --relative --diff-filter=d "$base" -- "${sources[@]}"
+    git ls-files --others --exclude-standard -- "${sources[@]}"
+}
