@@ -18,8 +18,7 @@ lint_java() (
     echo "$files" >target/linted-files.txt
     echo "Linting $(grep -c . target/linted-files.txt) Java files"
     run_maven -q "${goals[@]}" || status=1
-    # shellcheck disable=SC2086 # several options
-    "$jdk/bin/java" @.mvn/jvm.config $MAVEN_OPTS -cp "$tools/classes:$(cat "$tools/test-class-path.txt")" \
+    "$jdk/bin/java" @.mvn/jvm.config ${is_quick:+-XX:TieredStopAtLevel=1} -cp "$tools/classes:$(cat "$tools/test-class-path.txt")" \
         io.lockstep.lint.JavaLint target/linted-files.txt && return "$status"
 )
 

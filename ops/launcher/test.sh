@@ -5,7 +5,7 @@
 # shellcheck source=ops/launcher/lint.sh
 . "$home/ops/launcher/lint.sh"
 
-long_parts=(components cells members simulation benchmarks python drills wheels package upgrade)
+long_parts=(components cells members recovery simulation benchmarks python drills wheels package upgrade)
 
 test_usage() {
     cat <<EOF
@@ -64,13 +64,16 @@ run_regular_tests() {
         # Tests of whole cells take turns, because their members must not starve. The linters use the time in which they wait.
         local status=0
         beside lint_java test_components_and_cell || status=1
+        echo "Testing faults, compatibility and Python"
         beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} && return "$status"
     fi
 }
 
 test_components_and_cell() {
     local status=0
+    echo "Testing the components and the simulation"
     beside test_simulation test_packages '!io/lockstep/'{simulation,cell,chaostests,benchmarks,compatibility} || status=1
+    echo "Testing cells"
     test_packages io/lockstep/cell && return "$status"
 }
 
@@ -104,8 +107,7 @@ select_packages() {
 
 # test_packages PACKAGE…   tests the last build without changing it: jar:jar only tells Maven where the modules' jars are.
 test_packages() {
-    echo "Testing ${*//io\/lockstep\//}"
-    run_maven jar:jar -Djar.skipIfEmpty surefire:test "$(select_packages "$@")" -Dsurefire.failIfNoSpecifiedTests=false -T 3
+    run_maven jar:jar surefire:test "$(select_packages "$@")" -Dsurefire.failIfNoSpecifiedTests=false -T 3
 }
 
 run_long_part() {
@@ -115,7 +117,8 @@ run_long_part() {
         all) for each in "${long_parts[@]}"; do run_long_part "$each" || status=1; done ;;
         components) run_long_classes '!io/lockstep/'{cell,chaostests,simulation,benchmarks} ;;
         cells) run_long_classes io/lockstep/cell ;;
-        members) run_long_classes io/lockstep/chaostests ;;
+        members) run_long_classes io/lockstep/chaostests/members ;;
+        recovery) run_long_classes io/lockstep/chaostests '!io/lockstep/chaostests/members' ;;
         simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;
         python) build && "$home/gateway-ingress/python/check" pytest -m 'long and not package' ;;
         drills)
@@ -150,8 +153,9 @@ summarise() {
     local line shown=1
     while IFS= read -r line; do
         case "$line" in
+            *'[INFO] Tests run: 0,'*) shown='' ;;
             *'[INFO] Tests run:'*[0-9] | *'[INFO] BUILD'* | *'[INFO] Total time'*) shown=1 ;;
-            *'[INFO]'* | *'[WARNING] Overwriting '*) shown='' ;; # a second build warns about each library
+            *'[INFO]'* | *'[WARNING] Overwriting '* | *'[WARNING] JAR will be empty'*) shown='' ;;
             '['*) shown=1 ;;
         esac
         [ -z "$shown" ] || printf '%s\n' "$line"

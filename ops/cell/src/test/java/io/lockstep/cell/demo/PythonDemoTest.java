@@ -179,6 +179,7 @@ final class PythonDemoTest {
 
     /** So that the test need not wait for a trend, the bars last a second, and each result reverses the decision. */
     @Test
+    @Tag("long")
     void shouldTradeOnTheResultsOfAModel() throws IOException {
         final String source = block(MODELS, "java")
                 .replace("\"1h\"", "\"1s\"")

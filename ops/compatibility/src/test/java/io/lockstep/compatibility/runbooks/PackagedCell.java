@@ -8,6 +8,7 @@ import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.services.Await;
+import io.lockstep.services.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ final class PackagedCell implements AutoCloseable {
 
     /** Starts the installation in the directory {@code installed}. */
     void start(int machines, String settings) throws Exception {
+        Programs.require("curl");
         run("ln -s installed/bin/lockstep .");
         run("lockstep init --hosts "
                 + IntStream.rangeClosed(1, machines)
