@@ -5,7 +5,7 @@
 # shellcheck source=ops/launcher/lint.sh
 . "$home/ops/launcher/lint.sh"
 
-long_parts=(components cells members recovery simulation benchmarks python drills wheels package upgrade)
+long_parts=(components cells demos members recovery simulation benchmarks python drills wheels package upgrade)
 
 test_usage() {
     cat <<EOF
@@ -116,7 +116,8 @@ run_long_part() {
     case $1 in
         all) for each in "${long_parts[@]}"; do run_long_part "$each" || status=1; done ;;
         components) run_long_classes '!io/lockstep/'{cell,chaostests,simulation,benchmarks} ;;
-        cells) run_long_classes io/lockstep/cell ;;
+        cells) run_long_classes io/lockstep/cell '!io/lockstep/cell/demo' ;;
+        demos) run_long_classes io/lockstep/cell/demo ;;
         members) run_long_classes io/lockstep/chaostests/members ;;
         recovery) run_long_classes io/lockstep/chaostests '!io/lockstep/chaostests/members' ;;
         simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;

@@ -23,6 +23,7 @@ pytestmark = pytest.mark.slow
 BACKTEST = ("lockstep", "backtest", "--bot", "cross.py", "--source", "candles", "--json")
 
 
+@pytest.mark.long
 def test_the_wheel_replaces_the_old_distribution_and_names_its_extras(engine: Engine, user: UserEnvironment) -> None:
     engine.run("package", "--directory", "installation")
     main, connectors, bench = wheels.release(user.home, Path("installation"))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** That the benchmarks run and say what they should; how fast it is depends on the machine and is no test's business. */
-@Tag("slow")
+@Tag("long")
 final class BenchSmokeTest {
     private static final Pattern FIGURE = Pattern.compile(
             "\\{\"name\":\"([A-Za-z0-9.]+)\",\"value\":([0-9]+(?:\\.[0-9]+)?),\"unit\":\"[A-Za-z/]+\"}");
@@ -39,7 +39,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasurePython() {
         assumeTrue(
                 System.getenv("LOCKSTEP_REQUIRE_SERVICES") != null || Python.isAvailable(), "needs Python with NumPy");
@@ -55,7 +54,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureReplay() {
         final Map<String, Double> figures = run("replay", "--quick", "--json");
 
@@ -68,7 +66,6 @@ final class BenchSmokeTest {
     /** The exit code is part of it: all orders were open, and the snapshot was taken. */
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureTheSnapshotPause() {
         assertThat(run("snapshot", "--quick", "--json"))
                 .containsKeys("snapshot.firstPauseMillis", "snapshot.pauseMillis", "snapshot.longestWaitWithoutMillis")
@@ -77,7 +74,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureTheVenue() {
         final Map<String, Double> figures = run("venue", "--quick", "--json");
 
@@ -87,7 +83,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureTheGateway() {
         final Map<String, Double> figures = run("gateway", "--quick", "--json", "--rate", "200");
 
@@ -101,7 +96,6 @@ final class BenchSmokeTest {
     /** The exit code is part of it: no client missed an event. */
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureTheStream() {
         final Map<String, Double> figures = run("stream", "--quick", "--json");
 
@@ -114,7 +108,6 @@ final class BenchSmokeTest {
     /** The exit code is part of it: the audit was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureFailover() {
         final Map<String, Double> figures = run("failover", "--kills", "1", "--json");
 
@@ -127,7 +120,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureBackstops() {
         assertThat(run("backstop", "--quick", "--json").get("backstop.p50Millis"))
                 .isPositive();
@@ -136,7 +128,6 @@ final class BenchSmokeTest {
     /** As above, the exit code says that the audit was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureACell() {
         final Map<String, Double> figures = run("cell", "--quick", "--json");
 
@@ -155,7 +146,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureMarketData() {
         final Map<String, Double> figures = run("data", "--quick", "--json");
 
@@ -169,7 +159,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureBacktests() {
         final Map<String, Double> figures = run("backtest", "--quick", "--json");
 
@@ -191,7 +180,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureTheFeed() {
         final Map<String, Double> figures = run("feed", "--quick", "--json");
 
@@ -203,7 +191,6 @@ final class BenchSmokeTest {
     /** The exit code is part of it: the audit of all four accounts was clean. */
     @Test
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldMeasureScale() {
         final Map<String, Double> figures = run("scale", "--quick", "--json");
 
@@ -219,7 +206,6 @@ final class BenchSmokeTest {
 
     @Test
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
-    @Tag("long")
     void shouldCompareOrderThroughput() {
         assertThat(run("orders", "--quick", "--json"))
                 .containsKeys("orders.lockstep", "orders.exchangeCore", "orders.ratio", "orders.limited.ratio")
@@ -242,7 +228,6 @@ final class BenchSmokeTest {
     }
 
     @Test
-    @Tag("long")
     void shouldLoadTheTradesPage() {
         assumeTrue(Chromium.find() != null, "there is no chromium on the PATH");
         assertThat(run("trades", "--quick", "--json"))

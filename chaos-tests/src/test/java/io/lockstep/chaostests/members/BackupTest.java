@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Copies over the network, of clusters that take orders meanwhile: {@code backup --follow} and {@code replace --fetch}. */
-@Tag("slow")
+@Tag("long")
 final class BackupTest {
     @TempDir
     private Path directory;
@@ -137,7 +137,6 @@ final class BackupTest {
     }
 
     @Test
-    @Tag("long")
     void shouldAddNothingOfAnotherCell() throws IOException {
         try (MemberCluster other = new MemberCluster(Files.createDirectory(elsewhere.resolve("other")), 2);
                 Backup backup = follow(other, "backup")) {
@@ -165,7 +164,6 @@ final class BackupTest {
     }
 
     @Test
-    @Tag("long")
     void shouldReplaceMembersWhereOldLogHasGone() throws IOException {
         final String[] retain = {
             "retain.cold-dir=" + elsewhere.resolve("cold"), "retain.days=0", "retain.snapshots=1", "snapshots.every=3s"

@@ -72,12 +72,16 @@ final class GettingStartedTest {
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void shouldBuildAStrategyAndRunTheDemo() throws IOException, InterruptedException {
+        buildStrategy();
+        runDemoCommand("./lockstep demo");
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldRunEveryCommand() throws IOException, InterruptedException {
-        writeCandles("BTCUSDT", 40_000, 0);
-        writeCandles("ETHUSDT", 2_000, 1);
-        for (final String command : strategyCommands(false)) {
-            shell.run(command, 0);
-        }
+        buildStrategy();
         shell.run("./lockstep strategy new rotation --template rotation && ./lockstep strategy build rotation", 0);
         for (final String command : ManualShell.commands("start/demo.md")) {
             runDemoCommand(command);
@@ -96,6 +100,14 @@ final class GettingStartedTest {
             runBacktestCommand(command);
         }
         assertThat(home.resolve("result")).isNotEmptyDirectory();
+    }
+
+    private void buildStrategy() throws IOException, InterruptedException {
+        writeCandles("BTCUSDT", 40_000, 0);
+        writeCandles("ETHUSDT", 2_000, 1);
+        for (final String command : strategyCommands(false)) {
+            shell.run(command, 0);
+        }
     }
 
     private static List<String> strategyCommands(boolean needsCell) throws IOException {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every order, fill and refusal whole, and as the venue's ledger and each member's log have it; {@code archive why-not} names a gate for
  * every silent second of every strategy.
  */
-@Tag("slow")
+@Tag("long")
 final class StoriesTest {
     private static final List<String> BAD_VENUE = List.of(
             "latency.entry=60ms",
