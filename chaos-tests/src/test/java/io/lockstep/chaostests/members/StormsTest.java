@@ -56,6 +56,7 @@ final class StormsTest {
             member.settableClock().drift(0);
         }
         cluster.errors().excuse("rebuilds its state"); // a former leader that has applied a lost tail
+        cluster.errors().excuse("clashing sessionId"); // a catch-up is retried while its first replay is closing
     }
 
     private static void strike(MemberCluster cluster, Random random) throws IOException {
