@@ -65,6 +65,7 @@ final class AotCacheTest {
         assertThat(hasEnded).as(output).isTrue();
         assertThat(process.exitValue()).as(output).isZero();
         assertThat(output)
+                .doesNotContain("Margin is insufficient")
                 .containsSubsequence(
                         "unpacked/lib/lockstep-core.aot",
                         "Usage: lockstep node",

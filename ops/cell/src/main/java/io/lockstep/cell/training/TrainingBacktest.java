@@ -16,6 +16,9 @@ final class TrainingBacktest {
     private static final long START_MS = 1_704_067_200_000L;
     private static final long HOUR_MS = 3_600_000;
 
+    /** The strategy loses on these candles. Without funds, it would train the rejections and log each one. */
+    private static final int CAPITAL = 1_000_000;
+
     private TrainingBacktest() {}
 
     static void run(Path directory) throws IOException {
@@ -30,7 +33,7 @@ final class TrainingBacktest {
         final Path file = Files.writeString(directory.resolve("BTC_USDT_USDT-1h-futures.json"), candles.toString());
         final int exitCode = new CommandLine(new BacktestMain())
                 .setOut(new PrintWriter(Writer.nullWriter()))
-                .execute("--strategy=momentum", "--source=" + file, "--no-progress");
+                .execute("--strategy=momentum", "--source=" + file, "--capital=" + CAPITAL, "--no-progress");
         Files.delete(file);
         if (exitCode != 0) {
             throw new IOException("its backtest ended with exit code " + exitCode);
