@@ -41,7 +41,7 @@ public final class HashReporter implements EngineHost.CheckpointListener, AutoCl
     /** Checkpoints closer together than this wake no thread: their reports leave together after the next rest. */
     private static final long FREQUENT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** While it replays, a member comes by checkpoints that the others have long forgotten. */
+    /** Replayed checkpoints are not reported. After the catch-up, an old time may only mean that the leader's clock is behind. */
     private static final long TOO_OLD_NS = TimeUnit.SECONDS.toNanos(5);
 
     private record Checkpoint(long position, long hash) {}
@@ -79,7 +79,7 @@ public final class HashReporter implements EngineHost.CheckpointListener, AutoCl
     /** On the engine's thread. */
     @Override
     public void onCheckpoint(long position, long timeNs, long hash) {
-        if (ProcessClock.epochNs() - timeNs < TOO_OLD_NS) {
+        if (state.isCaughtUp() || ProcessClock.epochNs() - timeNs < TOO_OLD_NS) {
             checkpoints.offer(new Checkpoint(position, hash));
             if (timeNs - previousCheckpointNs >= FREQUENT_NS) {
                 LockSupport.unpark(thread);
