@@ -172,7 +172,7 @@ final class BenchSmokeTest {
                         "backtest.candles.onlyRead",
                         "backtest.candles.timesAsFastAsTa4j",
                         "backtest.portfolio.singleInstrumentRatio",
-                        "backtest.metered.ema-rsi",
+                        "backtest.metered.emarsi",
                         "backtest.metered.rotation",
                         "backtest.search.twoCoreRatio")
                 .allSatisfy((name, figure) -> assertThat(figure).isPositive());

@@ -80,10 +80,10 @@ public final class TestSummary {
     private static String reason(Element skipped) {
         final String text = skipped.getAttribute("message") + "\n" + skipped.getTextContent();
         return text.strip()
+                .replaceFirst("^\\S+Exception:\\s+(Assumption failed: |assumption was not met due to:\\s+)?", "")
                 .lines()
                 .findFirst()
-                .orElse("no reason given")
-                .replaceFirst("^\\S+Exception: (Assumption failed: )?", "");
+                .orElse("no reason given");
     }
 
     private static double seconds(Element element) {

@@ -18,6 +18,10 @@ final class TestSummaryTest {
                 <skipped><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: no chromium
                   at BrowserTest.draws]]></skipped>
               </testcase>
+              <testcase name="reads" classname="DataTest" time="0">
+                <skipped>org.opentest4j.TestAbortedException:
+                  assumption was not met due to: [no data]</skipped>
+              </testcase>
             </testsuite>"""));
         summary.read(Files.writeString(directory.resolve("pytest.xml"), """
             <testsuites><testsuite name="pytest" time="9">
@@ -31,7 +35,8 @@ final class TestSummaryTest {
                         "    7 s  tests.test_bot",
                         "    4 s  BrowserTest",
                         "  BrowserTest: no chromium",
+                        "  DataTest: [no data]",
                         "  tests.test_optimize: no optuna");
-        assertThat(summary.skippedExcept(List.of("BrowserTest"))).containsExactly("tests.test_optimize");
+        assertThat(summary.skippedExcept(List.of("BrowserTest", "DataTest"))).containsExactly("tests.test_optimize");
     }
 }

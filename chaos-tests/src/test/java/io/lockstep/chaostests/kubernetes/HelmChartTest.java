@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,12 @@ final class HelmChartTest {
 
     @TempDir
     private Path directory;
+
+    /** Otherwise the tests that expect an exception would catch the one that skips them. */
+    @BeforeEach
+    void requireHelm() {
+        Programs.require("helm");
+    }
 
     @ParameterizedTest
     @FieldSource("io.lockstep.chaostests.kubernetes.ChartRelease#ENVIRONMENTS")

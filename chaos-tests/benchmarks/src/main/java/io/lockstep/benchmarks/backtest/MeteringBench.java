@@ -31,7 +31,7 @@ final class MeteringBench {
         final List<String> files = PortfolioBench.files(folder, INSTRUMENTS, candles / INSTRUMENTS);
         for (final String template : TEMPLATES) {
             final Path jar = JarBuilder.build("Example", source(template), Files.createTempDirectory(folder, template));
-            figures.add("backtest.metered." + template, relativeSpeed(jar, files, rounds), "ratio");
+            figures.add("backtest.metered." + template.replace("-", ""), relativeSpeed(jar, files, rounds), "ratio");
         }
     }
 

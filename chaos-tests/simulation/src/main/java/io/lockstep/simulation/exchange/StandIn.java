@@ -140,7 +140,9 @@ final class StandIn implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         List.copyOf(sessions).forEach(session -> session.tend(nowNs));
-        strike(nowNs);
+        if (connects.get() > 0) { // a ban before that would fail the start of a slow feed
+            strike(nowNs);
+        }
     }
 
     private void onEvent(Venue venue, String stream, String data) {

@@ -82,7 +82,9 @@ final class BacktestIsACellTest {
                 .limit(kind.equals(SPOT_PERP) ? 2 : 1)
                 .map(name -> data().resolve("recordings/binance").resolve(name).toString())
                 .toList();
-        assumeThat(files).allMatch(file -> Files.isReadable(Path.of(file)));
+        assumeThat(files)
+                .as("set LOCKSTEP_DATA to the folder of the recordings")
+                .allMatch(file -> Files.isReadable(Path.of(file)));
         compare(
                 Sources.open(files, List.of()),
                 PLAYED,
