@@ -4,13 +4,8 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.SessionFigures;
+import io.lockstep.gatewayegress.venue.SilentListener;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import io.lockstep.gatewayegress.venue.VenueOrder;
-import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.Rejections;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
@@ -35,7 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A gateway's session with a venue, for a tool that sends one request at a time and waits for the response. */
-public final class BlockingSession implements AutoCloseable, VenueSession.Listener, AccountInspector.Client {
+public final class BlockingSession implements AutoCloseable, AccountInspector.Client {
     /** Sends one request. */
     @FunctionalInterface
     public interface Request<T> {
@@ -68,7 +63,8 @@ public final class BlockingSession implements AutoCloseable, VenueSession.Listen
         key = account.credentials().load();
         route = config.route().to(config.hosts(account));
 
-        session = new VenueSessions(config, group, mailbox).open(account, key, WireJournal.NONE, route, this);
+        session = new VenueSessions(config, group, mailbox)
+                .open(account, key, WireJournal.NONE, route, new SilentListener());
     }
 
     @Override
@@ -177,30 +173,6 @@ public final class BlockingSession implements AutoCloseable, VenueSession.Listen
         }
         return condition.getAsBoolean();
     }
-
-    @Override
-    public void onReady() {}
-
-    @Override
-    public void onDown() {}
-
-    @Override
-    public void onTrade(VenueShard shard, VenueTrade trade) {}
-
-    @Override
-    public void onOrder(VenueShard shard, VenueOrder order, long venueTimeNs) {}
-
-    @Override
-    public void onBalance(VenueBalance balance) {}
-
-    @Override
-    public void onPosition(VenuePosition position) {}
-
-    @Override
-    public void onTransfer(VenueTransfer transfer) {}
-
-    @Override
-    public void onUnclear(VenueShard shard, String clientOrderId) {}
 
     @Override
     public void close() {

@@ -10,7 +10,6 @@ import io.lockstep.simulation.world.FailPoint;
 import io.lockstep.simulation.world.LedgerComparison;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.LogPlayer;
-import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
@@ -189,7 +188,4 @@ public final class RecoverySimulation implements ClusterObserver {
     public void onViolation(Checker checker, String what) {
         observer.onViolation(checker, "in the recovery world, after " + log.size() + " entries: " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 }

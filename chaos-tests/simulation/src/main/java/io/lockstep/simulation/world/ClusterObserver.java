@@ -3,19 +3,19 @@ package io.lockstep.simulation.world;
 import io.lockstep.statemachine.engine.EngineState;
 import org.agrona.DirectBuffer;
 
-/** Told of everything that enters the log and is said of it, once and in the log's order, as who replays it would be. */
+/** Receives each log entry and its outputs once, in log order. */
 public interface ClusterObserver {
-    /** Another entry is applied by a member, the first of all; what is said of it follows. */
-    void onEntry(LogEntry entry);
+    /** The first member applies an entry. Its outputs follow. */
+    default void onEntry(LogEntry entry) {}
 
-    void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length);
+    default void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
 
-    /** The first member that applied the entry, and said this of it, stands here now. */
-    void onApplied(LogEntry entry, EngineState behind);
+    /** That member's state after the entry. */
+    default void onApplied(LogEntry entry, EngineState state) {}
 
-    /** What must never be. */
+    /** An invariant is violated. */
     void onViolation(Checker checker, String what);
 
-    /** Something rare has occurred. */
-    void onMark(Mark mark);
+    /** A situation that counts for coverage has occurred. */
+    default void onMark(Mark mark) {}
 }

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
-import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.Mark;
-import io.lockstep.statemachine.engine.EngineState;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,14 +21,6 @@ class FirmSimulationTest {
         for (long seed = 1; seed <= Long.getLong("seeds", 50); seed++) {
             final long current = seed;
             new FirmSimulation(seed, new ClusterObserver() {
-                        @Override
-                        public void onEntry(LogEntry entry) {}
-
-                        @Override
-                        public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
-
-                        @Override
-                        public void onApplied(LogEntry entry, EngineState behind) {}
 
                         @Override
                         public void onViolation(Checker checker, String what) {

@@ -8,11 +8,9 @@ import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.LogEntry;
-import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.wire.InputFamily;
 import java.io.IOException;
@@ -22,7 +20,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,16 +71,7 @@ final class RandomCommandsTest implements ClusterObserver {
     }
 
     @Override
-    public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
-
-    @Override
-    public void onApplied(LogEntry entry, EngineState state) {}
-
-    @Override
     public void onViolation(Checker checker, String what) {
         throw new AssertionError(checker + ": " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 }

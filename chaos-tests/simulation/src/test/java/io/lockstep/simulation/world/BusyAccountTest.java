@@ -6,7 +6,6 @@ import io.lockstep.codecs.outbox.DifferenceFoundDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PostedDecoder;
 import io.lockstep.codecs.outbox.PostingReason;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.faults.Fault;
@@ -124,16 +123,7 @@ final class BusyAccountTest implements ClusterObserver {
     }
 
     @Override
-    public void onEntry(LogEntry entry) {}
-
-    @Override
-    public void onApplied(LogEntry entry, EngineState behind) {}
-
-    @Override
     public void onViolation(Checker checker, String what) {
         throw new AssertionError(checker + ": " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 }

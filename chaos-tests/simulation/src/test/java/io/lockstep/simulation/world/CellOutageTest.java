@@ -14,7 +14,6 @@ import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.venue.VenueRegistry;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
@@ -180,12 +179,6 @@ final class CellOutageTest implements ClusterObserver {
     }
 
     @Override
-    public void onEntry(LogEntry entry) {}
-
-    @Override
-    public void onApplied(LogEntry entry, EngineState state) {}
-
-    @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
         committed.onOutput(buffer, offset);
     }
@@ -194,7 +187,4 @@ final class CellOutageTest implements ClusterObserver {
     public void onViolation(Checker checker, String what) {
         throw new AssertionError(checker + ": " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 }

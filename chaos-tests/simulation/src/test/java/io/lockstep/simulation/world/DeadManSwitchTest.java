@@ -9,7 +9,6 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.venue.VenueRegistry;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -203,19 +201,7 @@ final class DeadManSwitchTest implements ClusterObserver {
     }
 
     @Override
-    public void onEntry(LogEntry entry) {}
-
-    @Override
-    public void onApplied(LogEntry entry, EngineState state) {}
-
-    @Override
-    public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
-
-    @Override
     public void onViolation(Checker checker, String what) {
         throw new AssertionError(checker + ": " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 }

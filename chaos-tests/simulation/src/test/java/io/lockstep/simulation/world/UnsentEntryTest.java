@@ -6,7 +6,6 @@ import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
 import io.lockstep.codecs.log.StrategyParameterSetEncoder;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,19 +84,7 @@ final class UnsentEntryTest implements ClusterObserver {
     }
 
     @Override
-    public void onEntry(LogEntry entry) {}
-
-    @Override
-    public void onApplied(LogEntry entry, EngineState state) {}
-
-    @Override
-    public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {}
-
-    @Override
     public void onViolation(Checker checker, String what) {
         throw new AssertionError(checker + ": " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 }

@@ -212,12 +212,6 @@ final class WholeCell implements Cell, ClusterObserver, AutoCloseable {
     // What the log says
 
     @Override
-    public void onEntry(LogEntry entry) {}
-
-    @Override
-    public void onApplied(LogEntry entry, EngineState state) {}
-
-    @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
         header.wrap(buffer, offset);
         if (header.templateId() >= FIRST_OF_ORDERS) {
@@ -229,9 +223,6 @@ final class WholeCell implements Cell, ClusterObserver, AutoCloseable {
     public void onViolation(Checker checker, String what) {
         throw new AssertionError(checker + ": " + what);
     }
-
-    @Override
-    public void onMark(Mark mark) {}
 
     /** Time goes on while a command waits for its answer. */
     private final class AnsweringDesk implements Desk {

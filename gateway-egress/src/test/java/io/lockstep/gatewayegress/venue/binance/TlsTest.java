@@ -3,13 +3,7 @@ package io.lockstep.gatewayegress.venue.binance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Venue;
-import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import io.lockstep.gatewayegress.venue.VenueOrder;
-import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.SilentListener;
 import io.lockstep.gatewayegress.venue.protocol.NettyVenueWire;
 import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
 import io.lockstep.gatewayegress.venue.protocol.VenueHosts;
@@ -63,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The session over TLS, with a certificate that the test made: it must be trusted, and its name must be the host's. */
 @Tag("slow")
-final class TlsTest implements VenueSession.Listener {
+final class TlsTest {
     private static final char[] PASSWORD = "changeit".toCharArray();
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 
@@ -180,7 +174,7 @@ final class TlsTest implements VenueSession.Listener {
                 VenueKey.unsigned("paper"),
                 session -> new NettyVenueWire(group, hosts, new Route(trust, null), mailbox, session),
                 WireJournal.NONE,
-                this);
+                new SilentListener());
     }
 
     private boolean comesTrue(BinanceSession session, BooleanSupplier condition, long withinNs) {
@@ -251,28 +245,4 @@ final class TlsTest implements VenueSession.Listener {
             link.close();
         }
     }
-
-    @Override
-    public void onReady() {}
-
-    @Override
-    public void onDown() {}
-
-    @Override
-    public void onTrade(VenueShard shard, VenueTrade trade) {}
-
-    @Override
-    public void onOrder(VenueShard shard, VenueOrder order, long venueTimeNs) {}
-
-    @Override
-    public void onBalance(VenueBalance balance) {}
-
-    @Override
-    public void onPosition(VenuePosition position) {}
-
-    @Override
-    public void onTransfer(VenueTransfer transfer) {}
-
-    @Override
-    public void onUnclear(VenueShard shard, String clientOrderId) {}
 }

@@ -129,4 +129,23 @@ final class Dashboard {
             }
         }
     }
+
+    /** A demo on a synthetic market. */
+    static DemoOptions demoOptions(Path directory) {
+        return new DemoOptions(
+                "synthetic",
+                null,
+                null,
+                "1",
+                1,
+                null,
+                List.of(),
+                List.of(),
+                true,
+                directory,
+                1,
+                null,
+                DemoCellOptions.Choice.DEFAULT,
+                null);
+    }
 }

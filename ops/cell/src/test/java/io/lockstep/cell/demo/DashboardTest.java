@@ -62,22 +62,7 @@ final class DashboardTest {
         final String program = Chromium.find();
         assumeTrue(program != null, "there is no chromium on the PATH");
         final long startNs = System.nanoTime();
-        final DemoOptions options = new DemoOptions(
-                "synthetic",
-                null,
-                null,
-                "1",
-                1,
-                null,
-                List.of(),
-                List.of(),
-                true,
-                directory,
-                1,
-                null,
-                DemoCellOptions.Choice.DEFAULT,
-                null);
-        try (DemoRun run = new DemoRun(options);
+        try (DemoRun run = new DemoRun(Dashboard.demoOptions(directory));
                 Chromium browser = new Chromium(String.valueOf(program))) {
             final Dashboard you = new Dashboard(browser.open(run.status().dashboard()), run::poll);
             you.await("document.querySelector('section[aria-label=\"Latest fills\"] tbody tr')");

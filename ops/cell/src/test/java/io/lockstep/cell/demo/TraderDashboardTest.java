@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.lockstep.services.Chromium;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,22 +25,7 @@ final class TraderDashboardTest {
         final String program = Chromium.find();
         assumeTrue(program != null, "there is no chromium on the PATH");
 
-        final DemoOptions options = new DemoOptions(
-                "synthetic",
-                null,
-                null,
-                "1",
-                1,
-                null,
-                List.of(),
-                List.of(),
-                true,
-                directory,
-                1,
-                null,
-                DemoCellOptions.Choice.DEFAULT,
-                null);
-        try (DemoRun run = new DemoRun(options);
+        try (DemoRun run = new DemoRun(Dashboard.demoOptions(directory));
                 Chromium browser = new Chromium(String.valueOf(program))) {
             final Dashboard you = new Dashboard(browser.open(run.status().dashboard()), run::poll);
             you.await("document.querySelector('section[aria-label=\"Latest fills\"] tbody tr')");

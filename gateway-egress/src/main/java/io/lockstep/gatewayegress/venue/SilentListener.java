@@ -1,15 +1,9 @@
-package io.lockstep.gatewayegress.account;
+package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import io.lockstep.gatewayegress.venue.VenueOrder;
-import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
 
-/** Where what a venue says unasked does not matter. */
-final class SilentListener implements VenueSession.Listener {
+/** Ignores a session's events, for callers that only make requests. */
+public final class SilentListener implements VenueSession.Listener {
     @Override
     public void onReady() {}
 
