@@ -39,6 +39,10 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         final Throwable explained = ElectionGuards.explain(error);
+        if (explained instanceof AgentTerminationException stop && !(error instanceof AgentTerminationException)) {
+            // Otherwise the election would continue, and claim truncated entries. The agent's runner reports it here.
+            throw stop;
+        }
         environment.onError(explained);
         if (!hasFsyncFailed && isFailedFsync(error)) {
             hasFsyncFailed = true;

@@ -120,6 +120,7 @@ final class CatchUpTest {
         cluster.awaitLeaderOtherThan(List.of(leader));
         heal();
         cluster.await("the former leader to stop", leader::hasStoppedItself);
+        cluster.pass(DELIVERY_NS); // it must not continue its election while its process ends
         cluster.startAll();
         assertThat(cluster.errors().otherThan(ExpectedErrors.ALWAYS))
                 .singleElement()
