@@ -142,7 +142,8 @@ public final class ChildProcess implements PausableProcess {
 
     /** @param signal such as STOP */
     public static void signal(long pid, String signal) throws IOException {
-        final Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start();
+        // The shell's builtin, because minimal systems have no kill program.
+        final Process kill = new ProcessBuilder("sh", "-c", "kill -s \"$0\" " + pid, signal).start();
         if (!await(kill, 10) || kill.exitValue() != 0) {
             throw new IOException("kill -" + signal + " of process " + pid + " failed");
         }
