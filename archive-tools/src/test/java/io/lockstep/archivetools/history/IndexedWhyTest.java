@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The index changes how much {@code archive why} replays, and never its answer. */
+@Tag("slow")
 final class IndexedWhyTest {
     /** Its only order comes three quotes after the signal that explains it. */
     private static final String STRATEGY = """

@@ -45,10 +45,12 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** The command line and the API write the same inputs to the log, for every row of commands.txt. */
+@Tag("slow")
 final class CommandParityTest {
     private static final long START_NS = 1_700_000_000_000_000_000L;
     private static final long ONE = 100_000_000;

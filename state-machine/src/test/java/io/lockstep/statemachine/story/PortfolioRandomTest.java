@@ -12,10 +12,12 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Invariants of portfolio strategies under random calls, venue faults, upgrades and history. */
+@Tag("slow")
 final class PortfolioRandomTest {
     private static final int STEPS = 4_000;
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.knowm.xchange.service.trade.params.orders.DefaultQueryOrderParamInstr
 
 /** XChange's OKX module, unmodified: only its address is the paper venue's. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class OkxClientTest {
     private static final CurrencyPair SPOT = CurrencyPair.BTC_USDT;
     private static final FuturesContract SWAP = new FuturesContract("BTC/USDT/SWAP");
