@@ -39,6 +39,7 @@ public final class ModelInstrument {
 
     public final TreeMap<Long, Long> asks = new TreeMap<>();
     long depthSequence;
+    boolean isDepthUnfinished;
 
     ModelInstrument(InstrumentTerms rules) {
         this.rules = rules;

@@ -111,6 +111,7 @@ final class ModelMarkets {
 
     /** Levels in place of those before, or beside them; a whole book that is newer than the best quote is the quote. */
     private RejectReason depth(ModelInstrument instrument, Input.Depth depth) {
+        instrument.isDepthUnfinished = depth.more();
         if (!depth.snapshot() && depth.sequence() < instrument.depthSequence) {
             return RejectReason.OUT_OF_SEQUENCE;
         }
@@ -207,6 +208,10 @@ final class ModelMarkets {
         if (state != instrument.feed && state != FeedState.SYNCED) {
             instrument.sequence = 0;
             instrument.depthSequence = 0;
+            instrument.isDepthUnfinished = false;
+        } else if (state == FeedState.STALE && instrument.isDepthUnfinished) {
+            instrument.depthSequence = 0; // the feed left in the middle of an update
+            instrument.isDepthUnfinished = false;
         }
         instrument.feed = state;
         instrument.source = source;
