@@ -609,6 +609,7 @@
         <field name="backstopState" id="7" type="uint8" description="The ordinal of the engine's BackstopState."/>
         <field name="backstopTicks" id="8" type="Ticks" description="The trigger that the venue has confirmed; 0 is none."/>
         <field name="backstopLots" id="9" type="Lots"/>
+        <field name="hasKillFile" id="10" type="uint8" description="1 if a gateway's kill file blocks the shard's orders, otherwise 0."/>
     </sbe:message>
 
     <sbe:message name="PositionsEnd" id="96" description="Ends the response to PositionsQuery.">

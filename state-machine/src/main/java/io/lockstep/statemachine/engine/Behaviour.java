@@ -234,7 +234,11 @@ public enum Behaviour {
     LATE_REDUCTIONS(
             8,
             "A bot's stale target still applies as far as it reduces the position.",
-            "A close that a restart had delayed was dropped.");
+            "A close that a restart had delayed was dropped."),
+    SUPERSEDED_REQUESTS(
+            8,
+            "A kill, a reduce or a tighter shard limit drops the pending requests that would undo it.",
+            "An older request's approval ended a newer kill.");
 
     private final int level;
     private final String what;

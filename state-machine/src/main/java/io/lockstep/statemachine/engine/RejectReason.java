@@ -108,7 +108,9 @@ public enum RejectReason {
     FUNDS("insufficient allocated funds", "Reduce the quantity, cancel open orders, or raise the limit."),
     SECOND_PERSON("it loosens a limit or trading state: it waits until a second person approves"),
     SAME_PERSON("you cannot approve your own change", "Ask another operator to approve the change."),
-    UNKNOWN_CHANGE("no such change is waiting", "Check the list of changes that are pending approval."),
+    UNKNOWN_CHANGE(
+            "no such change is waiting",
+            "Check the list of changes that are pending approval. A later kill or a tighter limit may have dropped it."),
     NUMBER_TAKEN("another process of the same source has used this number; not applied"),
     NUMBER_FORGOTTEN("unknown whether it was applied: too many processes have written for this source since"),
     OTHER_TARGET("in this cell, the id belongs to a different name"),

@@ -19,6 +19,7 @@ public final class OwnedPositions {
                 m.stopTicks(),
                 StopState.values()[m.stopState()],
                 m.hasStalePrices() != 0,
+                m.hasKillFile() != 0,
                 new Backstop(BackstopState.values()[m.backstopState()], m.backstopTicks(), m.backstopLots()));
     }
 

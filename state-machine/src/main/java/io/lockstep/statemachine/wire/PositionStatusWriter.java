@@ -85,6 +85,7 @@ final class PositionStatusWriter {
                     .stopTicks(each.stopTicks())
                     .stopState((short) each.state().ordinal())
                     .hasStalePrices((short) (each.hasStalePrices() ? 1 : 0))
+                    .hasKillFile((short) (each.hasKillFile() ? 1 : 0))
                     .backstopState((short) each.backstop().state().ordinal())
                     .backstopTicks(each.backstop().ticks())
                     .backstopLots(each.backstop().lots());

@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Limits and trading states: what tightens is done at once, what loosens waits for a second person. */
 final class ModelChanges {
@@ -21,7 +22,8 @@ final class ModelChanges {
     private static final long MOST_COUNTED = 10_000;
     private static final int MOST_PENDING = 64;
 
-    private record Pending(String person, boolean resumesAll, Supplier<RejectReason> deed) {}
+    /** @param request null unless a later input can supersede it */
+    private record Pending(String person, @Nullable Input request, Supplier<RejectReason> deed) {}
 
     private final ModelWorld world;
     private final ModelOrders orders;
@@ -35,7 +37,7 @@ final class ModelChanges {
     }
 
     RejectReason propose(String person, Supplier<RejectReason> deed) {
-        return propose(new Pending(person, false, deed));
+        return propose(new Pending(person, null, deed));
     }
 
     private RejectReason propose(Pending change) {
@@ -84,9 +86,31 @@ final class ModelChanges {
             return RejectReason.UNKNOWN_SCOPE;
         }
         if (set.state().compareTo(scope.state) < 0) {
-            return propose(new Pending(person, scope.kind == Scope.TOTAL, () -> enter(scope, set.state())));
+            return propose(new Pending(person, set, () -> enter(scope, set.state())));
         }
+        dropResumes(scope, set.state());
         return enter(scope, set.state());
+    }
+
+    private void dropResumes(ModelScope scope, TradingState state) {
+        pending.values()
+                .removeIf(each -> each.request instanceof Input.SetState to
+                        && world.scope(to.scope(), to.id()) == scope
+                        && to.state().compareTo(state) < 0);
+    }
+
+    private void dropLooserLimits(ModelScope scope, Input.ShardLimits set) {
+        for (int i = 0; i < set.values().size(); i++) {
+            final RiskLimit limit = RiskLimit.values()[i];
+            final long value = set.values().get(i);
+            final int looser = limit == RiskLimit.WINDOW_NS ? -1 : 1;
+            if (Long.compare(scope.limit(limit), value) == looser) {
+                pending.values()
+                        .removeIf(each -> each.request instanceof Input.ShardLimits to
+                                && to.shard() == set.shard()
+                                && Long.compare(to.values().get(limit.ordinal()), value) == looser);
+            }
+        }
     }
 
     /** Halting cancels, also where it is halted already. */
@@ -102,7 +126,7 @@ final class ModelChanges {
 
     /** A kill stays in force. */
     void haltForRecovery() {
-        pending.values().removeIf(Pending::resumesAll);
+        dropResumes(world.total, TradingState.HALTED);
         world.total.state = TradingState.HALTED;
         world.total.unconfirmedAccounts.addAll(world.accounts.keySet());
         orders.exits().halt(world.total);
@@ -191,10 +215,11 @@ final class ModelChanges {
             }
             isLooser |= isLooser(shard.scope, limit, set.values().get(i));
         }
+        dropLooserLimits(shard.scope, set);
         if (!isLooser) {
             return applyAll(shard.scope, set.values());
         }
-        final RejectReason reason = propose(person, () -> applyAll(shard.scope, set.values()));
+        final RejectReason reason = propose(new Pending(person, set, () -> applyAll(shard.scope, set.values())));
         for (int i = 0; i < set.values().size(); i++) {
             final RiskLimit limit = RiskLimit.values()[i];
             if (!isLooser(shard.scope, limit, set.values().get(i))) {

@@ -71,6 +71,22 @@ final class ModelExitRules {
         return isLinked(wish) && wish.leg().type() == OrderType.LIMIT && held(wish.shard(), wish.side()) > 0;
     }
 
+    /** A target above the maximum quantity rests in equal parts. */
+    long sent(Wish wish) {
+        final var rules = wish.shard().instrument.rules;
+        final long step = rules.quantityStepLots();
+        final long max = Math.min(wish.shard().scope.limit(RiskLimit.MAX_ORDER_LOTS), rules.maxQuantityLots());
+        return isTarget(wish) && wish.leg().algorithm() == Algorithm.NONE && reduces(wish)
+                ? equalPart(wish.lots(), step, max)
+                : wish.lots();
+    }
+
+    private static long equalPart(long lots, long step, long max) {
+        return max >= step && lots > max && lots % step == 0
+                ? step * Math.ceilDiv(lots / step, Math.ceilDiv(lots, max - max % step))
+                : lots;
+    }
+
     boolean passesHalt(Wish wish) {
         final boolean mayRest = isLinked(wish) && reduces(wish) && wish.lots() <= confirmed(wish);
         return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : isExit(wish) || mayRest;
@@ -106,7 +122,7 @@ final class ModelExitRules {
     Wish part(Wish exit) {
         final ModelShard shard = exit.shard();
         final long step = step(shard);
-        long lots = Math.min(exit.lots(), confirmed(exit) - confirmed(exit) % step);
+        final long lots = Math.min(exit.lots(), confirmed(exit) - confirmed(exit) % step);
         long max = Math.min(shard.scope.limit(RiskLimit.MAX_ORDER_LOTS), shard.instrument.rules.maxQuantityLots());
         if (shard.instrument.filters.marketMax() > 0) {
             max = Math.min(max, shard.instrument.filters.marketMax());
@@ -126,9 +142,13 @@ final class ModelExitRules {
                         .longValueExact();
             }
         }
-        if (max >= step && lots > max && lots % step == 0) {
-            lots = step * Math.ceilDiv(lots / step, Math.ceilDiv(lots, max - max % step));
-        }
-        return new Wish(shard, exit.strategy(), exit.leg(), exit.price(), lots, exit.reserved(), exit.self());
+        return new Wish(
+                shard,
+                exit.strategy(),
+                exit.leg(),
+                exit.price(),
+                equalPart(lots, step, max),
+                exit.reserved(),
+                exit.self());
     }
 }

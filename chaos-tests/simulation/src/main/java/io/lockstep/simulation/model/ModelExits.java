@@ -309,7 +309,7 @@ final class ModelExits {
         final ModelRisk.Wish wish =
                 new ModelRisk.Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order);
         if (!rules.isExit(wish)) {
-            return lots;
+            return rules.sent(wish);
         }
         final long part = rules.part(wish).lots();
         for (ModelOrder other : world.open.values()) {

@@ -109,7 +109,7 @@ final class ModelRisk {
         final Wish wish = isExit ? exits.part(asked) : asked;
         final long part = isExit ? wish.lots : firstPart;
         RejectReason reason =
-                isExit && part == 0 ? RejectReason.REDUCE_ONLY : quantity(wish.shard, wish.leg, wish.lots, part);
+                isExit && part == 0 ? RejectReason.REDUCE_ONLY : quantity(wish.shard, wish.leg, exits.sent(wish), part);
         reason = reason == RejectReason.NONE ? attempt(wish, part) : reason;
         return reason == RejectReason.NONE && addsRisk ? position(wish) : reason;
     }

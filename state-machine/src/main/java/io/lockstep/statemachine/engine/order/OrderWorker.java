@@ -357,11 +357,12 @@ final class OrderWorker {
     void sendAttempt(SyntheticOrder order, long lots) {
         final Shard shard = order.shard();
         final long exitLots = risk.exitPartLots(order, lots);
+        final long sentLots = exitLots > 0 ? exitLots : risk.sentLots(order, lots);
         if (exitLots > 0) {
             lists.displacement.cancelCrossing(order);
         }
         unsent.beforeAttempt(order);
-        order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, exitLots > 0 ? exitLots : lots);
+        order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, sentLots);
         order.state = OrderState.PENDING;
         order.reserve(order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());

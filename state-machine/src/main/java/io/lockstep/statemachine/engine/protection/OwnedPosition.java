@@ -13,6 +13,7 @@ public record OwnedPosition(
         long stopTicks,
         StopState state,
         boolean hasStalePrices,
+        boolean hasKillFile,
         Backstop backstop) {
     /** The owner's name for the part that no portfolio strategy or bot holds. */
     public static final String UNASSIGNED = "unassigned";

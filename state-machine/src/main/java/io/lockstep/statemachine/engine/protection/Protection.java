@@ -203,6 +203,7 @@ public final class Protection {
                 ticks,
                 marksUnowned && shard.owners().unowned().includes(ownerId) ? StopState.UNOWNED : state,
                 hasStalePrices(shard, nowNs),
+                shard.account().hasKillFile(shard.shardId()),
                 Backstop.of(orders, shard, ownerId, lots, needsBackstop)));
     }
 

@@ -55,6 +55,9 @@ public final class ChangeDesk {
         if (scope.state().isNarrowerThan(state)) {
             return propose(sessionId, new PendingChange.NewState(scope.kind(), scope.id(), state));
         }
+        if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
+            dropResumes(scope, state, sessions.person(sessionId));
+        }
         supervision.set(scope, state, StateCause.COMMAND);
         return RejectReason.NONE;
     }
@@ -87,6 +90,9 @@ public final class ChangeDesk {
                 return RejectReason.INVALID_VALUE;
             }
             loosens |= LIMITS[i].isLooser(shard.limits().of(LIMITS[i]), values[i]);
+        }
+        if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
+            dropLooserLimits(shard, values, sessions.person(sessionId));
         }
         if (loosens) {
             final RejectReason reason = propose(sessionId, new PendingChange.NewShardLimits(shard.id(), values));
@@ -167,14 +173,46 @@ public final class ChangeDesk {
 
     /** Drops the requests to resume the whole cell, so that one from before a loss of records cannot end the recovery's halt. */
     public void dropResumes() {
+        dropResumes(scopes.total(), TradingState.HALTED, "recovery");
+    }
+
+    private void dropResumes(RiskScope scope, TradingState state, String person) {
         final Slots<PendingChange> before = pending;
         for (int i = 0; i < before.end(); i++) {
-            final PendingChange change = before.get(i);
-            if (change.wanted() instanceof PendingChange.NewState to && to.scope() == Scope.TOTAL) {
-                remove(change.changeId());
-                out.changeResolved(change.changeId(), false, "recovery");
+            if (before.get(i).wanted() instanceof PendingChange.NewState to
+                    && to.scope() == scope.kind()
+                    && to.scopeId() == scope.id()
+                    && state.isNarrowerThan(to.state())) {
+                drop(before.get(i), person);
             }
         }
+    }
+
+    /** A request carries all of a shard's limits, so its approval would also undo those that are tightened now. */
+    private void dropLooserLimits(RiskScope shard, long[] values, String person) {
+        final Slots<PendingChange> before = pending;
+        for (int i = 0; i < before.end(); i++) {
+            if (before.get(i).wanted() instanceof PendingChange.NewShardLimits to
+                    && to.scopeId() == shard.id()
+                    && undoesTightening(to, shard, values)) {
+                drop(before.get(i), person);
+            }
+        }
+    }
+
+    private static boolean undoesTightening(PendingChange.NewShardLimits request, RiskScope shard, long[] values) {
+        for (int i = 0; i < values.length; i++) {
+            if (LIMITS[i].isLooser(values[i], shard.limits().of(LIMITS[i]))
+                    && LIMITS[i].isLooser(values[i], request.values()[i])) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void drop(PendingChange change, String person) {
+        remove(change.changeId());
+        out.changeResolved(change.changeId(), false, person);
     }
 
     private RejectReason apply(PendingChange change) {

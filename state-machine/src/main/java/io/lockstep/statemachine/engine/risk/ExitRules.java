@@ -112,6 +112,18 @@ public final class ExitRules {
         }
     }
 
+    /** The quantity that goes to the venue. A target that exceeds a lowered maximum rests there in parts. */
+    long sentLots(CheckedOrder order) {
+        final Shard shard = order.shard();
+        final long maxLots = Math.min(shard.instrument().maxQuantityLots(), shard.limit(RiskLimit.MAX_ORDER_LOTS));
+        return order.lots > maxLots && isTarget(order) && order.terms().algorithm() == Algorithm.NONE && closes(order)
+                ? equalPart(
+                        order.lots,
+                        shard.instrument().quantityStepLots(),
+                        maxLots / shard.instrument().quantityStepLots())
+                : order.lots;
+    }
+
     private boolean closes(CheckedOrder order) {
         return apply() && fits(order.shard(), order.strategyId, order.side(), order.lots, order.reservedLots);
     }
@@ -169,12 +181,16 @@ public final class ExitRules {
                 : lots;
     }
 
-    /** Parts are about equal, so that the last one is not below the minimum. */
     private static long partLots(Shard shard, long lots, long maxStepsByValue) {
         final long step = stepLots(shard);
         final long marketMax = shard.instrument().filters().marketMaxLots();
         final long max = Math.min(shard.instrument().maxQuantityLots(), shard.limit(RiskLimit.MAX_ORDER_LOTS));
         final long maxSteps = Math.min(maxStepsByValue, (marketMax > 0 ? Math.min(max, marketMax) : max) / step);
+        return equalPart(lots, step, maxSteps);
+    }
+
+    /** Parts are about equal, so that the last one is not below the minimum. */
+    private static long equalPart(long lots, long step, long maxSteps) {
         final long steps = lots / step;
         return maxSteps <= 0 || steps <= maxSteps || lots % step != 0
                 ? lots

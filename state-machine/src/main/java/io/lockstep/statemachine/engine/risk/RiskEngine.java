@@ -73,6 +73,12 @@ public final class RiskEngine {
         return order.isExit ? order.lots : 0;
     }
 
+    /** The part of a checked quantity that any other order sends at once. */
+    public long sentLots(SyntheticOrder of, long lots) {
+        order.begin(of, of.priceTicks(), lots, of.reservedLots());
+        return exitRules.sentLots(order);
+    }
+
     /** A new order. */
     public RejectReason checkOrder(Shard shard, int strategyId, OrderTerms terms, long lots) {
         order.begin(shard, strategyId, terms, terms.priceTicks(), lots, 0);
@@ -186,7 +192,7 @@ public final class RiskEngine {
         if (order.isExit && order.lots == 0) {
             return RejectReason.REDUCE_ONLY; // the venue confirms nothing to close
         }
-        return quantity(order.shard(), order.terms(), order.lots, order.partLots);
+        return quantity(order.shard(), order.terms(), exitRules.sentLots(order), order.partLots);
     }
 
     private RejectReason quantity(Shard shard, OrderTerms terms, long lots, long partLots) {
