@@ -120,6 +120,49 @@ final class StopCommandsTest {
         assertThat(confirmation.await(0)).isEmpty();
     }
 
+    @Test
+    void shouldTightenLaterShardsAndRequestEachApprovalOnce() throws IOException {
+        final PlayDesk desk = new PlayDesk(new PlayCell(1_700_000_000_000_000_000L, 1));
+        final CellConfig edited =
+                CellConfig.load(null, List.of("btc.max-position=0.6", "eth.max-position=5", "backstop=1%"));
+
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> new CellApply(desk, edited, TIMEOUT_NS).apply())
+                    .hasMessageContainingAll("approve 1\n", "approve 2\n", "apply again");
+        }
+
+        assertThat(new CellChanges(new Commands(desk, TIMEOUT_NS), edited).plan(false, false))
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("BTCUSDT"));
+        assertThat(command(desk, 1, "drop", "3")).contains("UNKNOWN_CHANGE");
+        command(desk, 0, "drop", "1");
+    }
+
+    @Test
+    void shouldWarnIfAnExitOnlyStopsTheStrategy() throws IOException {
+        final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
+        final PlayDesk desk = new PlayDesk(cell);
+        command(desk, 0, "strategy", "PAUSE", "maker-btc-spot");
+        runOneSecond(cell);
+        command(desk, 0, "submit", "--shard", "0", "BUY", "0.05");
+        runOneSecond(cell);
+
+        assertThat(command(desk, 0, "exit", "maker-btc-spot")).contains("NOT CLOSED: 0.05", "close --shard 0");
+        assertThat(command(desk, 0, "exit", "maker-btc-spot")).doesNotContain("NOT CLOSED");
+    }
+
+    private static String command(PlayDesk desk, int exitCode, String... arguments) {
+        final StringWriter output = new StringWriter();
+        final PrintWriter writer = new PrintWriter(output);
+        assertThat(new CommandLine(new CommandMain(_ -> desk))
+                        .setOut(writer)
+                        .setErr(writer)
+                        .execute(arguments))
+                .as("%s", output)
+                .isEqualTo(exitCode);
+        return output.toString();
+    }
+
     private static void runOneSecond(PlayCell cell) {
         for (int i = 0; i < 10; i++) {
             cell.tick(cell.nowNs() + 100_000_000);

@@ -209,4 +209,11 @@ final class CommandValidatorTest {
         assertThat(explanation(new ClosePosition("0", false))).contains("stale", "disks", "--force");
         assertThat(validator.validate(new ClosePosition("0", true)).inputs()).hasSize(1);
     }
+
+    @Test
+    void shouldRejectACloseThatAKillFileWouldBlock() {
+        cell.status = new CellQueries.ShardStatus(10, 10, 10, 1, 2);
+        cell.hasKillFile = true;
+        assertThat(explanation(new ClosePosition("0", true))).contains("kill file", "./lockstep status");
+    }
 }

@@ -42,6 +42,7 @@ final class FixedCell implements CellQueries {
     final Map<Target, Map<RiskLimit, Long>> limits = new HashMap<>();
     int level = STATUS_LEVEL;
     boolean isStale;
+    boolean hasKillFile;
     ShardStatus status = new ShardStatus(0, 1, Long.MAX_VALUE, 6_000_000, 6_000_001);
 
     CommandValidator validator() {
@@ -95,5 +96,10 @@ final class FixedCell implements CellQueries {
     @Override
     public boolean hasStalePrices(Directory.Shard shard) {
         return isStale;
+    }
+
+    @Override
+    public boolean hasKillFile(Directory.Shard shard) {
+        return hasKillFile;
     }
 }

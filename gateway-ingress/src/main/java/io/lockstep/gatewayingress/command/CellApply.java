@@ -70,8 +70,8 @@ public final class CellApply {
      * @param prune whether to stop the strategies that the file no longer lists, rather than report them
      * @param startsStopped whether {@code start = true} also applies to strategies that are defined and stopped
      * @return a summary for the user
-     * @throws IOException before any change, if the file describes another cell; at the first rejection; or at the end, if an
-     *     instrument was skipped
+     * @throws IOException before any change, if the file describes another cell; at the first rejection; before the strategies, if
+     *     limits need approval; or at the end, if an instrument was skipped
      */
     public String apply(boolean prune, boolean startsStopped) throws IOException {
         final Directory before = commands.directory();
@@ -88,12 +88,7 @@ public final class CellApply {
 
         final RemovedStrategies removed = new RemovedStrategies(before, cell);
         (prune ? removed.stop(commands) : removed.report()).forEach(line -> notes.add("\n" + line));
-        for (CellConfig.Shard shard : known()) {
-            define(shard);
-        }
-        if (!cell.backstop().isEmpty()) {
-            execute("backstop", backstopOf(cell));
-        }
+        applyShardsAndLimits();
         afterShards.run();
         int strategies = 0;
         int started = 0;
@@ -219,16 +214,31 @@ public final class CellApply {
         }
     }
 
-    private void define(CellConfig.Shard shard) throws IOException {
-        final String id = Integer.toString(shard.id());
-        execute(
-                "shard " + id,
-                new DefineShard(
-                        id,
-                        Integer.toString(shard.accountId()),
-                        Integer.toString(shard.instrumentId()),
-                        shard.positionSide()));
-        execute("limits of shard " + id, limitsOf(shard));
+    private void applyShardsAndLimits() throws IOException {
+        final LimitRequests requests = new LimitRequests(commands);
+        for (CellConfig.Shard shard : known()) {
+            final String id = Integer.toString(shard.id());
+            execute(
+                    "shard " + id,
+                    new DefineShard(
+                            id,
+                            Integer.toString(shard.accountId()),
+                            Integer.toString(shard.instrumentId()),
+                            shard.positionSide()));
+            setLimits("limits of shard " + id, limitsOf(shard), requests);
+        }
+        if (!cell.backstop().isEmpty()) {
+            setLimits("backstop", backstopOf(cell), requests);
+        }
+        requests.requireNone();
+    }
+
+    private void setLimits(String place, OperatorCommand command, LimitRequests requests) throws IOException {
+        try {
+            execute(place, command);
+        } catch (RejectedCommandException e) {
+            requests.add(e);
+        }
     }
 
     static SetLimit backstopOf(CellConfig cell) {

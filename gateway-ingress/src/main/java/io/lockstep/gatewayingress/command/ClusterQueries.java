@@ -46,6 +46,9 @@ final class ClusterQueries implements CellQueries {
     /** A strategy without parameters sends no response at all, which only repetition distinguishes from a lost one. */
     private static final int EMPTY_RESPONSES = 3;
 
+    /** A gateway reports a deleted kill file only with its next lease renewal, and a close often follows a kill at once. */
+    private static final long KILL_FILE_REPORT_NS = TimeUnit.SECONDS.toNanos(2);
+
     private final Desk desk;
     private final long timeoutNs;
     private @Nullable Directory directory;
@@ -179,6 +182,13 @@ final class ClusterQueries implements CellQueries {
                 : List.of();
     }
 
+    /** Empty while a member runs a build that cannot report them. */
+    List<RiskStatus.Change> pendingChanges() {
+        return directory().knownLevel() < RISK_AND_LEDGER_LEVEL
+                ? List.of()
+                : riskStatus().changes();
+    }
+
     RiskStatus riskStatus() {
         if (directory().knownLevel() < RISK_AND_LEDGER_LEVEL) {
             throw failure(
@@ -255,5 +265,17 @@ final class ClusterQueries implements CellQueries {
     @Override
     public boolean hasStalePrices(Directory.Shard shard) {
         return positions().stream().anyMatch(each -> each.shardId() == shard.id() && each.hasStalePrices());
+    }
+
+    @Override
+    public boolean hasKillFile(Directory.Shard shard) {
+        final long deadlineNs = System.nanoTime() + KILL_FILE_REPORT_NS;
+        while (positions().stream().anyMatch(each -> each.shardId() == shard.id() && each.hasKillFile())) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                return true;
+            }
+            LockSupport.parkNanos(RETRY_NS);
+        }
+        return false;
     }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.commands.OperatorCommand;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.deployment.RunningDeployment;
 import io.lockstep.process.deployment.SettingsFile;
@@ -92,7 +93,7 @@ public final class CommandMain {
         this(connector, List.of());
     }
 
-    /** @param runtimeParents where {@code kill} looks for running deployments */
+    /** @param runtimeParents where {@code kill} and {@code close} look for running deployments */
     public CommandMain(Connector connector, List<Path> runtimeParents) {
         this.connector = connector;
         this.runtimeParents = runtimeParents;
@@ -145,15 +146,25 @@ public final class CommandMain {
                 cells, task, spec.commandLine().getOut(), spec.commandLine().getErr());
     }
 
-    int dispatchKill(Routing routing, Dispatch.Task task) {
-        final KillRecipients recipients = new KillRecipients(
+    private EmergencyRecipients emergencyRecipients() {
+        return new EmergencyRecipients(
                 RunningDeployment.find(runtimeParents),
                 settings,
                 cellName,
                 spec.commandLine().getErr());
+    }
+
+    int close(OperatorCommand close) {
+        return dispatch(
+                () -> emergencyRecipients().find(config, Routing.of(close)),
+                call -> run(call, commands -> commands.execute(close)));
+    }
+
+    int dispatchKill(Routing routing, Dispatch.Task task) {
+        final EmergencyRecipients recipients = emergencyRecipients();
         final int exitCode = dispatch(() -> recipients.find(config, routing), task);
         if (exitCode != 0) {
-            recipients.explainFailure(exitCode);
+            recipients.explainFailedKill(exitCode);
         }
         return exitCode;
     }

@@ -141,6 +141,7 @@ public final class Commands {
             if (reason != RejectReason.NONE) {
                 throw new RejectedCommandException(
                         reason,
+                        valid.subject(),
                         rejection(valid, reason) + (orders.isEmpty() ? "" : " " + valid.partial(orders.size())));
             }
             orders.add(opensOrders ? Objects.toString(desk.latestOrder(), "(ID unknown)") : "");
@@ -166,11 +167,15 @@ public final class Commands {
 
     private String rejection(ValidCommand command, RejectReason reason) {
         if (reason == RejectReason.SECOND_PERSON) {
-            return command.subject() + " waits for a second person (four-eyes approval) as change "
-                    + desk.pendingChange() + ". That person approves it with: " + approvalCommand(desk.pendingChange());
+            return awaitsApproval(command.subject(), desk.pendingChange());
         }
         final String remedy = command.remedies().getOrDefault(reason, reason.remedy());
         return (command.subject() + " rejected: " + reason + " (" + reason.meaning() + "). " + remedy).strip();
+    }
+
+    static String awaitsApproval(String subject, long changeId) {
+        return subject + " waits for a second person (four-eyes approval) as change " + changeId
+                + ". That person approves it with: " + approvalCommand(changeId);
     }
 
     /** Settings precede the command's name, because the command does not know them as options. */

@@ -252,7 +252,7 @@ final class OrderCommands {
             name = "close",
             description =
                     "Closes a shard's position with reduce-only market orders, split to fit the order size limit. Running strategies may open it again.")
-    static final class Close extends Subcommand.Binding {
+    static final class Close extends Subcommand {
         @Option(
                 names = "--shard",
                 required = true,
@@ -278,10 +278,11 @@ final class OrderCommands {
         String quantity;
 
         @Override
-        OperatorCommand bind() {
-            return owner == null && quantity == null
-                    ? new ClosePosition(shard, force)
-                    : new CloseTrade(shard, owner, quantity, force);
+        public Integer call() {
+            return parent.close(
+                    owner == null && quantity == null
+                            ? new ClosePosition(shard, force)
+                            : new CloseTrade(shard, owner, quantity, force));
         }
     }
 

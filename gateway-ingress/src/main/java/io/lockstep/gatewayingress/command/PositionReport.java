@@ -6,6 +6,7 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
 import java.util.List;
@@ -69,6 +70,34 @@ final class PositionReport {
         } catch (IOException e) {
             commands.warnings().add(NOT_LISTED + e.getMessage());
         }
+    }
+
+    /** Warns of the positions that an accepted exit does not close. */
+    static void warnOfUnclosed(Commands commands, Directory.Strategy before) {
+        try {
+            commands.warnings().addAll(commands.query(cell -> unclosed(cell, before)));
+        } catch (IOException e) {
+            commands.warnings().add(NOT_LISTED + e.getMessage());
+        }
+    }
+
+    private static List<String> unclosed(ClusterQueries cell, Directory.Strategy before) {
+        cell.forgetDirectory();
+        final Directory directory = cell.directory();
+        final boolean isPortfolio = cell.isPortfolio(before);
+        final boolean wasOnlyStopped = !isPortfolio
+                && !before.isStopped()
+                && before.state() != StrategyState.FAULTED
+                && directory.strategy(before.name()).isStopped();
+        return within(cell, Target.of(before)).stream()
+                .filter(each -> !isPortfolio || each.strategyId() == before.id())
+                .filter(each -> wasOnlyStopped || each.hasKillFile())
+                .map(each -> "NOT CLOSED: " + text(directory, each)
+                        + (each.hasKillFile()
+                                ? ". A gateway's kill file blocks its orders: see ./lockstep status"
+                                : ". This strategy only stops. To close it: ./lockstep close --shard " + each.shardId()
+                                        + " --owner " + OwnedPosition.UNASSIGNED))
+                .toList();
     }
 
     private static String text(Directory directory, OwnedPosition position) {

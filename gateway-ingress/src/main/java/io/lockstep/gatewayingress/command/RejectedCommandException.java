@@ -8,10 +8,16 @@ final class RejectedCommandException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final RejectReason reason;
+    private final String subject;
 
-    RejectedCommandException(RejectReason reason, String message) {
+    RejectedCommandException(RejectReason reason, String subject, String message) {
         super(message);
         this.reason = reason;
+        this.subject = subject;
+    }
+
+    String subject() {
+        return subject;
     }
 
     RejectReason reason() {

@@ -51,7 +51,15 @@ record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDisk
             Map<RiskLimit, Long> limits,
             long amountUnits,
             String asset,
-            @Nullable TermsChange terms) {}
+            @Nullable TermsChange terms) {
+        boolean requestsSameLimits(Change other) {
+            return person.equals(other.person)
+                    && kind == other.kind
+                    && scope == other.scope
+                    && scopeId == other.scopeId
+                    && limits.equals(other.limits);
+        }
+    }
 
     List<ScopeStatus> restricted() {
         return scopes.stream()

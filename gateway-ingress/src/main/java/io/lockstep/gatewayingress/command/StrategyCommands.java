@@ -5,6 +5,7 @@ import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.SetParameter;
+import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,7 +42,7 @@ final class StrategyCommands {
     @Command(
             name = "exit",
             description = "Makes a strategy close its positions and stop. One that cannot close them is only stopped.")
-    static final class Exit extends Subcommand.Binding {
+    static final class Exit extends Subcommand {
         @Parameters(index = "0", paramLabel = "STRATEGY", description = "Name or number.")
         String strategy;
 
@@ -49,8 +50,16 @@ final class StrategyCommands {
         boolean force;
 
         @Override
-        OperatorCommand bind() {
-            return new ControlStrategy(strategy, force ? StrategyAction.FORCE_EXIT : StrategyAction.GRACEFUL_EXIT);
+        public Integer call() {
+            final ControlStrategy exit =
+                    new ControlStrategy(strategy, force ? StrategyAction.FORCE_EXIT : StrategyAction.GRACEFUL_EXIT);
+            return parent.run(Routing.of(exit), commands -> {
+                final Directory.Strategy before =
+                        commands.query(cell -> cell.directory().strategy(strategy));
+                final String summary = commands.execute(exit);
+                PositionReport.warnOfUnclosed(commands, before);
+                return summary;
+            });
         }
     }
 

@@ -71,4 +71,7 @@ public interface CellQueries {
 
     /** Whether the market data of a shard with an open position is too old for an order. */
     boolean hasStalePrices(Directory.Shard shard);
+
+    /** Whether a gateway's kill file blocks the orders of a shard with an open position. */
+    boolean hasKillFile(Directory.Shard shard);
 }

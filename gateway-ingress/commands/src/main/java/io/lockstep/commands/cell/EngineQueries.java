@@ -176,4 +176,9 @@ public final class EngineQueries implements CellQueries {
         return read(state -> Protection.hasStalePrices(
                 state.shards().get(shard.id()), state.clock().nowNs()));
     }
+
+    @Override
+    public boolean hasKillFile(Directory.Shard shard) {
+        return read(state -> state.shards().get(shard.id()).account().hasKillFile(shard.id()));
+    }
 }

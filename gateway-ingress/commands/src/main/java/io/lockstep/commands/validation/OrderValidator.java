@@ -145,7 +145,7 @@ final class OrderValidator {
                             + (positionLots == 0 ? "" : ", less than the quantity step"),
                     "There is nothing to close.");
         }
-        requirePrices(cell, shard, close.force());
+        requireClosable(cell, shard, close.force());
         final long lots =
                 orders.stream().mapToLong(order -> order.terms().quantityLots()).sum();
         if (lots < positionLots) {
@@ -164,7 +164,13 @@ final class OrderValidator {
                         "The position has changed, or open orders already close a part of it. Cancel them, then close it again.");
     }
 
-    static void requirePrices(CellQueries cell, Directory.Shard shard, boolean isForced) {
+    static void requireClosable(CellQueries cell, Directory.Shard shard, boolean isForced) {
+        if (cell.hasKillFile(shard)) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.GATEWAY_BLOCKED,
+                    "a gateway's kill file blocks all orders on " + shard.name(),
+                    "Run ./lockstep kill, so that trading stays halted. Then delete any kill file that ./lockstep status still names, and close again.");
+        }
         if (!isForced && cell.hasStalePrices(shard)) {
             throw InvalidCommandException.rejected(
                     RejectReason.STALE_BOOK,

@@ -51,7 +51,7 @@ final class TradeValidator {
         final String part = Objects.requireNonNullElse(close.quantity(), "100%").strip();
         final long ppm = part.endsWith("%") ? arguments.parse("quantity", part, Unit.PPM, 1, Money.PPM) : 0;
         final long lots = ppm == 0 ? arguments.positiveOrAbsent("quantity", part, shard.quantities()) : 0;
-        OrderValidator.requirePrices(cell, shard, close.force());
+        OrderValidator.requireClosable(cell, shard, close.force());
         final String subject =
                 "closing " + (ppm == 0 ? shard.quantities().format(lots) : part) + " of " + name(shard, close.owner());
         return command(

@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which cells {@code kill} connects to. Every connection is recorded and refused. */
+/** Which cells {@code kill} and {@code close} connect to. Every connection is recorded and refused. */
 final class KillDiscoveryTest {
     @TempDir
     private Path directory;
@@ -46,6 +46,8 @@ final class KillDiscoveryTest {
         for (final String text : List.of(valid, valid + "cell {", valid + "operator.typo = 1", "")) {
             Files.writeString(file, text);
             command("kill").expect(1);
+            assertThat(connections).containsExactly(members);
+            command("close", "--shard", "0").expect(1);
             assertThat(connections).containsExactly(members);
         }
         Files.delete(file);

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the cells for {@code kill}, which must also work from any directory, and while the deployment file is invalid. */
-record KillRecipients(
+/** Finds the cells for {@code kill} and {@code close}, which must also work from any directory, and while the deployment file is invalid. */
+record EmergencyRecipients(
         List<RunningDeployment> running,
         List<String> settings,
         @Nullable String cellName,
@@ -65,7 +65,7 @@ record KillRecipients(
         return cells;
     }
 
-    void explainFailure(int exitCode) {
+    void explainFailedKill(int exitCode) {
         if (exitCode == 2) {
             err.println(
                     "TRADING MAY CONTINUE. Correct the command, or run it on a machine of the cell as the cell's user.");
