@@ -41,7 +41,7 @@ final class RecoveryWorldsTest {
             })
     @Tag("long")
     void shouldCatchAPlantedDefect(Mutant mutant) {
-        assertThat(MutantRun.seek(mutant, 4, 50, EnumSet.of(mutant.checker())).by())
+        assertThat(MutantRun.seek(mutant, 1, 60, EnumSet.of(mutant.checker())).by())
                 .containsExactly(mutant.checker());
     }
 }
