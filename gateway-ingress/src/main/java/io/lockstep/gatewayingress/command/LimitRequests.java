@@ -50,7 +50,7 @@ final class LimitRequests {
         if (!messages.isEmpty()) {
             throw new IOException(
                     String.join("\n", messages)
-                            + "\nAll tighter limits are in effect. Changes to strategies were not applied: apply again after the approval.");
+                            + "\nThe other shard limits were applied. To define and update the strategies, apply again after the approval.");
         }
     }
 }

@@ -49,7 +49,7 @@ final class ConnectionDiagnosis {
                     + " UDP from the leader does not reach egress-host " + address.egressHost()
                     + ". Members whose disks are nearly full also turn feeds away";
         }
-        return "no ingress port is reachable. Check that most members run, that the setting members is correct, and that"
+        return "no ingress port is reachable. Check that a majority of members runs, that the setting members is correct, and that"
                 + " the firewall allows UDP in both directions";
     }
 

@@ -73,7 +73,7 @@ public final class RiskEngine {
         return order.isExit ? order.lots : 0;
     }
 
-    /** The part of a checked quantity that any other order sends at once. */
+    /** The part of a checked quantity that is sent at once, for an order without an {@link #exitPartLots exit part}. */
     public long sentLots(SyntheticOrder of, long lots) {
         order.begin(of, of.priceTicks(), lots, of.reservedLots());
         return exitRules.sentLots(order);
