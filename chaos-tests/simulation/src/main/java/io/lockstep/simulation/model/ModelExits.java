@@ -41,12 +41,14 @@ final class ModelExits {
     }
 
     private boolean isExit(ModelOrder order) {
+        return isExit(order, order.leaves());
+    }
+
+    private boolean isExit(ModelOrder order, long leaves) {
         final boolean sellsCoins = ModelOrder.waitsForPrice(order.leg.type())
                 && order.shard.instrument.isSpot()
                 && order.leg.side() == Side.SELL;
-        return couldExit(order)
-                && held(order) > 0
-                && (order.leg.reduceOnly() || sellsCoins || order.leaves() <= held(order));
+        return couldExit(order) && held(order) > 0 && (order.leg.reduceOnly() || sellsCoins || leaves <= held(order));
     }
 
     private boolean isMarketStop(ModelOrder order) {
@@ -69,7 +71,11 @@ final class ModelExits {
 
     /** A target's fills only make its stop smaller. */
     boolean survives(ModelOrder stop, ModelOrder target) {
-        return isExit(stop)
+        return survives(stop, target, 0);
+    }
+
+    boolean survives(ModelOrder stop, ModelOrder target, long justFilled) {
+        return isExit(stop, stop.leaves() - justFilled)
                 && ModelOrder.waitsForPrice(stop.leg.type())
                 && (target.leg.type() == OrderType.LIMIT
                         || (stop.leg.type().isStop()

@@ -366,7 +366,7 @@ final class ModelWorker {
         if (partner == null) {
             return;
         }
-        if (order.list == ListKind.OCO && order.aim != ModelOrder.Aim.END && !exits.survives(partner, order)) {
+        if (order.list == ListKind.OCO && order.aim != ModelOrder.Aim.END && !exits.survives(partner, order, lots)) {
             end(partner, RejectReason.LIST_ENDED);
         } else {
             resize(partner, partner.wanted() - lots);

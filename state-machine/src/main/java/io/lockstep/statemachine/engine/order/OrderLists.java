@@ -135,7 +135,7 @@ final class OrderLists {
         }
         if (order.listKind == ListKind.OCO
                 && order.goal != SyntheticOrder.Goal.CANCEL
-                && !exits.outlives(partner, order)) {
+                && !exits.outlives(partner, order, lots)) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
         } else {
             worker.resize(partner, partner.wantedLots() - lots); // what this one closed, the other need not

@@ -28,6 +28,10 @@ final class PositionExits {
 
     /** Whether an order is a stop, a target or a close of a position that its owner holds. */
     boolean isExit(SyntheticOrder order) {
+        return isExit(order, order.leavesLots());
+    }
+
+    private boolean isExit(SyntheticOrder order, long leavesLots) {
         if (!hasExitTerms(order) || !levels.has(Behaviour.PROTECTED_POSITIONS)) {
             return false;
         }
@@ -38,7 +42,7 @@ final class PositionExits {
         return lots > 0
                 && (order.terms.reduceOnly
                         || isSpotStop
-                        || order.leavesLots() <= lots
+                        || leavesLots <= lots
                         || order.shard().owners().isExit(order));
     }
 
@@ -67,12 +71,17 @@ final class PositionExits {
 
     /** Whether a stop stays for the rest of the position when its target triggers or fills. The target may close only a part. */
     boolean outlives(SyntheticOrder stop, SyntheticOrder target) {
+        return outlives(stop, target, 0);
+    }
+
+    /** @param filledLots a fill of the target that has reduced the position, but not yet the stop */
+    boolean outlives(SyntheticOrder stop, SyntheticOrder target, long filledLots) {
         final boolean takesProfit =
                 target.terms.type.isTriggered() && !target.terms.type.isStop() && stop.terms.type.isStop();
         return (target.terms.type == OrderType.LIMIT || takesProfit)
                 && stop.terms.type.isTriggered()
                 && stop.terms.side == target.terms.side
-                && isExit(stop);
+                && isExit(stop, stop.leavesLots() - filledLots);
     }
 
     /** Whether the attempt of an owner's exit is larger than what that owner still holds. */
