@@ -115,6 +115,7 @@
             <validValue name="SIGNAL_IN_FUTURE">82</validValue>
             <validValue name="SIGNAL_TOO_LARGE">83</validValue>
             <validValue name="SIGNAL_UNPROTECTED">84</validValue>
+            <validValue name="SHARED_BACKSTOP">85</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>

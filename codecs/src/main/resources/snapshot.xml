@@ -384,7 +384,7 @@
         <field name="goal" id="13" type="Goal"/>
         <field name="isHeld" id="14" type="uint8" description="Waits for its turn in a list."/>
         <field name="isTriggered" id="15" type="uint8"/>
-        <field name="hasExpired" id="16" type="uint8" description="Bit 0: it is being cancelled because it has expired. Bit 1: it closes only what no portfolio owns. Bit 2: its attempt is reduce-only. Bits 3 and 4: the kind of exit that it continues."/>
+        <field name="hasExpired" id="16" type="uint8" description="Bit 0: it is being cancelled because it has expired. Bit 1: it closes only what no portfolio owns. Bit 2: its attempt is reduce-only. Bits 3 and 4: the kind of exit that it continues. Bits 5 to 7: its role."/>
         <field name="retriesLeft" id="17" type="uint16"/>
         <field name="slices" id="18" type="uint16"/>
         <field name="slicesLeft" id="19" type="uint16"/>
@@ -502,6 +502,22 @@
         <field name="shardId" id="1" type="ShardId"/>
         <field name="strategyId" id="2" type="StrategyId"/>
         <field name="signedTicks" id="3" type="Ticks" description="The trigger price; negative for a short position."/>
+    </sbe:message>
+
+    <sbe:message name="OwnerRow" id="132" sinceVersion="4" description="An owner's state on a shard, from behaviour level 9. A portfolio's position is in its state blocks.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="ownerId" id="2" type="StrategyId"/>
+        <group name="values" id="3" description="Position, cost, realised PnL, fees, funding, and the time of a backstop's outside cancellation.">
+            <field name="value" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="OrderPurposeRow" id="133" sinceVersion="4" description="Follows the row of an order, unless all values are the defaults.">
+        <field name="orderId" id="1" type="OrderId"/>
+        <field name="extraLots" id="2" type="Lots" description="The part of an exit beyond the position."/>
+        <field name="ownerId" id="3" type="StrategyId"/>
+        <field name="hasPosition" id="4" type="uint8"/>
+        <field name="failures" id="5" type="uint8"/>
     </sbe:message>
 
     <sbe:message name="BudgetRow" id="71" sinceVersion="4" description="The cell's share of the firm's limits.">

@@ -266,6 +266,7 @@
         <validValue name="BUDGET_LIFETIME_NS" description="Of the whole cell: new risk needs a budget from the firm's risk service, which lasts this long.">21</validValue>
         <validValue name="CLOSE_ON_LOSS" description="1: a loss limit of the scope also closes its positions.">22</validValue>
         <validValue name="BACKSTOP_PPM" description="A stop also has an order at the venue, this far beyond its price.">23</validValue>
+        <validValue name="BACKSTOP_OWNERS" description="The most owners with backstops on one derivative position.">24</validValue>
     </enum>
     <enum name="MarginMode" encodingType="uint8" description="What stands behind a derivative's position.">
         <validValue name="CROSS" description="All of the account's wallet of the settlement asset.">1</validValue>

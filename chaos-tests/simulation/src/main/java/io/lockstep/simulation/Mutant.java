@@ -248,7 +248,7 @@ enum Mutant {
     LOST_BACKSTOP_CANCELLED(
             "a restore cancels a lost backstop without replacing it",
             Checker.RECOVERED,
-            engine("order.RecoveredStops", "onUnknownOrder", new Change.DoesNothing())),
+            engine("exit.BackstopEvents", "onUnknownOrder", new Change.DoesNothing())),
     ORDER_IDS_REUSED(
             "a recovery skips no order ids",
             Checker.RECOVERED,
@@ -276,7 +276,7 @@ enum Mutant {
     STOP_LEFT_BEHIND(
             "a manual stop stays armed after its position has closed",
             Checker.OUTLIVED,
-            engine("order.PositionExits", "onTrade", new Change.DoesNothing())),
+            engine("exit.Lifetimes", "onFlat", new Change.DoesNothing())),
     COOLDOWN_IGNORED(
             "a strategy's cooldown has no effect",
             Checker.MANAGED,

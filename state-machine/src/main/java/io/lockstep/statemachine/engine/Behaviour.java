@@ -238,7 +238,11 @@ public enum Behaviour {
     SUPERSEDED_REQUESTS(
             8,
             "A kill, a reduce or a tighter shard limit drops the pending requests that would undo it.",
-            "An older request's approval ended a newer kill.");
+            "An older request's approval ended a newer kill."),
+    OWNED_POSITIONS(
+            9,
+            "The operator and each tick strategy have their own position. An order's role is stored, and one reconciler derives all exits from it.",
+            "A stop could open a position after a partial close, or be lost in a halt, and a tick strategy could sell a manual position.");
 
     private final int level;
     private final String what;

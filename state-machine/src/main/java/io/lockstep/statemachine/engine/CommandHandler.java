@@ -3,14 +3,12 @@ package io.lockstep.statemachine.engine;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderLegs;
-import io.lockstep.statemachine.engine.order.ScopeCancels;
-import io.lockstep.statemachine.engine.order.SharedTrades;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.statemachine.engine.portfolio.Assignments;
 import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.TradeCommands;
@@ -44,45 +42,28 @@ final class CommandHandler implements CommandInputs {
     private final Levels levels;
     private final Outputs out;
     private final EngineClock clock;
-    private final ScopeCancels cancels;
+
     private final Flattening flattening;
-    private final Assignments assignments;
+
     private final TradeCommands trades;
 
-    CommandHandler(
-            EngineClock clock,
-            Books books,
-            Slots<Shard> shards,
-            Assets assets,
-            Valuation valuation,
-            RiskScopes scopes,
-            SyntheticOrders orders,
-            Proposals proposals,
-            StrategyRuntime strategies,
-            OrderDesk desk,
-            Flattening flattening,
-            ChangeDesk changes,
-            RecoveryState recovery,
-            Levels levels,
-            Outputs out) {
-        this.books = books;
-        this.shards = shards;
-        this.assets = assets;
-        this.valuation = valuation;
-        this.scopes = scopes;
-        this.orders = orders;
+    CommandHandler(EngineState state, Proposals proposals, OrderDesk desk, Flattening flattening, Outputs out) {
+        clock = state.clock();
+        books = state.books();
+        shards = state.shards();
+        assets = state.assets();
+        valuation = state.valuation();
+        scopes = state.scopes();
+        orders = state.orders();
+        strategies = state.strategies();
+        changes = state.changes();
+        recovery = state.recovery();
+        levels = state.levels();
         this.proposals = proposals;
-        this.strategies = strategies;
         this.desk = desk;
         this.flattening = flattening;
-        this.changes = changes;
-        this.recovery = recovery;
-        this.levels = levels;
         this.out = out;
-        this.clock = clock;
-        assignments = new Assignments(orders, desk, out);
-        trades = new TradeCommands(shards, new SharedTrades(orders, desk), levels);
-        cancels = new ScopeCancels(orders, desk, levels);
+        trades = new TradeCommands(shards, state.exits(), levels);
     }
 
     @Override
@@ -168,9 +149,9 @@ final class CommandHandler implements CommandInputs {
             return RejectReason.UNKNOWN_SCOPE;
         }
         if (keepsExits) {
-            cancels.cancelEntries(scope);
+            desk.policy().commands().cancelEntries(scope);
         } else {
-            cancels.cancelAll(scope);
+            desk.cancelWithStops(scope);
         }
         return RejectReason.NONE;
     }
@@ -184,7 +165,9 @@ final class CommandHandler implements CommandInputs {
     @Override
     public RejectReason onPositionAssigned(int shardId, int fromId, int toId, long lots, long stopTicks) {
         final Shard shard = shards.find(shardId);
-        return shard == null ? RejectReason.UNKNOWN_SHARD : assignments.assign(shard, fromId, toId, lots, stopTicks);
+        return shard == null
+                ? RejectReason.UNKNOWN_SHARD
+                : desk.policy().commands().assign(shard, fromId, toId, lots, stopTicks);
     }
 
     @Override
@@ -214,9 +197,13 @@ final class CommandHandler implements CommandInputs {
     @Override
     public RejectReason onLevelRaised(int level) {
         final int before = levels.current();
+        final ExitPolicy policy = desk.policy();
         final RejectReason reason = levels.raise(level);
         if (levels.current() != before) {
             out.levelChanged(level);
+        }
+        if (!desk.policy().equals(policy)) {
+            desk.policy().commands().takeOver();
         }
         return reason;
     }

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.InstrumentDefinition;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.portfolio.HistoryBars;
@@ -41,31 +42,24 @@ final class ConfigurationHandler implements ConfigurationInputs {
     private final StrategyRuntime strategies;
     private final Leases leases;
 
-    ConfigurationHandler(
-            Limits limits,
-            Books books,
-            Slots<Account> accounts,
-            Slots<Shard> shards,
-            Assets assets,
-            Ledger ledger,
-            Valuation valuation,
-            ChangeDesk changes,
-            LimitValidator validator,
-            RiskScopes scopes,
-            StrategyRuntime strategies,
-            Leases leases) {
-        this.limits = limits;
-        this.books = books;
-        this.accounts = accounts;
-        this.shards = shards;
-        this.assets = assets;
-        this.ledger = ledger;
-        this.valuation = valuation;
-        this.changes = changes;
+    private final Levels levels;
+    private final ExitPolicies policies;
+
+    ConfigurationHandler(EngineState state, LimitValidator validator, Leases leases) {
+        limits = state.limits();
+        levels = state.levels();
+        books = state.books();
+        accounts = state.accounts();
+        shards = state.shards();
+        assets = state.assets();
+        ledger = state.ledger();
+        valuation = state.valuation();
+        changes = state.changes();
+        scopes = state.scopes();
+        strategies = state.strategies();
         this.validator = validator;
-        this.scopes = scopes;
-        this.strategies = strategies;
         this.leases = leases;
+        policies = state.exits();
     }
 
     @Override
@@ -75,7 +69,9 @@ final class ConfigurationHandler implements ConfigurationInputs {
 
     @Override
     public RejectReason onInstrument(InstrumentDefinition definition) {
-        return books.define(definition);
+        final RejectReason reason = books.define(definition);
+        policies.current().trades().onRulesChanged(definition.instrumentId());
+        return reason;
     }
 
     @Override
@@ -122,7 +118,11 @@ final class ConfigurationHandler implements ConfigurationInputs {
         account.addShard();
         scopes.define(Scope.ACCOUNT, accountId);
         final RiskScope scope = scopes.define(Scope.SHARD, shardId);
-        shards.put(shardId, new Shard(shardId, account, book, side, shardAccounts, scope));
+        final Shard shard = new Shard(shardId, account, book, side, shardAccounts, scope, levels, strategies.calls());
+        shards.put(shardId, shard);
+        if (book.instrument().kind().isSpot()) {
+            shardAccounts.joinWallet(shard);
+        }
         valuation.sums().invalidate();
         return RejectReason.NONE;
     }

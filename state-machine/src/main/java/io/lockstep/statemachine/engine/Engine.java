@@ -19,6 +19,8 @@ import io.lockstep.statemachine.engine.order.BackstopOrders;
 import io.lockstep.statemachine.engine.order.Backstops;
 import io.lockstep.statemachine.engine.order.DeferredAttempts;
 import io.lockstep.statemachine.engine.order.Executions;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -28,7 +30,6 @@ import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.Rebalancer;
-import io.lockstep.statemachine.engine.portfolio.RecoveredFills;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.Disks;
@@ -67,6 +68,7 @@ import io.lockstep.statemachine.engine.time.Timers;
 public final class Engine implements Inputs {
     private final Limits limits = new Limits();
     private final Levels levels = new Levels();
+    private final ExitPolicies policies = new ExitPolicies(levels);
     private final EngineClock clock = new EngineClock();
     private final Timers timers = new Timers(limits);
     private final Sessions sessions = new Sessions(limits);
@@ -103,25 +105,26 @@ public final class Engine implements Inputs {
     private final BotDesk bots;
     private final BudgetDesk budgets;
 
-    public Engine(Outputs out, StrategyFactory strategyFactory) {
+    public Engine(
+            Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
-        outbox = new Outbox(clock, out, levels);
+        outbox = new Outbox(clock, out, levels, policies);
         final Portfolio portfolio = new Portfolio(shards, strategies, valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());
-        risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState);
+        risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState, policies);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk);
         final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
-        final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, out);
+        final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, policies, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
         final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, desk, out);
         final Reconciliation reconciliation =
                 new Reconciliation(limits, assets, ledger, bookkeeper, levels, shards, tolerances, supervision, out);
         final BackstopOrders backstopOrders = new BackstopOrders(clock, orders, outbox, desk, supervision, out);
-        final RecoveredFills fills = new RecoveredFills(orders, strategies, recoveryState, valuation, levels);
+
         final Executions executions = new Executions(
-                limits, assets, orders, desk, bookkeeper, supervision, out, strategies, backstopOrders, fills, levels);
+                limits, assets, orders, desk, bookkeeper, supervision, out, strategies, backstopOrders, levels);
         backstops = new Backstops(
                 clock,
                 timers,
@@ -129,7 +132,7 @@ public final class Engine implements Inputs {
                 new DeferredAttempts(clock, outbox, risk.exitRules(), executions),
                 desk.backstopAgenda());
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
-        final Flattening flattening = new Flattening(limits, shards, orders, strategies, proposalDesk, portfolio, risk);
+        final Flattening flattening = new Flattening(shards, portfolio, policies);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
         final ValuationTerms terms = new ValuationTerms(books, shards, valuation);
         changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
@@ -140,42 +143,15 @@ public final class Engine implements Inputs {
         gateways = new GatewayHandler(
                 levels, accounts, shards, leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
-        configuration = new ConfigurationHandler(
-                limits,
-                books,
-                accounts,
-                shards,
-                assets,
-                ledger,
-                valuation,
-                changes,
-                validator,
-                scopes,
-                strategies,
-                leases);
-        commands = newCommandHandler(flattening, out);
+        configuration = new ConfigurationHandler(state(), validator, leases);
+        commands = new CommandHandler(state(), proposals, desk, flattening, out);
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
-    }
-
-    private CommandHandler newCommandHandler(Flattening flattening, Outputs out) {
-        return new CommandHandler(
-                clock,
-                books,
-                shards,
-                assets,
-                valuation,
-                scopes,
-                orders,
-                proposals,
-                strategies,
-                desk,
-                flattening,
-                changes,
-                recoveryState,
-                levels,
-                out);
+        policies.install(
+                new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out),
+                legacy,
+                today);
     }
 
     /** What a snapshot holds. */
@@ -201,7 +177,8 @@ public final class Engine implements Inputs {
                 strategies,
                 outbox,
                 recoveryState,
-                deployments);
+                deployments,
+                policies);
     }
 
     @Override
@@ -301,8 +278,10 @@ public final class Engine implements Inputs {
 
     @Override
     public RejectReason carryOutProposals() {
+        final ExitPolicy.Attempts exits = policies.current().attempts();
+        exits.reconcile(); // a due stop goes before the orders that strategies propose on the same price
         final RejectReason reason = proposalDesk.carryOutAll();
-        for (int pass = 0; rebalancer.work(pass) || backstops.work(); pass++) {
+        for (int pass = 0; rebalancer.work(pass) || exits.reconcile() || backstops.work(); pass++) {
             proposalDesk.carryOutAll();
         }
         return reason;

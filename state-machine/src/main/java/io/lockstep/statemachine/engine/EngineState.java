@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.deployment.Deployments;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
 import io.lockstep.statemachine.engine.market.Books;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.Triggers;
 import io.lockstep.statemachine.engine.outbox.Account;
@@ -40,4 +41,5 @@ public record EngineState(
         StrategyRuntime strategies,
         Outbox outbox,
         RecoveryState recovery,
-        Deployments deployments) {}
+        Deployments deployments,
+        ExitPolicies exits) {}

@@ -180,6 +180,7 @@ final class MarketHandler implements MarketInputs {
             return RejectReason.INVALID_VALUE;
         }
         book.instrument().filters().copy(filters);
+        desk.policy().trades().onRulesChanged(instrumentId);
         return RejectReason.NONE;
     }
 

@@ -163,7 +163,10 @@ public enum RejectReason {
             "Send a smaller position, or raise the parameter."),
     SIGNAL_UNPROTECTED(
             "the target has no stop, or the market has already passed its stop or take-profit",
-            "Send a stop below the price for a long position, and above it for a short one.");
+            "Send a stop below the price for a long position, and above it for a short one."),
+    SHARED_BACKSTOP(
+            "another owner has a backstop on this derivative position, and one could close the other's part while the cell is down",
+            "Trade on another account, or raise the limit BACKSTOP_OWNERS.");
 
     private final String meaning;
     private final String remedy;

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.ShardBackstops;
+import io.lockstep.statemachine.engine.order.ShardOrders;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
@@ -17,6 +18,7 @@ import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RecentOrders;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.strategy.StrategyCalls;
 import io.lockstep.statemachine.engine.sum.Dependents;
 
 /** One account on one instrument: its position, its exposure and its risk state. */
@@ -42,20 +44,32 @@ public final class Shard {
     private int leverage;
     private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
-    private final ShardOwners owners = new ShardOwners();
+    private final ShardOwners owners;
+    private final ShardOrders orders = new ShardOrders();
+    private final StrategyCalls calls;
     private final LostStops lostStops = new LostStops();
     private long reportedFeePpm = NOT_REPORTED;
     private final ShardBackstops backstops = new ShardBackstops();
     private int inDoubt;
     private int reduceOnlyOrders;
 
-    public Shard(int shardId, Account account, Book book, PositionSide side, ShardAccounts accounts, RiskScope scope) {
+    public Shard(
+            int shardId,
+            Account account,
+            Book book,
+            PositionSide side,
+            ShardAccounts accounts,
+            RiskScope scope,
+            Levels levels,
+            StrategyCalls calls) {
         this.shardId = shardId;
         this.account = account;
         this.book = book;
         this.side = side;
         this.accounts = accounts;
         this.scope = scope;
+        this.calls = calls;
+        owners = new ShardOwners(this, levels);
     }
 
     public int shardId() {
@@ -89,11 +103,22 @@ public final class Shard {
         return account.environment() == VenueEnvironment.LIVE && book.origin() != MarketOrigin.EXCHANGE;
     }
 
+    /** The net position of all owners. In a strategy jar, this call is redirected to {@link #ownPosition}. */
     public Position position() {
         return accounts.position();
     }
 
-    /** The portfolio strategies that trade it. */
+    /** The position of the strategy whose code is running. */
+    public Position ownPosition() {
+        return calls.running() == StrategyCalls.NONE
+                ? position()
+                : owners.get(calls.running()).view();
+    }
+
+    public ShardOrders orders() {
+        return orders;
+    }
+
     public ShardOwners owners() {
         return owners;
     }

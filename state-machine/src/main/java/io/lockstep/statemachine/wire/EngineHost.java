@@ -5,6 +5,8 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.exit.OwnerExits;
+import io.lockstep.statemachine.engine.legacy.LegacyExits;
 import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Quarantine;
@@ -50,7 +52,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
         this.guard = guard;
         this.checkpointListener = checkpointListener;
         out = new OutputEncoder(chain, sink);
-        engine = new Engine(out, strategies);
+        engine = new Engine(out, strategies, LegacyExits::create, OwnerExits::create);
         state = engine.state();
         dispatcher = new InputDispatcher(engine, this, state, out);
     }

@@ -5,6 +5,7 @@ import io.lockstep.codecs.snapshot.LostStopRowEncoder;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 
 /** The snapshot rows of the stops that open positions have lost. */
 final class LostStopTable {
@@ -14,8 +15,8 @@ final class LostStopTable {
         for (int shardId = 0; shardId < shards.end(); shardId++) {
             final Shard shard = shards.find(shardId);
             if (shard != null) {
-                for (int id = 0; id < shard.owners().end(); id++) {
-                    write(rows, shard, id);
+                for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+                    write(rows, shard, owner.id());
                 }
                 write(rows, shard, SyntheticOrder.NO_STRATEGY);
             }
@@ -34,6 +35,7 @@ final class LostStopTable {
 
     /** @return the row's length */
     static int read(LostStopRowDecoder row, Slots<Shard> shards) {
+        shards.get(row.shardId()).owners().get(row.strategyId()); // a strategy that has left the shard
         shards.get(row.shardId()).lostStops().put(row.strategyId(), row.signedTicks());
         return row.encodedLength();
     }

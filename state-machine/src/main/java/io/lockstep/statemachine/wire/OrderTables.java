@@ -17,9 +17,12 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderEdits;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.RequestState;
 import io.lockstep.statemachine.engine.order.ShardBackstops;
 import io.lockstep.statemachine.engine.order.Side;
@@ -40,6 +43,8 @@ final class OrderTables {
     private static final int SENT_REDUCE_ONLY = 4;
     private static final int EXIT_SHIFT = 3;
     private static final int EXIT_MASK = 3;
+    private static final int ROLE_SHIFT = 5;
+    private static final OrderRole[] ROLES = OrderRole.values();
 
     /** Writes them. */
     static final class Writer {
@@ -84,6 +89,7 @@ final class OrderTables {
                 list(order);
                 attempt(order.attempt());
                 rows.done(orderRow);
+                OwnerTables.write(rows, order);
             }
         }
 
@@ -130,6 +136,7 @@ final class OrderTables {
                     .hasExpired((short) ((order.hasExpired() ? EXPIRED : 0)
                             | (order.closesShareOnly() ? SHARE_ONLY : 0)
                             | (ExitKind.encode(order.terms().continuedExit()) << EXIT_SHIFT)
+                            | (order.role().ordinal() << ROLE_SHIFT)
                             | (order.attempt().isReduceOnly() ? SENT_REDUCE_ONLY : 0)))
                     .extremeTicks(order.extremeTicks())
                     .slicesLeft(order.slicesLeft())
@@ -175,24 +182,29 @@ final class OrderTables {
     static int readOrder(OrderRowDecoder row, EngineState state) {
         final SyntheticOrder order = state.orders().add(row.orderId());
         readTerms(row, order.terms());
-        order.restoreProgress(
+        OrderEdits.restoreProgress(
+                order,
                 row.filledLots(),
                 require(OrderState.values(), row.stateRaw()),
                 require(RejectReason.values(), row.reason() + 1),
                 row.retriesLeft());
-        order.restoreGoal(
-                require(SyntheticOrder.Goal.values(), row.goalRaw()), row.newPriceTicks(), row.newQuantityLots());
-        order.restoreList(
-                require(ListKind.values(), row.listKindRaw()), row.partnerId(), row.parentId(), row.childId());
-        order.restoreWaiting(
+        OrderEdits.restoreGoal(
+                order,
+                require(SyntheticOrder.Goal.values(), row.goalRaw()),
+                row.newPriceTicks(),
+                row.newQuantityLots());
+        order.link(require(ListKind.values(), row.listKindRaw()), row.partnerId(), row.parentId(), row.childId());
+        OrderEdits.restoreWaiting(
+                order,
                 row.isHeld() != 0,
                 row.isTriggered() != 0,
                 (row.hasExpired() & EXPIRED) != 0,
                 row.extremeTicks(),
                 row.slicesLeft());
+        order.purpose().set(ROLES[row.hasExpired() >> ROLE_SHIFT], Purpose.SENDER, 0);
         order.restoreClosesShareOnly((row.hasExpired() & SHARE_ONLY) != 0);
         order.terms().setContinuedExit(ExitKind.decode((row.hasExpired() >> EXIT_SHIFT) & EXIT_MASK));
-        order.restoreTimers(row.expiryTimerId(), row.sliceTimerId());
+        OrderEdits.restoreTimers(order, row.expiryTimerId(), row.sliceTimerId());
         order.restoreRetryUntil(Math.max(0, row.retryUntilNs())); // negative in a snapshot without the field
         readAttempt(row, order.attempt());
         final Shard owner = latest(state.shards().find(row.shardId()));

@@ -61,11 +61,7 @@ final class ScopeTables {
                     .day(scope.day())
                     .dayStartUnits(scope.dayStartUnits())
                     .peakUnits(scope.peakUnits());
-            // Builds before level 8 cannot read a longer list.
-            final int count = scope.limits().has(RiskLimit.CLOSE_ON_LOSS)
-                            || scope.limits().has(RiskLimit.BACKSTOP_PPM)
-                    ? LIMITS.length
-                    : RiskLimit.CLOSE_ON_LOSS.ordinal();
+            final int count = storedLimits(scope);
             final ScopeRowEncoder.LimitsEncoder limits = row.limitsCount(count);
             for (int i = 0; i < count; i++) {
                 limits.next().value(scope.limits().of(LIMITS[i]));
@@ -193,4 +189,14 @@ final class ScopeTables {
     }
 
     private ScopeTables() {}
+
+    /** An older build cannot read a longer list than it knows. */
+    private static int storedLimits(RiskScope scope) {
+        if (scope.limits().has(RiskLimit.BACKSTOP_OWNERS)) {
+            return LIMITS.length;
+        }
+        final boolean needsLevel8 =
+                scope.limits().has(RiskLimit.CLOSE_ON_LOSS) || scope.limits().has(RiskLimit.BACKSTOP_PPM);
+        return (needsLevel8 ? RiskLimit.BACKSTOP_OWNERS : RiskLimit.CLOSE_ON_LOSS).ordinal();
+    }
 }

@@ -28,8 +28,10 @@ import io.lockstep.codecs.snapshot.MemberRowDecoder;
 import io.lockstep.codecs.snapshot.MessageHeaderDecoder;
 import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
+import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
+import io.lockstep.codecs.snapshot.OwnerRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioStateRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
@@ -246,6 +248,9 @@ public final class SnapshotReader {
                 OrderTables.readBackstops(wrap(new BackstopRowDecoder(), buffer, at), state);
             case LostStopRowDecoder.TEMPLATE_ID ->
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
+            case OwnerRowDecoder.TEMPLATE_ID -> OwnerTables.read(wrap(new OwnerRowDecoder(), buffer, at), state);
+            case OrderPurposeRowDecoder.TEMPLATE_ID ->
+                OwnerTables.read(wrap(new OrderPurposeRowDecoder(), buffer, at), state);
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);

@@ -69,6 +69,7 @@ public final class SnapshotWriter {
         DeploymentTables.write(writer.rows, state.deployments());
         BudgetTable.write(writer.rows, state.scopes().budget());
         SpotFundsTable.write(writer.rows, state.shards());
+        OwnerTables.write(writer.rows, state.shards());
         LostStopTable.write(writer.rows, state.shards());
         writer.rows.end();
     }

@@ -64,7 +64,7 @@ final class OrderPreview {
                 shard, SyntheticOrder.NO_STRATEGY, order.terms(), order.terms().quantityLots());
         if ((reason == RejectReason.REDUCE_ONLY || reason == RejectReason.BALANCE)
                 && risk.exitRules().apply()
-                && displacesOrders(shard, order.terms())) {
+                && displacesOrders(risk, shard, order.terms())) {
             seen.removeIf(step -> !step.passed());
             return RejectReason.NONE;
         }
@@ -72,11 +72,12 @@ final class OrderPreview {
     }
 
     /** Whether it is an exit that takes its quantity from the open orders that reserve the position. */
-    private static boolean displacesOrders(Shard shard, OrderTerms terms) {
+    private static boolean displacesOrders(RiskEngine risk, Shard shard, OrderTerms terms) {
         return ExitRules.isUrgent(terms)
                 && (terms.type().isTriggered() || terms.isReduceOnly())
                 && shard.exposure().workingLots(terms.side()) > 0
-                && terms.quantityLots() <= shard.owners().closableLots(shard, SyntheticOrder.NO_STRATEGY, terms.side());
+                && terms.quantityLots()
+                        <= risk.exitRules().classifier().closableLots(shard, SyntheticOrder.NO_STRATEGY, terms);
     }
 
     /** The value and the limit of the check that rejects the order now; empty if it is no longer rejected for this reason. */
@@ -141,7 +142,8 @@ final class OrderPreview {
                 new Portfolio(state),
                 new Margins(state),
                 state.levels(),
-                state.recovery());
+                state.recovery(),
+                state.exits());
     }
 
     /** Empty where the number is only a yes or no. */

@@ -7,6 +7,8 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns what happened into postings. Each method books all of it, tells it and returns true, or leaves the ledger as it
@@ -20,6 +22,7 @@ public final class Bookkeeper {
 
     private final Ledger ledger;
     private final Levels levels;
+    private final ExitPolicies policies;
     private final Outputs out;
     private final PostingGroup group = new PostingGroup();
 
@@ -28,7 +31,8 @@ public final class Bookkeeper {
 
     private long costUnits;
 
-    public Bookkeeper(Ledger ledger, Levels levels, Outputs out) {
+    public Bookkeeper(Ledger ledger, Levels levels, ExitPolicies policies, Outputs out) {
+        this.policies = policies;
         this.levels = levels;
         this.ledger = ledger;
         this.out = out;
@@ -39,10 +43,17 @@ public final class Bookkeeper {
      * at the trade's own price to pay the fee, so that the position is what is really there.
      *
      * @param signedLots negative was sold
+     * @param unownedUnits the coins of a spot sale that belong to no position, and are exchanged as capital
      * @param feeUnits negative is a rebate
      */
     public boolean bookFill(
-            Shard shard, long signedLots, long priceTicks, long feeUnits, int feeAssetId, long tradeId) {
+            Shard shard,
+            long signedLots,
+            long unownedUnits,
+            long priceTicks,
+            long feeUnits,
+            int feeAssetId,
+            long tradeId) {
         final ShardAccounts accounts = shard.accounts();
         final Instrument instrument = shard.instrument();
         final int accountId = shard.account().accountId();
@@ -50,11 +61,17 @@ public final class Bookkeeper {
         heldUnits = accounts.position().units();
         costUnits = accounts.position().costUnits();
 
-        exchange(accounts, instrument, priceTicks, Money.multiply(signedLots, instrument.unitsPerLot()), false);
+        final long units = Money.sum(Money.multiply(signedLots, instrument.unitsPerLot()), unownedUnits);
+        exchange(accounts, instrument, priceTicks, units, false);
+        if (unownedUnits > 0) {
+            exchangeCapital(shard, priceTicks, -unownedUnits);
+        }
         if (feeUnits == 0) {
             return post(shard);
         }
-        if (instrument.kind().isSpot() && feeAssetId == instrument.quantityAssetId()) {
+        if (units == 0) {
+            group.move(ledger.account(LedgerKind.WALLET, accountId, feeAssetId), capital(shard, feeAssetId), feeUnits);
+        } else if (instrument.kind().isSpot() && feeAssetId == instrument.quantityAssetId()) {
             exchange(accounts, instrument, priceTicks, -feeUnits, true);
         } else if (feeAssetId == instrument.settleAssetId()) {
             group.move(accounts.wallet, accounts.fees, feeUnits);
@@ -65,6 +82,30 @@ public final class Bookkeeper {
                     feeUnits);
         }
         return post(shard);
+    }
+
+    /** Takes coins out of a spot position at a price, or with a negative quantity puts them in. The wallets do not change. */
+    public boolean bookWriteOff(Shard shard, long units, long priceTicks) {
+        group.begin(shard.account().accountId(), PostingReason.ADJUSTMENT, 0);
+        heldUnits = shard.position().units();
+        costUnits = shard.position().costUnits();
+        exchange(shard.accounts(), shard.instrument(), priceTicks, -units, false);
+        exchangeCapital(shard, priceTicks, units);
+        group.dropZeroes();
+        return post(shard);
+    }
+
+    private void exchangeCapital(Shard shard, long priceTicks, long boughtUnits) {
+        final Instrument instrument = shard.instrument();
+        group.move(capital(shard, instrument.quantityAssetId()), shard.accounts().heldQuantity, boughtUnits);
+        group.move(
+                shard.accounts().wallet,
+                capital(shard, instrument.settleAssetId()),
+                instrument.valueUnits(priceTicks, boughtUnits));
+    }
+
+    private @Nullable LedgerAccount capital(Shard shard, int assetId) {
+        return ledger.account(LedgerKind.CAPITAL, shard.account().accountId(), assetId);
     }
 
     /** Funding of a position, in its settlement asset; negative was paid. */
@@ -209,6 +250,12 @@ public final class Bookkeeper {
         // From here on the booking must succeed.
         group.post();
         out.posted(group);
+        for (int i = 0; i < group.size(); i++) {
+            final Shard[] holders = group.account(i).spotShards;
+            for (int at = 0; at < holders.length && group.amountUnits(i) < 0; at++) {
+                policies.current().trades().onCoinsLeft(holders[at]);
+            }
+        }
         return true;
     }
 }

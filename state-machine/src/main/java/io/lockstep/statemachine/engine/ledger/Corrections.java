@@ -5,7 +5,6 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.OrderDesk;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
 
@@ -69,17 +68,15 @@ public final class Corrections {
         }
         final ShardAccounts accounts = shard.accounts();
         final long unitsBefore = shard.position().units();
-        final long netBefore = shard.position().lots();
-        final long sharedBefore = shard.owners().sharedLots(shard);
+
         final long walletBefore = accounts.wallet.lowUnits();
         if (!bookkeeper.bookPositionAdjustment(shard, by.amount(), by.priceTicks(), changeId)) {
             return RejectReason.CAPACITY;
         }
-        shard.owners().onTrade(shard, SyntheticOrder.NO_STRATEGY, by.priceTicks(), unitsBefore, 0, null);
+
         accounts.heldQuantity.comparison().corrected(by.amountUnits());
         accounts.wallet.comparison().corrected(accounts.wallet.lowUnits() - walletBefore);
-        out.positionChanged(shard);
-        desk.endExits(shard, netBefore, sharedBefore);
+        desk.policy().trades().onCorrection(shard, by.priceTicks(), unitsBefore);
         return RejectReason.NONE;
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.ledger;
 
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ public final class LedgerAccount {
     long balanceUnits;
     /** A wallet's locked funds: see {@link ShardAccounts#lockedUnits}. */
     long lockedUnits;
+
+    /** The spot shards whose positions are held in this wallet, by id. */
+    Shard[] spotShards = new Shard[0];
 
     private long wraps;
     private boolean opened;

@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
  * A shard's position and PnL, read from its ledger accounts. The average price is {@code costUnits / units}; storing the cost avoids
  * rounding errors.
  */
-public final class Position {
+public class Position {
     private final LedgerAccount quantity;
     private final LedgerAccount cost;
     private final LedgerAccount realised;
@@ -32,9 +32,14 @@ public final class Position {
         refresh();
     }
 
+    /** For a view of one owner's part. */
+    protected Position(Position whole) {
+        this(whole.quantity, whole.cost, whole.realised, whole.fees, whole.funding, whole.unitsPerLot);
+    }
+
     /** To be called when its accounts have changed. */
-    public void refresh() {
-        lots = units() / unitsPerLot;
+    public final void refresh() {
+        lots = -quantity.balanceUnits / unitsPerLot;
     }
 
     /** Whole lots; negative if short. A fraction that a fee in the base asset leaves is not counted. */

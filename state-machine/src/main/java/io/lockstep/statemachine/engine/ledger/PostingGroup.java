@@ -53,6 +53,17 @@ public final class PostingGroup {
         }
     }
 
+    /** Leaves out the accounts whose amounts cancel out. */
+    void dropZeroes() {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            accounts[kept] = accounts[i];
+            amounts[kept] = amounts[i];
+            kept += amounts[i] == 0 ? 0 : 1;
+        }
+        size = kept;
+    }
+
     /** Whether every account was there and every number fits; what a balance passes through on its way does not matter. */
     boolean isPossible(boolean mayWalletsWrap) {
         boolean fits = !impossible;

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.ledger;
 
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import org.jspecify.annotations.Nullable;
 
@@ -94,5 +95,28 @@ public final class ShardAccounts {
 
     public void setLockedUnits(long units) {
         wallet.lockedUnits = units;
+    }
+
+    /** To be called once, for a spot shard. */
+    public void joinWallet(Shard shard) {
+        final Shard[] old = heldQuantity.spotShards;
+        final Shard[] all = new Shard[old.length + 1];
+        int at = 0;
+        while (at < old.length && old[at].shardId() < shard.shardId()) {
+            at++;
+        }
+        System.arraycopy(old, 0, all, 0, at);
+        System.arraycopy(old, at, all, at + 1, old.length - at);
+        all[at] = shard;
+        heldQuantity.spotShards = all;
+    }
+
+    /** The number of the account's spot shards with the same base asset, including this one. */
+    public int walletShardCount() {
+        return heldQuantity.spotShards.length;
+    }
+
+    public Shard walletShard(int index) {
+        return heldQuantity.spotShards[index];
     }
 }

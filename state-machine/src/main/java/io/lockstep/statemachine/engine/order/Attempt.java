@@ -131,7 +131,7 @@ public final class Attempt {
         venueCode = newVenueCode;
     }
 
-    boolean isWorthRetrying() {
+    public boolean isWorthRetrying() {
         return state == OrderState.EXPIRED || state == OrderState.NOT_SENT;
     }
 

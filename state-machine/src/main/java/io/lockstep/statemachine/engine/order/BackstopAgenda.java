@@ -8,26 +8,26 @@ import org.jspecify.annotations.Nullable;
 public final class BackstopAgenda {
     private final SyntheticOrders orders;
     private final RiskScopes scopes;
-    private final BackstopPlan plan;
+    private final ExitPolicies policies;
     private @Nullable Shard firstDue;
 
-    BackstopAgenda(SyntheticOrders orders, RiskScopes scopes) {
+    BackstopAgenda(SyntheticOrders orders, RiskScopes scopes, ExitPolicies policies) {
         this.orders = orders;
         this.scopes = scopes;
-        plan = new BackstopPlan(orders, scopes);
+        this.policies = policies;
     }
 
-    void onOrder(SyntheticOrder order) {
+    public void onOrder(SyntheticOrder order) {
         if (order.shard().backstops().isWatched() || needsBackstop(order)) {
             add(order.shard());
         }
     }
 
     private boolean needsBackstop(SyntheticOrder order) {
-        return order.terms.type.isStop() && scopes.backstopPpm(order.shard(), order.strategyId) > 0;
+        return order.isStop() && scopes.backstopPpm(order.shard(), order.ownerId()) > 0;
     }
 
-    void onTrade(Shard shard) {
+    public void onTrade(Shard shard) {
         if (shard.backstops().isWatched()) {
             add(shard);
         }
@@ -40,7 +40,7 @@ public final class BackstopAgenda {
         }
     }
 
-    void add(Shard shard) {
+    public void add(Shard shard) {
         final ShardBackstops state = shard.backstops();
         if (!state.isDue) {
             state.isDue = true;
@@ -61,12 +61,13 @@ public final class BackstopAgenda {
 
     /** The result is valid until the next call, or until an ordinary order changes. */
     BackstopPlan plan(Shard shard) {
+        final BackstopPlan plan = policies.current().backstops().plan();
         plan.compute(shard);
         return plan;
     }
 
     /** The price of the stop that an owner's backstop follows. */
-    long stopTicks(Shard shard, int ownerId, Side side, long triggerTicks) {
+    public long stopTicks(Shard shard, int ownerId, Side side, long triggerTicks) {
         return BackstopPlan.stopTicks(shard, side, triggerTicks, scopes.backstopPpm(shard, ownerId));
     }
 
@@ -76,12 +77,12 @@ public final class BackstopAgenda {
     }
 
     /**
-     * Turns a target into a take-profit at the same price, if resting would conflict with its partner's backstop. On spot it would lock
+     * Turns a target into a take-profit at the same price, if its partner has a backstop. On spot, resting would lock
      * the coins. On a derivative that a portfolio trades too, both could fill, and the second would close the portfolio's position.
      */
-    void keepTargetInEngine(SyntheticOrder last) {
+    public void keepTargetInEngine(SyntheticOrder last) {
         final SyntheticOrder partner = last.partnerId == SyntheticOrder.NONE ? null : orders.findOpen(last.partnerId);
-        if (partner == null || partner.terms.side != last.terms.side || !conflictsWithBackstop(last)) {
+        if (partner == null || partner.terms.side != last.terms.side) {
             return;
         }
         final SyntheticOrder target = last.terms.type.isStop() ? partner : last;
@@ -94,14 +95,5 @@ public final class BackstopAgenda {
             terms.postOnly = false;
             target.triggered = false;
         }
-    }
-
-    private static boolean conflictsWithBackstop(SyntheticOrder exit) {
-        final Shard shard = exit.shard();
-        return shard.instrument().kind().isSpot()
-                ? exit.terms.side == Side.SELL
-                : shard.owners().count() > 0
-                        && (exit.terms.reduceOnly
-                                || exit.terms.side.sign() * shard.owners().sharedLots(shard) < 0);
     }
 }

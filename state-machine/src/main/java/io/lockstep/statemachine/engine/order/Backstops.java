@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the stop orders at the venue in line with their {@link BackstopPlan}. A shard is reviewed after each input that changes its orders
- * or position, and once a second for trailing stops and retries. Each review decides from the current state alone.
+ * or position, and once a second while a stop trails or a request is pending. Each review decides from the current state alone.
  */
 public final class Backstops {
     private static final long SECOND_NS = 1_000_000_000L;
@@ -74,7 +74,7 @@ public final class Backstops {
         for (int i = 0; i < plan.coverCount() && !isPaused && !plan.isClosing(); i++) {
             maintain(shard, plan, plan.cover(i), ageNs);
         }
-        if (state.timerId == Timers.NONE && (plan.coverCount() > 0 || state.first() != null)) {
+        if (state.timerId == Timers.NONE && plan.needsTimer(shard)) {
             state.timerId = timers.schedule(clock.nowNs() + SECOND_NS, TimerKind.BACKSTOP_REVIEW, shard.shardId());
         }
     }
@@ -82,7 +82,7 @@ public final class Backstops {
     /** A backstop stays until its successor is confirmed, unless it could sell more than its owner's part. */
     private static boolean isObsolete(SyntheticOrder backstop, BackstopPlan plan) {
         final long wantedLots = plan.wantedLots(backstop);
-        final SyntheticOrder successor = find(backstop.next, backstop.strategyId, backstop.terms.side);
+        final SyntheticOrder successor = find(backstop.next, backstop.ownerId(), backstop.terms.side);
         final boolean hasSuccessor = successor != null && successor.goal != SyntheticOrder.Goal.CANCEL;
         return plan.mayOverlap(backstop.shard(), wantedLots)
                 ? successor != null && hasSuccessor && successor.state.isOnBook()
@@ -92,7 +92,7 @@ public final class Backstops {
     private void maintain(Shard shard, BackstopPlan plan, BackstopPlan.Cover cover, long ageNs) {
         final Side side = plan.side();
         final long ticks = plan.triggerTicks(shard, cover);
-        if (!isPlaceable(shard, side, cover.lots, ticks)) {
+        if (cover.isPaused || !isPlaceable(shard, side, cover.lots, ticks)) {
             return;
         }
         final SyntheticOrder current = find(shard.backstops().first(), cover.ownerId, side);
@@ -144,7 +144,7 @@ public final class Backstops {
 
     private static @Nullable SyntheticOrder find(@Nullable SyntheticOrder from, int ownerId, Side side) {
         SyntheticOrder backstop = from;
-        while (backstop != null && (backstop.strategyId != ownerId || backstop.terms.side != side)) {
+        while (backstop != null && (backstop.ownerId() != ownerId || backstop.terms.side != side)) {
             backstop = backstop.next;
         }
         return backstop;

@@ -56,7 +56,7 @@ public final class DeferredAttempts {
         return order.attempt.venueCode != 0
                 || order.goal != SyntheticOrder.Goal.FILL
                 || !shard.account().isLeased()
-                || PositionExits.exceedsPosition(order)
+                || rules.policies().current().backstops().isOutOfDate(order)
                 || (rules.areSuspended(shard, order.strategyId)
                         && !ExitRules.isOperatorClose(order.shard(), order.strategyId, order.terms));
     }

@@ -5,6 +5,14 @@ public interface ExecutionReport {
     /** The venue code of a fill whose price or quantity is finer than the instrument's ticks or lots. */
     int UNREPRESENTABLE = 1_000;
 
+    /** The value of {@link #ownerId} if the client order id names no owner. */
+    int UNKNOWN_OWNER = -1;
+
+    /** The owner that the client order id names. */
+    default int ownerId() {
+        return UNKNOWN_OWNER;
+    }
+
     int shardId();
 
     /** The reporter's lease. */

@@ -16,7 +16,6 @@ import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.outbox.OutboxKind;
-import io.lockstep.statemachine.engine.portfolio.RecoveredFills;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
@@ -36,8 +35,7 @@ public final class Executions implements Leases.Listener {
     private final Outputs out;
     private final OrderListener listener;
     private final Levels levels;
-    private final RecoveredFills recovered;
-    private final RecoveredStops recoveredStops;
+    private final Trade trade = new Trade();
     private final BackstopOrders backstops;
 
     public Executions(
@@ -50,7 +48,6 @@ public final class Executions implements Leases.Listener {
             Outputs out,
             StrategyRuntime strategies,
             BackstopOrders backstops,
-            RecoveredFills recovered,
             Levels levels) {
         this.backstops = backstops;
         this.limits = limits;
@@ -61,8 +58,7 @@ public final class Executions implements Leases.Listener {
         this.supervision = supervision;
         this.out = out;
         listener = strategies;
-        this.recovered = recovered;
-        recoveredStops = new RecoveredStops(orders, desk, backstops);
+
         this.levels = levels;
     }
 
@@ -75,7 +71,7 @@ public final class Executions implements Leases.Listener {
             out.anomaly(
                     AnomalyKind.UNKNOWN_OPEN_ORDER, shard.shardId(), report.orderId(), report.venueOrderId(), state);
             if (levels.has(Behaviour.BACKSTOPS)) {
-                recoveredStops.onUnknownOrder(shard, report);
+                desk.policy().backstops().onUnknownOrder(shard, report);
             }
             return RejectReason.NONE;
         }
@@ -149,41 +145,35 @@ public final class Executions implements Leases.Listener {
                 ? shard.instrument().settleAssetId()
                 : assets.idOf(fill.feeAssetHead(), fill.feeAssetTail());
         final long signedLots = side.sign() * fill.quantityLots();
-        final long unitsBefore = shard.position().units();
-        final long netBefore = shard.position().lots();
-        final long sharedBefore = shard.owners().sharedLots(shard);
+        final ExitPolicy.Trades trades = desk.policy().trades();
+        trade.unitsBefore = shard.position().units();
         final long feesBefore = shard.position().feesUnits();
         final boolean isCountable = order == null || Money.add(order.filledLots, fill.quantityLots()) != Money.OVERFLOW;
         if (!isCountable
                 || !bookkeeper.bookFill(
-                        shard, signedLots, fill.priceTicks(), fill.feeUnits(), feeAssetId, fill.tradeId())) {
+                        shard,
+                        signedLots,
+                        trades.unownedUnits(shard, order, fill),
+                        fill.priceTicks(),
+                        fill.feeUnits(),
+                        feeAssetId,
+                        fill.tradeId())) {
             anomaly(AnomalyKind.POSITION_OVERFLOW, shard, fill, 0);
             supervision.halt(shard, StateCause.LEDGER_FULL);
             return RejectReason.CAPACITY;
         }
 
         // From here on the fill must succeed.
-        final boolean isLate = remember(shard, fill);
-        recovered.checkReusedId(shard, fill);
-        final long feeUnits = shard.position().feesUnits() - feesBefore;
-        final int ownerId = order == null
-                ? recovered.attribute(
-                        shard, fill, sharedBefore, shard.position().units() - unitsBefore, feeUnits, feeAssetId)
-                : order.strategyId;
-        shard.owners()
-                .onTrade(
-                        shard,
-                        ownerId,
-                        fill.priceTicks(),
-                        unitsBefore,
-                        feeUnits,
-                        levels.has(Behaviour.PROTECTED_POSITIONS) ? order : null);
-        bookkeeper.rememberFill(shard, signedLots, fill, isLate);
+        trade.isLate = remember(shard, fill);
+        trade.priceTicks = fill.priceTicks();
+        trade.feeUnits = shard.position().feesUnits() - feesBefore;
+        trade.feeAssetId = feeAssetId;
+        trades.attribute(shard, order, fill, trade);
+        bookkeeper.rememberFill(shard, signedLots, fill, trade.isLate);
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);
         onBooked(shard, order, fill);
-        desk.trimReduceOnly(shard);
-        desk.endExits(shard, netBefore, sharedBefore);
+        trades.afterFill(shard);
         if (order == null && levels.has(Behaviour.RECOVERED_OWNERS)) {
             expireReusedAttempt(shard, fill);
         }
@@ -286,9 +276,9 @@ public final class Executions implements Leases.Listener {
         }
         listener.onFill(order, fill.priceTicks(), fill.quantityLots());
         if (order.isBackstop()) {
-            backstops.onFill(order, fill.quantityLots());
+            desk.policy().backstops().onFill(order, fill.quantityLots());
         } else {
-            desk.worker().lists().onFill(order, fill.quantityLots());
+            desk.policy().trades().onFill(order, fill.quantityLots());
         }
         if (fill.attempt() < attempt.number) {
             goOn(order);
@@ -321,7 +311,7 @@ public final class Executions implements Leases.Listener {
             out.attemptChanged(order);
         }
         final Shard shard = order.shard();
-        final boolean releasesExit = next.isFinal() && Brackets.isExit(order);
+        final boolean releasesExit = next.isFinal() && order.listKind == ListKind.BRACKET && !order.isEntry();
         if (order.isBackstop() && !order.isEnded()) {
             backstops.onAttempt(order, event);
         } else if (event == ExecutionKind.CANCEL_REJECTED && !order.isEnded()) {
@@ -330,7 +320,7 @@ public final class Executions implements Leases.Listener {
             goOn(order);
         }
         if (releasesExit) {
-            desk.closingOrders().onExitReleased(shard);
+            desk.worker().rules().onExitReleased(shard);
         }
     }
 

@@ -82,7 +82,8 @@ final class OrderChecks {
         final Shard shard = stop.shard();
         return ExitRules.isUrgent(stop.terms())
                 && !risk.exitRules().areSuspended(shard, stop.strategyId())
-                && stop.quantityLots() <= shard.owners().closableLots(shard, stop.strategyId(), stop.side());
+                && stop.quantityLots()
+                        <= risk.exitRules().classifier().closableLots(shard, stop.strategyId(), stop.terms());
     }
 
     /** What can be said of an order that is not sent yet. */

@@ -5,7 +5,6 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Outbox;
@@ -34,7 +33,7 @@ public final class OrderDesk {
     private final EngineClock clock;
     private final OrderChecks checks;
     private final OrderWorker worker;
-    private final ClosingOrders closingOrders;
+
     private final Levels levels;
     private final SyntheticOrder[] opened = new SyntheticOrder[MOST_LEGS];
 
@@ -59,18 +58,18 @@ public final class OrderDesk {
         this.levels = levels;
         checks = new OrderChecks(clock, risk, levels);
         worker = new OrderWorker(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, listener, levels);
-        closingOrders = new ClosingOrders(orders, worker, levels);
     }
 
-    ClosingOrders closingOrders() {
-        return closingOrders;
+    /** The exit rules of the current behaviour level. */
+    public ExitPolicy policy() {
+        return risk.exitRules().policies().current();
     }
 
     public BackstopAgenda backstopAgenda() {
         return worker.backstops;
     }
 
-    OrderWorker worker() {
+    public OrderWorker worker() {
         return worker;
     }
 
@@ -89,22 +88,17 @@ public final class OrderDesk {
         if (!orders.hasRoom(count) || !timers.hasRoom(count * TIMERS_PER_ORDER)) {
             return RejectReason.CAPACITY;
         }
+        final ExitPolicy.Admission admission = policy().admission();
         RejectReason reason = checks.checkList(kind, legs, count);
-        reason = reason == RejectReason.NONE ? worker.guard.check(kind, legs) : reason;
+        reason = reason == RejectReason.NONE ? admission.admit(kind, legs, count, isFirstHeld) : reason;
         for (int leg = 0; reason == RejectReason.NONE && leg < count; leg++) {
             reason = checks.check(legs[leg], isFirstHeld || isHeld(kind, leg));
         }
+        reason = reason == RejectReason.NONE ? admission.checkRoom(kind, legs) : reason;
         if (reason != RejectReason.NONE) {
             return reason;
         }
 
-        if (worker.lists().displacement.isReserved(legs[0].shard(), legs[0].terms())) {
-            return RejectReason.REDUCING;
-        }
-        if (levels.has(Behaviour.PROTECTED_POSITIONS)
-                && worker.lists().displacement.oversellsShare(legs[0])) {
-            return legs[0].shard().instrument().kind().isSpot() ? RejectReason.BALANCE : RejectReason.REDUCE_ONLY;
-        }
         // From here on the orders must succeed.
         for (int leg = 0; leg < count; leg++) {
             opened[leg] = orders.add(legs[leg].orderId());
@@ -112,9 +106,9 @@ public final class OrderDesk {
             remember(opened[leg]);
         }
         link(kind, count);
-        worker.backstops.keepTargetInEngine(opened[count - 1]);
+        admission.onAccepted(opened, legs, count);
         for (int leg = 0; leg < count; leg++) {
-            worker.guard.bind(opened[leg], legs, leg);
+
             worker.begin(opened[leg], isFirstHeld || isHeld(kind, leg));
         }
         return RejectReason.NONE;
@@ -125,7 +119,7 @@ public final class OrderDesk {
         order.shard().recentOrders().add(print, clock.nowNs());
     }
 
-    private static boolean isHeld(ListKind kind, int leg) {
+    public static boolean isHeld(ListKind kind, int leg) {
         return leg > 0 && (kind == ListKind.OTO || kind == ListKind.BRACKET);
     }
 
@@ -169,6 +163,10 @@ public final class OrderDesk {
                 ? checks.checkShape(order.shard(), order.strategyId, order.terms, priceTicks, newLeaves)
                 : risk.checkReplace(order, priceTicks, newLeaves);
         if (reason == RejectReason.NONE) {
+            final long extraLots = order.purpose().extraLots();
+            if (extraLots > 0) {
+                order.purpose().setExtraLots(Math.max(0, extraLots + quantityLots - order.wantedLots()));
+            }
             worker.replace(order, priceTicks, quantityLots);
         }
         return reason;
@@ -243,6 +241,15 @@ public final class OrderDesk {
         worker.trigger(order);
     }
 
+    /** Makes an order that has not triggered wait for another kind of price. */
+    public void setTriggerBy(SyntheticOrder order, TriggerBy by) {
+        triggers.remove(order);
+        order.terms.triggerBy = by;
+        if (order.isArmed()) {
+            triggers.add(order);
+        }
+    }
+
     /** Gives a waiting trailing stop a distance, and the best price so far; 0 if there is none yet. */
     public void trail(SyntheticOrder order, long trailingPpm, long bestTicks) {
         triggers.remove(order);
@@ -260,61 +267,50 @@ public final class OrderDesk {
 
     /** Cancels every open order within a scope; those first that the end of another would bring to life. */
     public void cancelAll(RiskScope scope) {
-        cancelAll(scope, false);
+        cancelAll(scope, _ -> false);
+    }
+
+    /** Selects the orders that stay open. */
+    @FunctionalInterface
+    public interface Kept {
+        boolean includes(SyntheticOrder order);
+    }
+
+    public void cancelAll(RiskScope scope, Kept kept) {
+        cancelAll(scope, kept, true);
+        cancelAll(scope, kept, false);
+    }
+
+    /** An operator's cancellation of everything. Monitoring reports the stops that it removes. */
+    public void cancelWithStops(RiskScope scope) {
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (isWithin(order, scope) && levels.has(Behaviour.VISIBLE_PROTECTION)) {
+                order.shard().lostStops().remember(order);
+            }
+        }
+        cancelAll(scope);
     }
 
     /** Cancels the orders of a halted scope, except for its exits. */
     public void halt(RiskScope scope) {
-        if (levels.has(Behaviour.PROTECTED_POSITIONS)) {
-            worker.lists().exits.onHalt(scope);
-            worker.backstops.addAll();
-        } else {
-            cancelAll(scope);
-        }
-    }
-
-    /** To be called after a trade or a correction, with the lots of the shard and of its shared part before it. */
-    public void endExits(Shard shard, long netBefore, long sharedBefore) {
-        worker.lists().exits.onTrade(shard, netBefore, sharedBefore);
-        worker.backstops.onTrade(shard);
+        policy().commands().onHalt(scope);
     }
 
     /** A strategy acts no more: what it has open is cancelled, but for the stops and targets of a position that it leaves. */
     public void cancelAllOf(int strategyId) {
-        cancelAll(scopes.get(Scope.STRATEGY, strategyId), levels.has(Behaviour.GUARDED_POSITIONS));
-    }
-
-    private void cancelAll(RiskScope scope, boolean isGuarded) {
-        cancelAll(scope, isGuarded, true);
-        cancelAll(scope, isGuarded, false);
+        policy().commands().onStrategyStopped(scopes.get(Scope.STRATEGY, strategyId));
     }
 
     /** One that ends at once may take others of its list with it. */
-    private void cancelAll(RiskScope scope, boolean isGuarded, boolean heldOnly) {
+    private void cancelAll(RiskScope scope, Kept kept, boolean heldOnly) {
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             final SyntheticOrder next = orders.after(order);
-            if (isWithin(order, scope)
-                    && (order.held || !heldOnly)
-                    && !(isGuarded && (guards(order) || worker.lists().exits.outlivesStrategy(order)))) {
+            if (isWithin(order, scope) && (order.held || !heldOnly) && !kept.includes(order)) {
                 cancel(order);
             }
             order = next != null && next.isEnded() ? orders.firstOpen() : next;
         }
-    }
-
-    /** Whether it does nothing but close what there is, at a price that somebody chose for that. */
-    static boolean guards(SyntheticOrder order) {
-        final Shard shard = order.shard();
-        if (shard.owners().isExit(order) || ClosingOrders.isClosing(order)) {
-            return true;
-        }
-        final boolean onlyCloses =
-                order.terms.reduceOnly || shard.instrument().kind().isSpot();
-        final boolean isStop = order.terms.type.isTriggered() && order.terms.algorithm != Algorithm.TWAP && onlyCloses;
-        return (isStop || Brackets.isExit(order))
-                && !order.held
-                && order.terms.side.sign() * shard.position().lots() < 0;
     }
 
     /** Number of an account's attempts within a scope that are, or may be, open at the venue. */
@@ -328,7 +324,7 @@ public final class OrderDesk {
         return count;
     }
 
-    static boolean isWithin(SyntheticOrder order, RiskScope scope) {
+    public static boolean isWithin(SyntheticOrder order, RiskScope scope) {
         return switch (scope.kind()) {
             case TOTAL -> true;
             case ACCOUNT -> order.shard().account().accountId() == scope.id();
@@ -360,26 +356,6 @@ public final class OrderDesk {
         final SyntheticOrder order = orders.findOpen(orderId);
         if (order != null) {
             worker.onSliceTimer(order);
-        }
-    }
-
-    /** The position became smaller: reduce-only orders that ask for more than there is to close, the youngest first. */
-    void trimReduceOnly(Shard shard) {
-        if (shard.reduceOnlyOrders() == 0) {
-            return;
-        }
-        long closable = Math.abs(shard.position().lots());
-        SyntheticOrder order = orders.firstOpen();
-        while (order != null) {
-            final SyntheticOrder next = orders.after(order);
-            if (order.shard() == shard && order.terms.reduceOnly && order.reservedLots > 0) {
-                final long offsetLots = worker.lists().exits.offsetLots(order);
-                final boolean closes =
-                        order.terms.side.sign() * shard.position().lots() < 0;
-                worker.lists().exits.trim(order, Math.max(offsetLots, closes ? closable : 0));
-                closable -= offsetLots > 0 ? 0 : Math.min(closable, order.claimedLots());
-            }
-            order = next != null && next.isEnded() ? orders.firstOpen() : next;
         }
     }
 }

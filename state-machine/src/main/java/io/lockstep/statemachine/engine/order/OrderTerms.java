@@ -25,6 +25,7 @@ public final class OrderTerms {
     int retries;
     long retryWindowNs;
     private @Nullable ExitKind continuedExit;
+    private final Purpose purpose = new Purpose();
 
     /** Resets all other terms to their defaults. */
     public OrderTerms begin(Side newSide, long newQuantityLots) {
@@ -46,6 +47,7 @@ public final class OrderTerms {
         retries = 0;
         retryWindowNs = 0;
         continuedExit = null;
+        purpose.set(OrderRole.UNSPECIFIED, Purpose.SENDER, 0);
         return this;
     }
 
@@ -68,10 +70,11 @@ public final class OrderTerms {
         retries = other.retries;
         retryWindowNs = other.retryWindowNs;
         continuedExit = other.continuedExit;
+        purpose.copyFrom(other.purpose);
     }
 
     /** Moves prices to whole steps, away from the market; a trigger of a stop so that it comes rather sooner. */
-    void moveToSteps(long stepTicks) {
+    public void moveToSteps(long stepTicks) {
         priceTicks = step(priceTicks, stepTicks);
         triggerTicks = step(triggerTicks, stepTicks);
     }
@@ -215,5 +218,10 @@ public final class OrderTerms {
 
     public int retries() {
         return retries;
+    }
+
+    /** The engine sets it when it accepts the order. */
+    public Purpose purpose() {
+        return purpose;
     }
 }

@@ -20,9 +20,7 @@ import io.lockstep.statemachine.engine.time.Timers;
  * Works an open order by attempts: sends the first one when its time has come, and decides after every change of an
  * attempt what comes next. The order, the shard's exposure and the outbox change together.
  */
-final class OrderWorker {
-    private static final long TRY_AGAIN_NS = 1_000_000_000;
-    private static final long DISPLACING_NS = 100_000_000;
+public final class OrderWorker {
 
     private final EngineClock clock;
     private final Limits limits;
@@ -34,11 +32,10 @@ final class OrderWorker {
     private final Outbox outbox;
     private final Outputs out;
     private final OrderListener listener;
-    private final OrderLists lists;
+    private final ExitPolicies policies;
     private final UnsentOrders unsent;
     private final Levels levels;
     final BackstopAgenda backstops;
-    final PortfolioGuard guard;
 
     OrderWorker(
             EngineClock clock,
@@ -63,18 +60,21 @@ final class OrderWorker {
         this.out = out;
         this.listener = listener;
         this.levels = levels;
-        backstops = new BackstopAgenda(orders, scopes);
-        guard = new PortfolioGuard(orders, this, scopes, levels);
-        lists = new OrderLists(orders, this, risk, levels);
+        policies = risk.exitRules().policies();
+        backstops = new BackstopAgenda(orders, scopes, policies);
         unsent = new UnsentOrders(clock, timers, levels, this);
     }
 
-    OrderLists lists() {
-        return lists;
+    ExitPolicy.Attempts rules() {
+        return policies.current().attempts();
+    }
+
+    public UnsentOrders unsent() {
+        return unsent;
     }
 
     /** A new order whose terms were checked: it is held, waits for its price, or is sent. */
-    void begin(SyntheticOrder order, boolean held) {
+    public void begin(SyntheticOrder order, boolean held) {
         order.held = held;
         unsent.onOpened(order);
         order.shard().countReduceOnly(order.terms.reduceOnly ? 1 : 0);
@@ -84,8 +84,10 @@ final class OrderWorker {
         }
         if (held) {
             changed(order);
-        } else if (order.terms.type.isTriggered()) {
+        } else if (!order.triggered) {
             triggers.add(order);
+            changed(order);
+        } else if (order.role().isExit()) {
             changed(order);
         } else {
             firstAttempt(order);
@@ -93,7 +95,7 @@ final class OrderWorker {
     }
 
     /** A held order's turn has come. */
-    void release(SyntheticOrder order) {
+    public void release(SyntheticOrder order) {
         order.held = false;
         if (order.terms.type.isTriggered()) {
             triggers.add(order);
@@ -104,8 +106,8 @@ final class OrderWorker {
     }
 
     /** The price has come that an order waited for, and it waits no longer. */
-    void trigger(SyntheticOrder order) {
-        final boolean waits = lists.mustWaitForPartner(order);
+    public void trigger(SyntheticOrder order) {
+        final boolean waits = rules().waitsOnTrigger(order);
         order.triggered = true;
         if (waits) {
             changed(order);
@@ -115,44 +117,13 @@ final class OrderWorker {
     }
 
     /** What was checked when it was accepted is checked again, because it waited. */
-    void checkAndStart(SyntheticOrder order) {
-        if (lists.exits.retires(order) || guard.cancels(order)) {
-            return;
-        }
-
-        timers.cancel(order.sliceTimerId);
-        order.sliceTimerId = Timers.NONE;
-        if (lists.mustWaitForRoom(order)) {
-            changed(order);
-            return;
-        }
-        final RejectReason reason = lists.awaitsOthers(order) ? RejectReason.REDUCE_ONLY : risk.checkWaiting(order);
-        if (reason != RejectReason.NONE) {
-            refuse(order, reason);
-        } else {
-            order.reason = RejectReason.NONE;
-            firstAttempt(order);
-        }
+    public void checkAndStart(SyntheticOrder order) {
+        rules().start(order);
     }
 
-    /** It may not be sent now. */
-    private void refuse(SyntheticOrder order, RejectReason reason) {
-        if (lists.mayPass(order, reason)) {
-            order.reserve(0);
-            final boolean displaces = lists.displaces(order);
-            tryLater(order, displaces ? RejectReason.REDUCE_ONLY : reason, displaces ? DISPLACING_NS : TRY_AGAIN_NS);
-        } else {
-            lists.exits.onGivenUp(order);
-            end(order, OrderState.CANCELLED, reason);
-        }
-    }
-
-    private void tryLater(SyntheticOrder order, RejectReason reason, long pauseNs) {
+    /** The order reserves nothing until it is started again. */
+    public void setWaiting(SyntheticOrder order, RejectReason reason) {
         order.reserve(0);
-        if (lists.keepsDueStops()) {
-            timers.cancel(order.sliceTimerId); // of its next slice
-        }
-        order.sliceTimerId = timers.schedule(clock.nowNs() + pauseNs, TimerKind.ORDER_SLICE, order.orderId);
         if (order.state != OrderState.WAITING || order.reason != reason) {
             order.state = OrderState.WAITING;
             order.reason = reason;
@@ -160,7 +131,20 @@ final class OrderWorker {
         }
     }
 
-    private void firstAttempt(SyntheticOrder order) {
+    /** An exit gets its timer even if the capacity is used up, because nothing else would retry it. */
+    public void wakeAfter(SyntheticOrder order, long pauseNs) {
+        final long dueNs = clock.nowNs() + pauseNs;
+        order.sliceTimerId = order.role().isExit()
+                ? timers.scheduleBeyondCapacity(dueNs, TimerKind.ORDER_SLICE, order.orderId)
+                : timers.schedule(dueNs, TimerKind.ORDER_SLICE, order.orderId);
+    }
+
+    public void cancelWake(SyntheticOrder order) {
+        timers.cancel(order.sliceTimerId);
+        order.sliceTimerId = Timers.NONE;
+    }
+
+    public void firstAttempt(SyntheticOrder order) {
         if (order.terms.algorithm == Algorithm.TWAP) {
             order.reserve(order.leavesLots());
             slice(order);
@@ -172,7 +156,7 @@ final class OrderWorker {
     /** A slice's time has come, or that of another try. The next one's is set first, so that whatever becomes of this one, the order goes on. */
     void onSliceTimer(SyntheticOrder order) {
         order.sliceTimerId = Timers.NONE;
-        if (order.isReady()) {
+        if (order.isReady() || order.role().isExit()) {
             checkAndStart(order);
         } else if (order.awaitsRetry()) {
             unsent.retry(order);
@@ -202,7 +186,7 @@ final class OrderWorker {
     }
 
     /** Ends an order as soon as its present attempt is off the book. Wanted again, it is asked for again if the venue refused. */
-    void cancel(SyntheticOrder order, RejectReason reason) {
+    public void cancel(SyntheticOrder order, RejectReason reason) {
         if (order.isEnded()) {
             return;
         }
@@ -221,7 +205,7 @@ final class OrderWorker {
     }
 
     /** Gives an order that was checked another price and quantity: at once, or when its attempt is off the book. */
-    void replace(SyntheticOrder order, long priceTicks, long quantityLots) {
+    public void replace(SyntheticOrder order, long priceTicks, long quantityLots) {
         if (order.attempt.state.isFinal()) {
             order.terms.priceTicks = priceTicks;
             order.terms.quantityLots = quantityLots;
@@ -237,7 +221,7 @@ final class OrderWorker {
     }
 
     /** What is wanted of one of a list has changed with the others; nothing, and it ends. */
-    void resize(SyntheticOrder order, long quantityLots) {
+    public void resize(SyntheticOrder order, long quantityLots) {
         if (order.isEnded() || order.goal == SyntheticOrder.Goal.CANCEL) {
             return;
         }
@@ -253,7 +237,7 @@ final class OrderWorker {
     /** The attempt of an open order changed, or more of the order was filled: what comes next. */
     void goOn(SyntheticOrder order) {
         final Attempt attempt = order.attempt;
-        if ((order.isReady() && lists.keepsDueStops()) || order.awaitsRetry()) {
+        if ((order.isReady() && levels.has(Behaviour.DUE_STOPS)) || order.awaitsRetry()) {
             timers.cancel(order.sliceTimerId); // of another try: a fill was told late, and it is decided anew
             order.sliceTimerId = Timers.NONE;
         }
@@ -269,24 +253,15 @@ final class OrderWorker {
             end(order, OrderState.FILLED, RejectReason.NONE);
         } else if (order.goal == SyntheticOrder.Goal.CANCEL) {
             end(order, order.expired ? OrderState.EXPIRED : OrderState.CANCELLED, order.reason);
-        } else if (order.terms.algorithm == Algorithm.TWAP && attempt.state != OrderState.REJECTED) {
+        } else if (isSliced(order) && attempt.state != OrderState.REJECTED) {
             awaitSlice(order);
-        } else if (attempt.state == OrderState.FILLED
-                || (attempt.filledLots > 0 && order.reservedLots > 0 && lists.exits.isResent(order))) {
-            nextAttempt(order); // a part was filled
-        } else if (lists.exits.returnsToBook(order)) {
-            tryLater(order, RejectReason.NONE, TRY_AGAIN_NS);
-        } else if (unsent.mayRetry(order) && !lists.isReliedOn(order)) {
-            unsent.awaitRetry(order);
-        } else if (order.retriesLeft > 0 && attempt.isWorthRetrying()) {
-            order.retriesLeft--;
-            nextAttempt(order);
-        } else if (lists.isTriedAgain(order)) {
-            order.retriesLeft = Math.max(0, order.retriesLeft - 1);
-            tryLater(order, RejectReason.NONE, TRY_AGAIN_NS);
         } else {
-            end(order, attempt.state, unsent.cause(order));
+            rules().onRemainder(order);
         }
+    }
+
+    private static boolean isSliced(SyntheticOrder order) {
+        return order.terms.algorithm == Algorithm.TWAP && !order.role().isExit();
     }
 
     private void awaitSlice(SyntheticOrder order) {
@@ -319,30 +294,14 @@ final class OrderWorker {
         order.terms.quantityLots = order.newQuantityLots;
         if (order.leavesLots() <= 0) {
             end(order, OrderState.FILLED, RejectReason.NONE);
-        } else if (order.terms.algorithm == Algorithm.TWAP) {
+        } else if (isSliced(order)) {
             awaitSlice(order);
         } else {
-            nextAttempt(order);
+            rules().sendRest(order);
         }
     }
 
-    private void nextAttempt(SyntheticOrder order) {
-        if (lists.exits.retires(order) || guard.cancels(order)) {
-            return;
-        }
-
-        final long lots = risk.withSmallRemainder(order, order.nextPart());
-        final RejectReason reason = lists.awaitsShare(order) || lists.exits.exceedsUnreserved(order)
-                ? RejectReason.REDUCE_ONLY
-                : checkAttempt(order, lots);
-        if (reason != RejectReason.NONE) {
-            refuse(order, reason);
-        } else {
-            sendAttempt(order, lots);
-        }
-    }
-
-    private RejectReason checkAttempt(SyntheticOrder order, long lots) {
+    public RejectReason checkAttempt(SyntheticOrder order, long lots) {
         return hasAttemptsLeft(order) ? risk.checkAttempt(order, lots) : RejectReason.ATTEMPTS_EXHAUSTED;
     }
 
@@ -350,21 +309,17 @@ final class OrderWorker {
         return hasAttemptsLeft(order) ? risk.checkRetry(order) : RejectReason.ATTEMPTS_EXHAUSTED;
     }
 
-    private boolean hasAttemptsLeft(SyntheticOrder order) {
+    public boolean hasAttemptsLeft(SyntheticOrder order) {
         return order.attempt.number < limits.of(Limit.ATTEMPTS_PER_ORDER) - (levels.has(Behaviour.BACKSTOPS) ? 1 : 0);
     }
 
-    void sendAttempt(SyntheticOrder order, long lots) {
+    public void sendAttempt(SyntheticOrder order, long lots) {
         final Shard shard = order.shard();
-        final long exitLots = risk.exitPartLots(order, lots);
-        final long sentLots = exitLots > 0 ? exitLots : risk.sentLots(order, lots);
-        if (exitLots > 0) {
-            lists.displacement.cancelCrossing(order);
-        }
+        final long sentLots = rules().prepare(order, lots);
         unsent.beforeAttempt(order);
         order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, sentLots);
         order.state = OrderState.PENDING;
-        order.reserve(order.leavesLots());
+        order.reserve(order.role().isExit() ? sentLots : order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());
         LiveAttempts.quote(order, 1);
         if (!backstops.defers(order)) {
@@ -373,7 +328,7 @@ final class OrderWorker {
         changed(order);
     }
 
-    void end(SyntheticOrder order, OrderState state, RejectReason reason) {
+    public void end(SyntheticOrder order, OrderState state, RejectReason reason) {
         triggers.remove(order);
         timers.cancel(order.expiryTimerId);
         timers.cancel(order.sliceTimerId);
@@ -387,12 +342,19 @@ final class OrderWorker {
         scopes.changeOpenOrders(order.shard(), order.strategyId, -1);
         orders.moveToEnded(order);
         changed(order);
-        lists.onEnd(order);
+        rules().onEnd(order);
     }
 
-    void changed(SyntheticOrder order) {
-        backstops.onOrder(order);
+    public void changed(SyntheticOrder order) {
+        rules().onChange(order);
         out.orderChanged(order);
         listener.onOrder(order);
+    }
+
+    /** Takes a resting attempt off the venue's book, and keeps its order open. */
+    public void withdraw(SyntheticOrder order) {
+        if (!order.attempt.state.isFinal() && !order.terms.isImmediate()) {
+            replace(order, order.wantedTicks(), order.wantedLots());
+        }
     }
 }

@@ -92,24 +92,13 @@ public final class ProposalDesk {
             legs[leg] = other;
         }
         final RejectReason reason = desk.open(kind, legs, kind.legs());
-        if (kind == ListKind.SINGLE && mayDisplaceExits(first, reason)) {
-            desk.closingOrders().open(first);
-            return RejectReason.NONE;
-        }
-        if (kind == ListKind.SINGLE
-                && first.terms().reduceOnly
-                && desk.closingOrders().displaces(first, reason)) {
-            desk.closingOrders().openDisplacing(first);
-            return RejectReason.NONE;
-        }
-        return reason;
+        return kind == ListKind.SINGLE ? unlessDisplacing(first, reason, false) : reason;
     }
 
-    private boolean mayDisplaceExits(Proposal proposal, RejectReason reason) {
-        return (reason == RejectReason.BALANCE || reason == RejectReason.REDUCE_ONLY)
-                && proposal.strategyId() != SyntheticOrder.NO_STRATEGY
-                && levels.has(Behaviour.CLOSING_DISPLACES_EXITS)
-                && desk.closingOrders().isBlockedByTargets(proposal);
+    private RejectReason unlessDisplacing(Proposal proposal, RejectReason reason, boolean isOfEngine) {
+        return reason != RejectReason.NONE && desk.policy().admission().displaces(proposal, reason, isOfEngine)
+                ? RejectReason.NONE
+                : reason;
     }
 
     /** The only orders that a portfolio strategy proposes itself. */
@@ -133,11 +122,7 @@ public final class ProposalDesk {
     public RejectReason openForPortfolio(Proposal proposal) {
         legs[0] = proposal;
         final RejectReason reason = desk.open(ListKind.SINGLE, legs, 1);
-        if (desk.closingOrders().displaces(proposal, reason)) {
-            desk.closingOrders().openDisplacing(proposal);
-            return report(proposal, RejectReason.NONE);
-        }
-        return report(proposal, reason);
+        return report(proposal, unlessDisplacing(proposal, reason, true));
     }
 
     /** Publishes a rejection, and passes the decision to the strategy. Returns the reason. */

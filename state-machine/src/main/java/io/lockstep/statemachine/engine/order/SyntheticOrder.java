@@ -73,11 +73,17 @@ public final class SyntheticOrder {
     @Nullable
     SyntheticOrder next;
 
+    @Nullable
+    SyntheticOrder previousInShard;
+
+    @Nullable
+    SyntheticOrder nextInShard;
+
     /** Of {@link OrderIndex}. */
     @Nullable
     SyntheticOrder samePlace;
 
-    void begin(Shard newShard, int newStrategyId, OrderTerms newTerms) {
+    public void begin(Shard newShard, int newStrategyId, OrderTerms newTerms) {
         shard = newShard;
         strategyId = newStrategyId;
         terms.copyFrom(newTerms);
@@ -100,10 +106,11 @@ public final class SyntheticOrder {
         slicesLeft = newTerms.slices;
         expiryTimerId = Timers.NONE;
         sliceTimerId = Timers.NONE;
+        newShard.orders().add(this);
     }
 
     /** Sets its reservation in the shard's exposure, at its current price. */
-    void reserve(long lots) {
+    public void reserve(long lots) {
         final Exposure exposure = shard().exposure();
         exposure.change(terms.side, lots - reservedLots);
         if (terms.side == Side.BUY && terms.type.isAtMarket()) {
@@ -116,7 +123,7 @@ public final class SyntheticOrder {
         reservedLots = lots;
     }
 
-    void link(ListKind kind, long newPartnerId, long newParentId, long newChildId) {
+    public void link(ListKind kind, long newPartnerId, long newParentId, long newChildId) {
         listKind = kind;
         partnerId = newPartnerId;
         parentId = newParentId;
@@ -170,22 +177,24 @@ public final class SyntheticOrder {
     }
 
     /** The price that is wanted of it in the end: a change may be on its way. */
-    long wantedTicks() {
+    public long wantedTicks() {
         return goal == Goal.REPLACE ? newPriceTicks : terms.priceTicks;
     }
 
     /** The quantity that is wanted of it in the end, what was filled included. */
-    long wantedLots() {
+    public long wantedLots() {
         return goal == Goal.REPLACE ? newQuantityLots : terms.quantityLots;
     }
 
     /** What may still be filled: as it is, as it is about to be, or of what is at the venue. */
-    long openLots() {
-        return Math.max(Math.max(terms.quantityLots, wantedLots()) - filledLots, attempt.liveLots());
+    public long openLots() {
+        return role().isExit()
+                ? attempt.liveLots()
+                : Math.max(Math.max(terms.quantityLots, wantedLots()) - filledLots, attempt.liveLots());
     }
 
     /** The part of a position that it may still close. A deferred attempt is withdrawn unsent if it is out of date. */
-    long claimedLots() {
+    public long claimedLots() {
         if (isEnded() || (attempt.isDeferred() && goal == Goal.CANCEL)) {
             return 0;
         }
@@ -193,12 +202,12 @@ public final class SyntheticOrder {
     }
 
     /** What its next attempt asks for. */
-    long nextPart() {
+    public long nextPart() {
         return terms.algorithm == Algorithm.ICEBERG ? Math.min(terms.displayLots, leavesLots()) : leavesLots();
     }
 
     /** Of a TWAP: an equal share of what is left, in whole steps, rounded up so that the last one is never the largest. */
-    long nextSlice() {
+    public long nextSlice() {
         final long step = shard().instrument().quantityStepLots();
         final long leaves = leavesLots();
         return slicesLeft <= 1 ? leaves : Math.min(leaves, Math.ceilDiv(leaves, slicesLeft * step) * step);
@@ -305,7 +314,7 @@ public final class SyntheticOrder {
         return expired;
     }
 
-    /** Whether it is an operator's order that must not reduce a portfolio's position: see {@link PortfolioGuard}. */
+    /** Whether it is an operator's order that must not reduce a portfolio's position, at behaviour level 8. */
     public boolean closesShareOnly() {
         return closesShareOnly;
     }
@@ -337,7 +346,7 @@ public final class SyntheticOrder {
     }
 
     /** Whether its price has come and nothing of it was sent, because its partner must leave the book first. */
-    boolean isReady() {
+    public boolean isReady() {
         return state == OrderState.WAITING && !held && triggered && reservedLots == 0;
     }
 
@@ -351,40 +360,30 @@ public final class SyntheticOrder {
         return state == OrderState.WAITING && !held && !triggered;
     }
 
-    /** What a snapshot's row says of an order; its terms are restored first. */
-    public SyntheticOrder restoreProgress(long filled, OrderState newState, RejectReason newReason, int retries) {
-        filledLots = filled;
-        state = newState;
-        reason = newReason;
-        retriesLeft = retries;
-        return this;
+    public Purpose purpose() {
+        return terms.purpose();
     }
 
-    public SyntheticOrder restoreGoal(Goal newGoal, long newPrice, long newQuantity) {
-        goal = newGoal;
-        newPriceTicks = newPrice;
-        newQuantityLots = newQuantity;
-        return this;
+    public OrderRole role() {
+        return purpose().role;
     }
 
-    public SyntheticOrder restoreList(ListKind kind, long newPartnerId, long newParentId, long newChildId) {
-        link(kind, newPartnerId, newParentId, newChildId);
-        return this;
+    /** The id of the owner whose position it trades. */
+    public int ownerId() {
+        return purpose().ownerId(strategyId);
     }
 
-    public SyntheticOrder restoreWaiting(
-            boolean isHeld, boolean isTriggered, boolean hasExpired, long extreme, int restSlices) {
-        held = isHeld;
-        triggered = isTriggered;
-        expired = hasExpired;
-        extremeTicks = extreme;
-        slicesLeft = restSlices;
-        return this;
+    /** The shard's next open order. It may also be called for an order that has just ended. */
+    public @Nullable SyntheticOrder nextInShard() {
+        SyntheticOrder order = nextInShard;
+        while (order != null && order.isEnded()) {
+            order = order.nextInShard;
+        }
+        return order;
     }
 
-    public SyntheticOrder restoreTimers(long expiry, long slice) {
-        expiryTimerId = expiry;
-        sliceTimerId = slice;
-        return this;
+    /** Whether it is a stop, and is not known to be an entry. */
+    public boolean isStop() {
+        return role() == OrderRole.STOP || (role() == OrderRole.UNSPECIFIED && terms.type.isStop());
     }
 }

@@ -133,6 +133,7 @@ public final class SyntheticOrders {
         order.shard = shard;
         order.strategyId = strategyId;
         order.reserve(reservedLots);
+        shard.orders().add(order);
         shard.changeInDoubt(order.attempt.state == OrderState.IN_DOUBT ? 1 : 0);
         if (order.isBackstop()) {
             moveToBackstops(order);
@@ -148,6 +149,7 @@ public final class SyntheticOrders {
     }
 
     void moveToBackstops(SyntheticOrder order) {
+        order.shard().orders().remove(order);
         open.remove(order);
         order.shard().backstops().open.append(order);
         backstopCount++;
@@ -155,8 +157,13 @@ public final class SyntheticOrders {
 
     /** To be called when an order has ended. */
     public void moveToEnded(SyntheticOrder order) {
-        (order.isBackstop() ? order.shard().backstops().open : open).remove(order);
-        backstopCount -= order.isBackstop() ? 1 : 0;
+        if (order.isBackstop()) {
+            order.shard().backstops().open.remove(order);
+            backstopCount--;
+        } else {
+            open.remove(order);
+            order.shard().orders().remove(order);
+        }
         ended.append(order);
         if (ended.size() > limits.of(Limit.ENDED_ORDERS)) {
             forget(ended.removeFirst());
@@ -164,7 +171,7 @@ public final class SyntheticOrders {
     }
 
     /** Frees an id for the lost order that also has it. Returns false if an open order uses it. */
-    boolean release(long orderId) {
+    public boolean release(long orderId) {
         final SyntheticOrder order = byId.find(orderId);
         if (order != null && order.isEnded()) {
             ended.remove(order);

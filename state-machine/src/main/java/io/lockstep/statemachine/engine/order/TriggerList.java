@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The orders of one instrument that wait for a price, in the order of their numbers, so that a replica restored from a
  * snapshot fires them as one that lived through. Bounds over all of them tell at once that a price triggers none.
  */
-final class TriggerList {
+public final class TriggerList {
     private static final int KINDS = TriggerBy.values().length;
 
     private @Nullable SyntheticOrder[] orders = new @Nullable SyntheticOrder[16];
@@ -104,7 +104,7 @@ final class TriggerList {
     }
 
     /** Whether a price is at or beyond a trigger; one that is not known yet is not. */
-    static boolean isReached(OrderTerms terms, long priceTicks) {
+    public static boolean isReached(OrderTerms terms, long priceTicks) {
         if (priceTicks <= 0 || terms.triggerTicks <= 0) {
             return false;
         }
@@ -113,8 +113,15 @@ final class TriggerList {
                 : priceTicks <= terms.triggerTicks;
     }
 
+    /** Whether an order would trade at the current quote. */
+    public static boolean isMarketable(SyntheticOrder order) {
+        final long ticks = price(order.shard().book(), TriggerBy.QUOTE, order.terms.side);
+        return order.terms.type.isAtMarket()
+                || (ticks > 0 && order.terms.side.sign() * (order.terms.priceTicks - ticks) >= 0);
+    }
+
     /** 0 is not known. */
-    static long price(Book book, TriggerBy by, Side side) {
+    public static long price(Book book, TriggerBy by, Side side) {
         return switch (by) {
             case LAST -> book.lastTradeTicks();
             case MARK -> book.markTicks();

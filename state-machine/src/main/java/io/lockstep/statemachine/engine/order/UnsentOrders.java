@@ -14,7 +14,7 @@ import io.lockstep.statemachine.engine.time.Timers;
  * retried, so the order cannot reach the venue twice. Between attempts the order stays open and keeps its reservation: its strategy
  * sees a working order, and has no reason to place a second one.
  */
-final class UnsentOrders {
+public final class UnsentOrders {
     private static final long PAUSE_NS = 500_000_000;
 
     private final EngineClock clock;
@@ -51,7 +51,7 @@ final class UnsentOrders {
     }
 
     /** Whether the order's latest attempt, which has ended, is to be repeated. */
-    boolean mayRetry(SyntheticOrder order) {
+    public boolean mayRetry(SyntheticOrder order) {
         return order.attempt.state == OrderState.NOT_SENT
                 && order.attempt.filledLots == 0
                 && clock.nowNs() < order.retryUntilNs
@@ -59,7 +59,7 @@ final class UnsentOrders {
     }
 
     /** Pauses first, so that a gateway without a connection is not flooded with attempts. */
-    void awaitRetry(SyntheticOrder order) {
+    public void awaitRetry(SyntheticOrder order) {
         order.sliceTimerId = timers.schedule(clock.nowNs() + PAUSE_NS, TimerKind.ORDER_SLICE, order.orderId);
         if (order.sliceTimerId == Timers.NONE) {
             worker.end(order, OrderState.NOT_SENT, RejectReason.CAPACITY);
@@ -77,7 +77,7 @@ final class UnsentOrders {
             worker.end(order, OrderState.NOT_SENT, cause(order));
             return;
         }
-        if (worker.lists().exits.retires(order)) {
+        if (worker.rules().retires(order)) {
             return;
         }
         final RejectReason reason = worker.checkRetry(order);
@@ -98,7 +98,7 @@ final class UnsentOrders {
     }
 
     /** Why the order's latest attempt was not sent; NONE if it was, or if the gateway reported no cause. */
-    RejectReason cause(SyntheticOrder order) {
+    public RejectReason cause(SyntheticOrder order) {
         return order.attempt.state == OrderState.NOT_SENT && levels.has(Behaviour.UNSENT_ORDERS)
                 ? reportedCause(order).reason()
                 : RejectReason.NONE;

@@ -3,8 +3,9 @@ package io.lockstep.statemachine.engine.outbox;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,12 @@ public final class Outbox {
     private final EngineClock clock;
     private final Outputs out;
     private final Levels levels;
+    private final ExitPolicies policies;
     private long causeTimeNs;
     private @Nullable OutboxEntry free;
 
-    public Outbox(EngineClock clock, Outputs out, Levels levels) {
+    public Outbox(EngineClock clock, Outputs out, Levels levels, ExitPolicies policies) {
+        this.policies = policies;
         this.clock = clock;
         this.out = out;
         this.levels = levels;
@@ -93,16 +96,11 @@ public final class Outbox {
             out.cancelAttempt(account, entry, previousSequence);
         } else if (entry.epoch == account.epoch) {
             final SyntheticOrder order = entry.order();
-            entry.reduceOnly = order.isBackstop()
-                    || order.attempt().isReduceOnly()
-                    || (order.terms().isReduceOnly()
-                            && !(levels.has(Behaviour.PROTECTED_POSITIONS)
-                                    && order.shard().owners().isOffset(order)))
-                    || (levels.has(Behaviour.CLOSING_ORDERS) && order.onlyCloses());
+            final ExitPolicy.Classifier classifier = policies.current().classifier();
+            entry.reduceOnly = order.isBackstop() || order.attempt().isReduceOnly() || classifier.isReduceOnly(order);
             // A repeated entry stays reduce-only, also if the position has closed meanwhile.
             order.attempt().setReduceOnly(entry.reduceOnly && levels.has(Behaviour.PROTECTED_POSITIONS));
-            entry.offsetExit =
-                    !entry.reduceOnly && levels.has(Behaviour.PROTECTED_POSITIONS) && ExitRules.closesDerivative(order);
+            entry.offsetExit = !entry.reduceOnly && classifier.isOffsetExit(order);
             out.placeOrder(account, entry, previousSequence);
         } else {
             out.resolveOrder(account, entry, previousSequence);

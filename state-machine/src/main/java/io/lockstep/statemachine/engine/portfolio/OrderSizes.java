@@ -6,11 +6,11 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 
 /** The sizes that a shard allows for market orders. Quantities are signed: negative sells. */
-final class OrderSizes {
+public final class OrderSizes {
     private OrderSizes() {}
 
     /** Rounds toward zero. */
-    static long toStep(Shard shard, long lots) {
+    public static long toStep(Shard shard, long lots) {
         final Instrument instrument = shard.instrument();
         final long step =
                 Math.max(instrument.quantityStepLots(), instrument.filters().marketStepLots());
@@ -18,7 +18,7 @@ final class OrderSizes {
     }
 
     /** Whether an order reaches the venue's minimums. Without a quote, only its quantity is judged. */
-    static boolean isTradable(Shard shard, long lots) {
+    public static boolean isTradable(Shard shard, long lots) {
         final Instrument instrument = shard.instrument();
         final long size = Math.abs(lots);
         if (size == 0

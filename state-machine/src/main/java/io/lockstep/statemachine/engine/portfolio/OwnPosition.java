@@ -4,20 +4,30 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 
-/** One strategy's part of a shard's position, booked at average cost like the ledger. Amounts are in 10^-8 of an asset. */
+/** One owner's part of a shard's position, booked at average cost like the ledger. Amounts are in 10^-8 of an asset. */
 public final class OwnPosition {
     private static final int UNITS = 0;
     private static final int COST = 1;
     private static final int REALISED = 2;
-    private static final int FIELDS = 3;
+    static final int FIELDS = 3;
 
     private final Shard shard;
     private final long[] state;
     private long bookedFeesUnits;
 
     OwnPosition(Shard shard, StateBlocks blocks) {
+        this(shard, blocks.declare("the position on shard " + shard.shardId(), FIELDS));
+    }
+
+    OwnPosition(Shard shard, long[] state) {
         this.shard = shard;
-        state = blocks.declare("the position on shard " + shard.shardId(), FIELDS);
+        this.state = state;
+    }
+
+    void set(long units, long costUnits, long realisedUnits) {
+        state[UNITS] = units;
+        state[COST] = costUnits;
+        state[REALISED] = realisedUnits;
     }
 
     /** @param units the change of the position, after any fee in the base asset */

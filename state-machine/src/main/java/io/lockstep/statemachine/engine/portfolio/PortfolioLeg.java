@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One shard of a portfolio, with the strategy's own position, target and exits. Requests take effect after the callback. */
 public final class PortfolioLeg {
-    private static final ExitKind[] EXIT_KINDS = ExitKind.values();
 
     private final StrategyPortfolio portfolio;
     private final int index;
@@ -128,7 +127,7 @@ public final class PortfolioLeg {
         markChanged();
     }
 
-    void book(long priceTicks, long units, long feeUnits) {
+    public void book(long priceTicks, long units, long feeUnits) {
         position.book(priceTicks, units, feeUnits);
         if (trade.hasRemainder() && Long.signum(units) * lots() >= 0) {
             trade.setRemainder(false); // it is closed, or part of a new position
@@ -212,7 +211,7 @@ public final class PortfolioLeg {
     }
 
     /** The signed part of the position that the strategy's own market orders are not already closing. */
-    long unclaimedUnits() {
+    public long unclaimedUnits() {
         final long closingUnits =
                 closingLots(portfolio.strategyId()) * shard.instrument().unitsPerLot();
         return Long.signum(position.units()) * Math.max(0, Math.abs(position.units()) - closingUnits);
@@ -222,12 +221,10 @@ public final class PortfolioLeg {
     private long closingLots(int strategyId) {
         final Side side = position.units() > 0 ? Side.SELL : Side.BUY;
         long lots = 0;
-        SyntheticOrder order = shard.exposure().workingLots(side) == 0
-                ? null
-                : portfolio.orders().firstOpen();
-        for (; order != null; order = portfolio.orders().after(order)) {
-            if (order.shard() == shard
-                    && order.strategyId() == strategyId
+        SyntheticOrder order =
+                shard.exposure().workingLots(side) == 0 ? null : shard.orders().first();
+        for (; order != null; order = order.nextInShard()) {
+            if (order.strategyId() == strategyId
                     && order.side() == side
                     && order.terms().type().isAtMarket()
                     && !order.attempt().state().isFinal()) {
@@ -263,34 +260,20 @@ public final class PortfolioLeg {
 
     /** The oldest open limit order of the strategy on this leg; null if there is none. */
     public @Nullable SyntheticOrder firstLimitOrder() {
-        return hasOtherOrders() ? skipOthers(portfolio.orders().firstOpen()) : null;
-    }
-
-    /** Whether the shard has open orders besides this leg's exits and market order. Counting them avoids a search of all orders. */
-    private boolean hasOtherOrders() {
-        long others = shard.scope().openOrders();
-        for (int i = 0; others > 0 && i < EXIT_KINDS.length; i++) {
-            others -= isOpen(exits.orderId(EXIT_KINDS[i])) ? 1 : 0;
-        }
-        return others > 1 || (others == 1 && !isOpen(target.orderId()));
-    }
-
-    private boolean isOpen(long orderId) {
-        return orderId != SyntheticOrder.NONE && portfolio.orders().findOpen(orderId) != null;
+        return skipOthers(shard.orders().first());
     }
 
     /** @param order must still be open */
     public @Nullable SyntheticOrder nextLimitOrder(SyntheticOrder order) {
-        return skipOthers(portfolio.orders().after(order));
+        return skipOthers(order.nextInShard());
     }
 
     private @Nullable SyntheticOrder skipOthers(@Nullable SyntheticOrder from) {
         SyntheticOrder order = from;
         while (order != null
-                && (order.shard() != shard
-                        || order.strategyId() != portfolio.strategyId()
+                && (order.strategyId() != portfolio.strategyId()
                         || order.terms().type() != OrderType.LIMIT)) {
-            order = portfolio.orders().after(order);
+            order = order.nextInShard();
         }
         return order;
     }
@@ -303,6 +286,11 @@ public final class PortfolioLeg {
             }
         }
         return false;
+    }
+
+    /** Whether the rebalancer has cleared the way for a triggered exit. */
+    public boolean isReadyToExit() {
+        return !needsWork && target.orderId() == SyntheticOrder.NONE && !awaitsCancels();
     }
 
     /** Whether a new limit order must be held back, because earlier requests are about to free or change the position. */

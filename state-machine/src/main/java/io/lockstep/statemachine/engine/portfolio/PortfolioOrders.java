@@ -2,7 +2,6 @@ package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -27,19 +26,6 @@ final class PortfolioOrders {
         proposals.forget();
         final Side side = lots > 0 ? Side.BUY : Side.SELL;
         return proposals.submit(leg.portfolio().strategyId(), orders.newOrderId(), leg.shard(), side, Math.abs(lots));
-    }
-
-    /** A reduce-only market order for the part of a position that no portfolio owns. */
-    Proposal closeShared(Shard shard, long heldLots) {
-        proposals.forget();
-        final Proposal close = proposals.submit(
-                SyntheticOrder.NO_STRATEGY,
-                orders.newOrderId(),
-                shard,
-                heldLots > 0 ? Side.SELL : Side.BUY,
-                Math.abs(heldLots));
-        close.market().terms().flags(false, true);
-        return close;
     }
 
     /** A proposal with the id and terms of an order, to report its rejection. */

@@ -6,29 +6,31 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.engine.order.SharedTrades;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 
-/** An operator's commands on one owner's position. The owner is a portfolio strategy, or {@code NO_STRATEGY} for the shared part. */
+/** An operator's commands on one owner's position. */
 public final class TradeCommands {
     private final Slots<Shard> shards;
-    private final SharedTrades shared;
+    private final ExitPolicies policies;
     private final Levels levels;
 
-    public TradeCommands(Slots<Shard> shards, SharedTrades shared, Levels levels) {
+    public TradeCommands(Slots<Shard> shards, ExitPolicies policies, Levels levels) {
         this.shards = shards;
-        this.shared = shared;
+        this.policies = policies;
         this.levels = levels;
     }
 
     /** A price that the market has reached is rejected, because a typing error would otherwise close the position. */
-    public RejectReason setStop(int shardId, int ownerId, long ticks) {
-        final RejectReason reason = checkTrade(shardId, ownerId);
+    public RejectReason setStop(int shardId, int namedId, long ticks) {
+        final RejectReason reason = checkTrade(shardId, namedId);
         if (reason != RejectReason.NONE) {
             return reason;
         }
         final Shard shard = shards.get(shardId);
+        final int ownerId = commands().resolveOwner(shard, namedId);
         final long held = heldLots(shard, ownerId);
         final long touchTicks = OrderSizes.touchTicks(shard, -held);
         if (ticks <= 0 || ticks % shard.instrument().priceStepTicks() != 0) {
@@ -38,7 +40,7 @@ public final class TradeCommands {
         }
         final PortfolioLeg leg = shard.owners().find(ownerId);
         if (leg == null) {
-            return shared.setStop(shard, closingSide(held), Math.abs(held), ticks);
+            return commands().setStop(shard, ownerId, closingSide(held), Math.abs(held), ticks);
         }
         final boolean isReversing =
                 Long.signum(leg.target().value()) == -leg.side() || leg.exits().side() == -leg.side();
@@ -50,12 +52,15 @@ public final class TradeCommands {
     }
 
     /** Closes either a quantity or a fraction. The rest must reach the venue's minimum, because its stop could not be sent otherwise. */
-    public RejectReason close(int shardId, int ownerId, long quantityLots, long fractionPpm) {
-        final RejectReason reason = checkTrade(shardId, ownerId);
-        if (reason != RejectReason.NONE) {
+    public RejectReason close(int shardId, int namedId, long quantityLots, long fractionPpm) {
+        final RejectReason reason = checkTrade(shardId, namedId);
+        if (namedId == Owner.ANY && reason == RejectReason.UNKNOWN_STRATEGY) {
+            return commands().closeOffsets(shards.get(shardId));
+        } else if (reason != RejectReason.NONE) {
             return reason;
         }
         final Shard shard = shards.get(shardId);
+        final int ownerId = commands().resolveOwner(shard, namedId);
         final long held = heldLots(shard, ownerId);
         if ((quantityLots == 0) == (fractionPpm == 0)
                 || quantityLots < 0
@@ -76,7 +81,7 @@ public final class TradeCommands {
         }
         final PortfolioLeg leg = shard.owners().find(ownerId);
         if (leg == null) {
-            return shared.close(shard, closingSide(held), lots, kept == 0);
+            return commands().close(shard, ownerId, closingSide(held), lots, kept == 0);
         }
         final Target target = leg.target();
         if (kept != 0 && (target.isPending() || target.isClosingOut() || target.orderId() != SyntheticOrder.NONE)) {
@@ -86,13 +91,15 @@ public final class TradeCommands {
         return RejectReason.NONE;
     }
 
-    private RejectReason checkTrade(int shardId, int ownerId) {
+    private RejectReason checkTrade(int shardId, int namedId) {
         final Shard shard = shards.find(shardId);
         if (!levels.has(Behaviour.TRADE_MANAGEMENT)) {
             return RejectReason.LEVEL_UNKNOWN;
         } else if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
-        } else if (ownerId != SyntheticOrder.NO_STRATEGY && shard.owners().find(ownerId) == null) {
+        }
+        final int ownerId = commands().resolveOwner(shard, namedId);
+        if (ownerId == ExitPolicy.Commands.NO_OWNER) {
             return RejectReason.UNKNOWN_STRATEGY;
         }
         final long held = heldLots(shard, ownerId);
@@ -102,9 +109,13 @@ public final class TradeCommands {
         return OrderSizes.isTradable(shard, -held) ? RejectReason.NONE : RejectReason.QUANTITY_BELOW_MINIMUM;
     }
 
+    private ExitPolicy.Commands commands() {
+        return policies.current().commands();
+    }
+
     private static long heldLots(Shard shard, int ownerId) {
-        final PortfolioLeg leg = shard.owners().find(ownerId);
-        return leg == null ? OrderSizes.toStep(shard, shard.owners().sharedLots(shard)) : leg.lots();
+        return OrderSizes.toStep(
+                shard, shard.owners().units(ownerId) / shard.instrument().unitsPerLot());
     }
 
     private static Side closingSide(long heldLots) {

@@ -46,7 +46,7 @@ public final class UnownedPosition {
     }
 
     /** Removes a quantity, and returns its fees. */
-    long take(long takenUnits) {
+    public long take(long takenUnits) {
         final long part = Math.min(units, takenUnits);
         final long fees = part == 0 ? 0 : Money.multiplyDivide(feeUnits, part, units);
         setEntry(units - part, feeUnits - fees);
@@ -68,7 +68,7 @@ public final class UnownedPosition {
     }
 
     /** To be called before the fill is attributed to any owner. */
-    void add(Shard shard, long sharedBefore, long fillUnits, long fillTicks, long fillFeeUnits) {
+    public void add(Shard shard, long sharedBefore, long fillUnits, long fillTicks, long fillFeeUnits) {
         final ShardOwners owners = shard.owners();
         final boolean isAmbiguous =
                 (owners.count() > 1 && !owners.areFlat()) || (owners.count() > 0 && sharedBefore != 0 && !exists());
@@ -87,7 +87,7 @@ public final class UnownedPosition {
         }
     }
 
-    void clearIfClosed(Shard shard) {
+    public void clearIfClosed(Shard shard) {
         if (exists()
                 && Math.abs(shard.owners().sharedLots(shard)) < ExitRules.stepLots(shard)
                 && (extent == Extent.SHARED_PART || shard.owners().areFlat())) {
@@ -95,7 +95,7 @@ public final class UnownedPosition {
         }
     }
 
-    void clear() {
+    public void clear() {
         set(Extent.NONE, 0);
         setEntry(0, 0);
     }

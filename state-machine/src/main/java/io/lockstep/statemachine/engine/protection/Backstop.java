@@ -13,7 +13,8 @@ public record Backstop(BackstopState state, long ticks, long lots) {
     public static final Backstop NONE = new Backstop(BackstopState.NONE, 0, 0);
 
     /** A backstop that is being cancelled no longer counts. */
-    static Backstop of(SyntheticOrders orders, Shard shard, int ownerId, long positionLots, boolean isWanted) {
+    static Backstop of(
+            SyntheticOrders orders, Shard shard, int ownerId, long positionLots, boolean isWanted, long nowNs) {
         long lots = 0;
         long ticks = 0;
         for (SyntheticOrder order = shard.backstops().first(); order != null; order = orders.after(order)) {
@@ -28,8 +29,8 @@ public record Backstop(BackstopState state, long ticks, long lots) {
                     ticks,
                     Math.min(lots, Math.abs(positionLots)));
         }
-        return isWanted
-                ? new Backstop(shard.backstops().failures() > 0 ? BackstopState.FAILING : BackstopState.MISSING, 0, 0)
-                : NONE;
+        final boolean isFailing =
+                shard.backstops().failures() > 0 || shard.owners().get(ownerId).isBackstopPaused(nowNs);
+        return isWanted ? new Backstop(isFailing ? BackstopState.FAILING : BackstopState.MISSING, 0, 0) : NONE;
     }
 }

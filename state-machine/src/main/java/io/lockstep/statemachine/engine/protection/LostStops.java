@@ -2,10 +2,14 @@ package io.lockstep.statemachine.engine.protection;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import org.agrona.collections.Long2LongHashMap;
 
 /** The stops that a shard's open positions have lost, by owner. Each is remembered until its position closes or gets another stop. */
 public final class LostStops {
+    /** In place of a trigger price that is not known. */
+    public static final long UNKNOWN_TICKS = 1;
+
     /** Trigger prices, negative for a short position. */
     private final Long2LongHashMap byOwner = new Long2LongHashMap(0);
 
@@ -22,6 +26,10 @@ public final class LostStops {
         byOwner.put(ownerId, signedTicks);
     }
 
+    public void forget(int ownerId) {
+        byOwner.remove(ownerId);
+    }
+
     /** 0 if the owner has lost no stop. */
     public long signedTicks(int ownerId) {
         return byOwner.get(ownerId);
@@ -36,8 +44,8 @@ public final class LostStops {
     /** To be called after a trade has been attributed to its owners. */
     public void onTrade(Shard shard) {
         if (!byOwner.isEmpty()) {
-            for (int id = 0; id < shard.owners().end(); id++) {
-                forgetIfClosed(shard, id);
+            for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+                forgetIfClosed(shard, owner.id());
             }
             forgetIfClosed(shard, SyntheticOrder.NO_STRATEGY);
         }

@@ -3,7 +3,7 @@ package io.lockstep.statemachine.engine.protection;
 /**
  * One owner's part of a shard's position.
  *
- * @param strategyId a portfolio strategy or bot; {@code NO_STRATEGY} for the rest, which manual orders and tick strategies share
+ * @param strategyId {@code NO_STRATEGY} for the operator, with the suspense account
  * @param stopTicks of the stop that triggers first; 0 if there is none
  */
 public record OwnedPosition(
@@ -15,6 +15,6 @@ public record OwnedPosition(
         boolean hasStalePrices,
         boolean hasKillFile,
         Backstop backstop) {
-    /** The owner's name for the part that no portfolio strategy or bot holds. */
+    /** The owner's name for the part that no strategy holds. */
     public static final String UNASSIGNED = "unassigned";
 }

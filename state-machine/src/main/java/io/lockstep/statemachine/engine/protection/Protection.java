@@ -7,15 +7,22 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
@@ -29,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A view of the positions and their stops between two inputs. It allocates, so it serves only queries and monitoring. */
 public final class Protection {
+    /** Some venues repeat an unchanged mark price only every 10 s. */
+    private static final long MARK_TIMEOUT_NS = 30_000_000_000L;
+
     private final Slots<Shard> shards;
     private final RiskScopes scopes;
     private final SyntheticOrders orders;
@@ -79,7 +89,7 @@ public final class Protection {
 
     /** Whether an order is a stop-loss or trailing stop of its owner's position. */
     public static boolean isStop(SyntheticOrder order) {
-        return order.terms().type().isStop()
+        return order.isStop()
                 && !order.isHeld()
                 && !order.awaitsActivation()
                 && order.goal() != SyntheticOrder.Goal.CANCEL
@@ -107,24 +117,18 @@ public final class Protection {
     }
 
     public static int ownerOf(SyntheticOrder order) {
-        return order.shard().owners().find(order.strategyId()) == null
-                ? SyntheticOrder.NO_STRATEGY
-                : order.strategyId();
+        final ShardOwners owners = order.shard().owners();
+        final boolean isOwn =
+                owners.areSeparate() ? order.ownerId() != Owner.ANY : owners.find(order.strategyId()) != null;
+        return isOwn ? order.ownerId() : Owner.OPERATOR;
     }
 
     /** Rounded toward zero to the quantity step. */
     public static long lotsOf(Shard shard, int ownerId) {
-        if (ownerId != SyntheticOrder.NO_STRATEGY) {
-            final PortfolioLeg leg = shard.owners().find(ownerId);
-            return leg == null ? 0 : leg.lots();
-        }
-        long units = shard.position().units();
-        for (int id = 0; id < shard.owners().end(); id++) {
-            final PortfolioLeg leg = shard.owners().find(id);
-            units -= leg == null ? 0 : leg.position().units();
-        }
-        final long step = shard.instrument().quantityStepLots();
-        return units / shard.instrument().unitsPerLot() / step * step;
+        final long step = ownerId == Owner.OPERATOR && !shard.owners().areSeparate()
+                ? shard.instrument().quantityStepLots()
+                : ExitRules.stepLots(shard);
+        return shard.owners().units(ownerId) / shard.instrument().unitsPerLot() / step * step;
     }
 
     /** All open positions, ordered by shard and owner. */
@@ -141,8 +145,8 @@ public final class Protection {
         for (int shardId = fromShardId; shardId < toShardId; shardId++) {
             final Shard shard = shards.find(shardId);
             if (shard != null) {
-                for (int id = 0; id < shard.owners().end(); id++) {
-                    add(found, shard, id, marksUnowned);
+                for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+                    add(found, shard, owner.id(), marksUnowned);
                 }
                 add(found, shard, SyntheticOrder.NO_STRATEGY, marksUnowned);
             }
@@ -195,16 +199,20 @@ public final class Protection {
                             : StopState.CANCELLED;
         }
         final boolean needsBackstop = (stop != null || (leg != null && leg.reliesOnStop()))
-                && scopes.backstopPpm(shard, stop == null ? ownerId : stop.strategyId()) > 0;
+                && scopes.backstopPpm(shard, stop == null ? ownerId : stop.ownerId()) > 0;
         found.add(new OwnedPosition(
                 shard.shardId(),
                 ownerId,
                 lots,
-                ticks,
+                stop == null
+                                && ticks == LostStops.UNKNOWN_TICKS
+                                && shard.owners().areSeparate()
+                        ? 0
+                        : ticks,
                 marksUnowned && shard.owners().unowned().includes(ownerId) ? StopState.UNOWNED : state,
                 hasStalePrices(shard, nowNs),
                 shard.account().hasKillFile(shard.shardId()),
-                Backstop.of(orders, shard, ownerId, lots, needsBackstop)));
+                Backstop.of(orders, shard, ownerId, lots, needsBackstop, nowNs)));
     }
 
     private StopState stateOf(SyntheticOrder stop, long lots) {
@@ -212,6 +220,8 @@ public final class Protection {
         final boolean isWhole = coveredLots.get(Hashing.compoundKey(shard.shardId(), ownerOf(stop))) >= Math.abs(lots);
         if (!isWhole && shard.lostStops().signedTicks(ownerOf(stop)) != 0) {
             return StopState.CANCELLED;
+        } else if (stop.role() == OrderRole.STOP && lacksItsPrice(stop)) {
+            return stop.isTriggered() ? StopState.BLOCKED : StopState.NO_PRICES;
         } else if (!stop.isTriggered()) {
             return isWhole ? StopState.ARMED : StopState.PARTIAL;
         }
@@ -229,6 +239,22 @@ public final class Protection {
                         && stop.terms().algorithm() == Algorithm.NONE
                 ? StopState.REFUSED
                 : StopState.TRIGGERED;
+    }
+
+    /** Whether the market has passed a stop's limit price, or the price that triggers it does not follow the market. */
+    private boolean lacksItsPrice(SyntheticOrder stop) {
+        final Book book = stop.shard().book();
+        if (stop.isTriggered()) {
+            return !TriggerList.isMarketable(stop);
+        } else if (stop.terms().triggerBy() == TriggerBy.MARK) {
+            return book.markTicks() == 0
+                    || nowNs - book.markedNs()
+                            > Math.max(MARK_TIMEOUT_NS, stop.shard().limit(RiskLimit.STALE_AFTER_NS));
+        }
+        return stop.terms().triggerBy() == TriggerBy.LAST
+                && TriggerList.isReached(
+                        stop.terms(),
+                        TriggerList.price(book, TriggerBy.QUOTE, stop.side().opposite()));
     }
 
     private StopState unlessBlocked(StopState state, Shard shard, int strategyId, long lots, long stopTicks) {

@@ -30,6 +30,9 @@ final class CheckedOrder {
     /** See {@link ExitRules#classify}. */
     boolean isExit;
 
+    /** Whether its stored role limits it to its owner's position. */
+    boolean reducesByRole;
+
     void begin(SyntheticOrder of, long price, long newLots, long reserved) {
         begin(of.shard(), of.strategyId(), of.terms(), price, newLots, reserved);
         isLinked = of.listKind() == ListKind.BRACKET || of.listKind() == ListKind.OCO;
@@ -46,6 +49,7 @@ final class CheckedOrder {
         isOpen = false;
         isLinked = false;
         isExit = false;
+        reducesByRole = false;
     }
 
     Shard shard() {
@@ -81,7 +85,8 @@ final class CheckedOrder {
 
     /** Whether it is an exit beyond the net position, which is not reduce-only at the venue. */
     boolean isOffsetExit() {
-        return isExit && lots > -side().sign() * shard().position().lots();
+        return (isExit || reducesByRole)
+                && lots > -side().sign() * shard().position().lots();
     }
 
     boolean isOperatorClose() {
@@ -95,7 +100,7 @@ final class CheckedOrder {
 
     /** Whether it reduces its owner's position or the shard's. */
     boolean reduces() {
-        return isExit || reducesShard();
+        return isExit || reducesByRole || reducesShard();
     }
 
     /** Whether it, with all others on its side, can only bring the position closer to nothing. */

@@ -7,6 +7,8 @@ import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
@@ -21,16 +23,28 @@ public final class ExitRules {
     private final RiskScopes scopes;
     private final Levels levels;
     private final RecoveryState recovery;
+    private final ExitPolicies policies;
 
-    ExitRules(RiskScopes scopes, Levels levels, RecoveryState recovery) {
+    ExitRules(RiskScopes scopes, Levels levels, RecoveryState recovery, ExitPolicies policies) {
+        this.policies = policies;
         this.recovery = recovery;
         this.scopes = scopes;
         this.levels = levels;
     }
 
-    /** Whether these are the terms of a market order, or of one with a trigger, that is not spread over time. */
+    public ExitPolicies policies() {
+        return policies;
+    }
+
+    public ExitPolicy.Classifier classifier() {
+        return policies.current().classifier();
+    }
+
+    /** Whether these are the terms of a market order, or of one with a trigger. Only an exit may be spread over time. */
     public static boolean isUrgent(OrderTerms terms) {
-        return terms.type() != OrderType.LIMIT && terms.algorithm() == Algorithm.NONE;
+        return terms.type() != OrderType.LIMIT
+                && (terms.algorithm() == Algorithm.NONE
+                        || terms.purpose().role().isExit());
     }
 
     /** Whether this is what the command {@code close} sends. It passes a kill and needs no prices. Portfolios use these terms only for it. */
@@ -49,28 +63,9 @@ public final class ExitRules {
                 && terms.isReduceOnly();
     }
 
-    /** Whether an order's attempt is an exit from its owner's part of a derivative position that several owners share. */
-    public static boolean closesDerivative(SyntheticOrder order) {
-        final Shard shard = order.shard();
-        return isUrgent(order.terms())
-                && shard.owners().end() > 0
-                && !shard.instrument().kind().isSpot()
-                && fits(shard, order.strategyId(), order.side(), order.attempt().quantityLots(), order.reservedLots());
-    }
-
     /** Whether this is a limit order of a bracket or OCO on the side that closes its owner's position. */
-    static boolean isTarget(CheckedOrder order) {
-        final Shard shard = order.shard();
-        return order.isLinked
-                && order.terms().type() == OrderType.LIMIT
-                && shard.owners().closableLots(shard, order.strategyId, order.side()) > 0;
-    }
-
-    private static boolean fits(Shard shard, int strategyId, Side side, long lots, long reservedLots) {
-        final long othersLots = shard.exposure().workingLots(side) - reservedLots;
-        return lots > 0
-                && lots <= shard.owners().closableLots(shard, strategyId, side)
-                && lots <= shard.owners().closableLots(shard, side) - othersLots;
+    boolean isTarget(CheckedOrder order) {
+        return order.isLinked && order.terms().type() == OrderType.LIMIT && closableLots(order) > 0;
     }
 
     /** The quantity step of a market order. */
@@ -105,6 +100,7 @@ public final class ExitRules {
 
     /** Marks an urgent order that only closes its owner's position as an exit, and limits it to its next part. */
     void classify(CheckedOrder order) {
+        order.reducesByRole = order.terms().purpose().role().reduces() && closes(order);
         order.isExit = isUrgent(order.terms()) && closes(order);
         if (order.isExit) {
             order.lots = partLots(order);
@@ -125,7 +121,28 @@ public final class ExitRules {
     }
 
     private boolean closes(CheckedOrder order) {
-        return apply() && fits(order.shard(), order.strategyId, order.side(), order.lots, order.reservedLots);
+        return classifier().closes(order.shard(), order.strategyId, order.terms(), order.lots, order.reservedLots);
+    }
+
+    long closableLots(CheckedOrder order) {
+        return classifier().closableLots(order.shard(), order.strategyId, order.terms());
+    }
+
+    /** In hedge mode a strategy cannot close another owner's position. Exits are fitted to their share elsewhere. */
+    boolean exceedsHedgedShare(CheckedOrder order) {
+        final Shard shard = order.shard();
+        return !shard.positionSide().permits(order.side().sign())
+                && !order.isExit
+                && !order.isLinked
+                && classifier()
+                        .exceedsHedgedShare(shard, order.strategyId, order.terms(), order.lots, order.othersLots());
+    }
+
+    /** A spot sale must leave the coins of other owners, whose stops need them. */
+    long withheldUnits(CheckedOrder order) {
+        return order.side() == Side.SELL && order.shard().instrument().kind().isSpot()
+                ? classifier().withheldUnits(order.shard(), order.strategyId, order.terms())
+                : 0;
     }
 
     boolean passesHalt(CheckedOrder order) {

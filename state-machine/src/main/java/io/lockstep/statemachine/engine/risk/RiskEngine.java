@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -40,17 +41,18 @@ public final class RiskEngine {
             Portfolio portfolio,
             Margins margins,
             Levels levels,
-            RecoveryState recovery) {
+            RecoveryState recovery,
+            ExitPolicies policies) {
         this.clock = clock;
         this.scopes = scopes;
         this.levels = levels;
         this.recovery = recovery;
         checks = new Checks();
-        exitRules = new ExitRules(scopes, levels, recovery);
+        exitRules = new ExitRules(scopes, levels, recovery, policies);
         spotFunds = portfolio.newSpotFunds();
         venueFilters = new VenueFilters(levels, checks);
         budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
-        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, checks);
+        scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, exitRules, checks);
     }
 
     /** From now on every check is shown. */
@@ -87,14 +89,17 @@ public final class RiskEngine {
 
     /** One that waited and is now to be sent; what was counted of it when it was opened does not count against it. */
     public RejectReason checkWaiting(SyntheticOrder of) {
-        order.begin(of, of.priceTicks(), of.leavesLots(), 0);
-        order.isOpen = true;
-        return checkWhole();
+        return checkOpen(of, of.leavesLots(), 0);
     }
 
     /** An order that never reached the venue, and still has its reservation: every check applies again. */
     public RejectReason checkRetry(SyntheticOrder of) {
-        order.begin(of, of.priceTicks(), of.leavesLots(), of.reservedLots());
+        return checkOpen(of, of.leavesLots(), of.reservedLots());
+    }
+
+    /** @param reservedLots the part of the shard's working quantity that does not count against the order */
+    public RejectReason checkOpen(SyntheticOrder of, long lots, long reservedLots) {
+        order.begin(of, of.priceTicks(), lots, reservedLots);
         order.isOpen = true;
         return checkWhole();
     }
@@ -259,7 +264,7 @@ public final class RiskEngine {
         final boolean isUnowned = shard.owners().unowned().exists();
         final boolean mayLackFills =
                 recovery.awaitsComparison(shard.account().accountId()) && levels.has(Behaviour.RECOVERED_OWNERS);
-        if (mayLackFills && ExitRules.isTarget(order)) {
+        if (mayLackFills && exitRules.isTarget(order)) {
             checks.flag(Check.OWNERS_KNOWN, false);
             return RejectReason.SHARD_IN_DOUBT;
         }
@@ -273,10 +278,9 @@ public final class RiskEngine {
 
     /** @param mayLackFills whether the position may be closed already, so that a limit order could open another */
     private boolean isManualOrClosing(boolean mayLackFills) {
-        final Shard shard = order.shard();
         final boolean mayClose = !mayLackFills || ExitRules.isUrgent(order.terms());
         return order.strategyId == SyntheticOrder.NO_STRATEGY
-                || (mayClose && order.lots <= shard.owners().closableLots(shard, order.strategyId, order.side()));
+                || (mayClose && order.lots <= exitRules.closableLots(order));
     }
 
     private boolean isOpen(Instrument instrument) {
@@ -338,7 +342,9 @@ public final class RiskEngine {
 
     /** What only closes a derivative's position has no least value at the venue. */
     private boolean mayBeSmall(Instrument instrument) {
-        final boolean closes = order.terms().isReduceOnly() || (order.terms().isImmediate() && order.reducesShard());
+        final boolean closes = order.terms().isReduceOnly()
+                || order.reducesByRole
+                || (order.terms().isImmediate() && order.reducesShard());
         return closes && !order.isOffsetExit() && !instrument.kind().isSpot() && levels.has(Behaviour.CLOSING_ORDERS);
     }
 
@@ -361,11 +367,9 @@ public final class RiskEngine {
         }
         final long held = side.sign() * shard.position().lots();
         final long reached = Money.add(held, shard.exposure().workingLots(side) + order.additionalLots());
-        if (!checks.show(
-                Check.POSITION_SIDE,
-                reached,
-                0,
-                shard.positionSide().permits(side.sign() * reached) && !exceedsHedgedShare())) {
+        final boolean keepsSide = order.reducesByRole
+                || (shard.positionSide().permits(side.sign() * reached) && !exitRules.exceedsHedgedShare(order));
+        if (!checks.show(Check.POSITION_SIDE, reached, 0, keepsSide)) {
             return RejectReason.POSITION_SIDE;
         }
         if (order.isExit) {
@@ -380,16 +384,5 @@ public final class RiskEngine {
         }
         final RejectReason reason = scopeChecks.check(order);
         return reason == RejectReason.NONE ? budgetChecks.checkExposure(order) : reason;
-    }
-
-    /** In hedge mode a strategy cannot close another owner's position. Exits are fitted to their share elsewhere. */
-    private boolean exceedsHedgedShare() {
-        final Shard shard = order.shard();
-        if (shard.positionSide().permits(order.side().sign()) || order.isExit || order.isLinked || !exitRules.apply()) {
-            return false;
-        }
-        final long ownLots = shard.owners().closableLots(shard, order.strategyId, order.side());
-        return order.lots + (shard.owners().isLimitedToShare(shard, order.strategyId) ? order.othersLots() : 0)
-                > ownLots;
     }
 }

@@ -32,7 +32,8 @@ public enum RiskLimit {
             false, "whole cell only: new risk needs a budget from the firm's risk service, which lasts this long"),
     CLOSE_ON_LOSS(true, "1: a loss limit of the same scope also closes its positions; 0: it does not"),
     BACKSTOP_PPM(
-            false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%");
+            false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
+    BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -68,6 +69,9 @@ public enum RiskLimit {
     public boolean permits(long value) {
         if (this == BACKSTOP_PPM) {
             return value == NONE || (value > 0 && value <= Money.PPM / 2);
+        }
+        if (this == BACKSTOP_OWNERS) {
+            return value == NONE || (value > 0 && value <= MOST_COUNTED);
         }
         if (this == CLOSE_ON_LOSS) {
             return value >= NONE && value <= 1;

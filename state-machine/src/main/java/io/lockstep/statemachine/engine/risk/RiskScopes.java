@@ -101,6 +101,12 @@ public final class RiskScopes {
         return RiskLimit.BACKSTOP_PPM.tightestOf(of(shard, strategyId));
     }
 
+    /** How many owners may have backstops on a shard, as one of them sees it. */
+    public long backstopOwners(Shard shard, int strategyId) {
+        final long count = RiskLimit.BACKSTOP_OWNERS.tightestOf(of(shard, strategyId));
+        return count == RiskLimit.NONE || shard.instrument().kind().isSpot() ? Long.MAX_VALUE : count;
+    }
+
     /** It happened in all scopes of an order. */
     public void count(Rate rate, Shard shard, int strategyId, long nowNs) {
         for (RiskScope scope : of(shard, strategyId)) {

@@ -6,7 +6,6 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -20,6 +19,7 @@ final class ScopeChecks {
     private final MarginChecks marginChecks;
     private final Levels levels;
     private final SpotFunds funds;
+    private final ExitRules exitRules;
     private final Checks checks;
 
     ScopeChecks(
@@ -29,7 +29,9 @@ final class ScopeChecks {
             Margins margins,
             Levels levels,
             SpotFunds funds,
+            ExitRules exitRules,
             Checks checks) {
+        this.exitRules = exitRules;
         this.funds = funds;
         this.clock = clock;
         this.scopes = scopes;
@@ -64,7 +66,7 @@ final class ScopeChecks {
                 return reason;
             }
         }
-        return reduces && withheldUnits(order) == 0 ? RejectReason.NONE : means(order);
+        return reduces && exitRules.withheldUnits(order) == 0 ? RejectReason.NONE : means(order);
     }
 
     private boolean isDuplicate(CheckedOrder order) {
@@ -133,7 +135,9 @@ final class ScopeChecks {
     private RejectReason balance(CheckedOrder order) {
         final Shard shard = order.shard();
         final boolean isBuy = order.side() == Side.BUY;
-        if (!(isBuy ? shard.accounts().isWalletKnown() : shard.accounts().isHeldKnown() || withheldUnits(order) > 0)) {
+        if (!(isBuy
+                ? shard.accounts().isWalletKnown()
+                : shard.accounts().isHeldKnown() || exitRules.withheldUnits(order) > 0)) {
             return RejectReason.NONE;
         }
         final long pays = levels.has(Behaviour.SHARED_WALLETS)
@@ -142,22 +146,9 @@ final class ScopeChecks {
                         SpotFunds.neededUnits(shard, order.side(), order.valuedTicks(), order.additionalLots(), 0))
                 : LegacyFunds.neededUnits(order);
         final long has =
-                isBuy ? shard.accounts().walletUnits() : shard.accounts().heldUnits() - withheldUnits(order);
+                isBuy ? shard.accounts().walletUnits() : shard.accounts().heldUnits() - exitRules.withheldUnits(order);
         return checks.show(Check.BALANCE, pays, has, pays != Money.OVERFLOW && pays <= has)
                 ? RejectReason.NONE
                 : RejectReason.BALANCE;
-    }
-
-    /** A tick strategy must not sell the coins of portfolio strategies, whose stops need them. */
-    private long withheldUnits(CheckedOrder order) {
-        final Shard shard = order.shard();
-        final boolean isTickStrategy =
-                order.strategyId != SyntheticOrder.NO_STRATEGY && shard.owners().find(order.strategyId) == null;
-        final boolean isSpotSale =
-                order.side() == Side.SELL && shard.instrument().kind().isSpot();
-        return isTickStrategy && isSpotSale && shard.owners().end() > 0 && levels.has(Behaviour.PROTECTED_POSITIONS)
-                ? Math.max(0, shard.position().lots() - shard.owners().sharedLots(shard))
-                        * shard.instrument().unitsPerLot()
-                : 0;
     }
 }

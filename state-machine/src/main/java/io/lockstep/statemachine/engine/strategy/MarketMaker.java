@@ -70,7 +70,7 @@ public final class MarketMaker implements Strategy {
             return;
         }
         final long roomLots =
-                maxPositionLots.get() - side.sign() * shard.position().lots();
+                maxPositionLots.get() - side.sign() * shard.ownPosition().lots();
         context.because("roomLots", roomLots, quantityLots.get());
         if (roomLots < quantityLots.get()) {
             if (order != null) {
@@ -111,7 +111,7 @@ public final class MarketMaker implements Strategy {
         final long twiceHalfSpread = Math.max(stepTicks, Money.multiplyDivide(twiceMid, halfSpreadPpm.get(), PPM));
         final long twiceMaxSkew = Money.multiplyDivide(twiceMid, skewPpm.get(), PPM);
         final long twiceSkew =
-                Money.multiplyDivide(twiceMaxSkew, shard.position().lots(), maxPositionLots.get());
+                Money.multiplyDivide(twiceMaxSkew, shard.ownPosition().lots(), maxPositionLots.get());
         final long twicePrice = twiceMid + twiceSignal(twiceMid) - twiceSkew - side.sign() * twiceHalfSpread;
         if (side == Side.BUY) {
             final long passive = book.askTicks() - stepTicks;

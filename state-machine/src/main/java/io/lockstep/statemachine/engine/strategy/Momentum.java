@@ -61,7 +61,7 @@ public final class Momentum implements Strategy {
             return;
         }
         final long signalPpm = Money.multiplyDivide(fast.get() - slow.get(), PPM, slow.get());
-        final long held = shard.position().lots();
+        final long held = shard.ownPosition().lots();
         context.because("roomLots", maxPositionLots.get() - Math.abs(held), 1);
         context.because("signalPpm", signalPpm, signalPpm < 0 ? -thresholdPpm.get() - 1 : thresholdPpm.get() + 1);
         if (signalPpm > thresholdPpm.get() && held < maxPositionLots.get()) {

@@ -22,7 +22,12 @@ public final class StrategyCalls {
     private @Nullable Watcher watcher;
     private @Nullable Quarantine quarantine;
 
-    StrategyCalls() {}
+    private int running = NONE;
+
+    /** The strategy whose code is running, or {@link #NONE}. */
+    public int running() {
+        return running;
+    }
 
     public void watch(Watcher newWatcher) {
         watcher = newWatcher;
@@ -37,6 +42,7 @@ public final class StrategyCalls {
         if (quarantine != null && quarantine.faults(strategyId)) {
             throw quarantined();
         }
+        running = strategyId;
         if (watcher != null) {
             watcher.onRunning(strategyId, kind);
         }
@@ -44,6 +50,7 @@ public final class StrategyCalls {
 
     /** Not to be called for an error that ends the engine: the watcher then keeps the strategy. */
     public void leave() {
+        running = NONE;
         if (watcher != null) {
             watcher.onRunning(NONE, "");
         }

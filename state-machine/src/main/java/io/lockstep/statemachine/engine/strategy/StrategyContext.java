@@ -62,8 +62,8 @@ public final class StrategyContext {
         this.host = host;
         shard = host.shards().get(0);
         otherShard = host.shards().end() == 2 ? host.shards().get(1) : null;
-        holding = new Holding(shard);
-        otherHolding = otherShard == null ? null : new Holding(otherShard);
+        holding = new Holding(shard, strategyId);
+        otherHolding = otherShard == null ? null : new Holding(otherShard, strategyId);
         this.levels = levels;
         this.clock = clock;
         this.timers = timers;

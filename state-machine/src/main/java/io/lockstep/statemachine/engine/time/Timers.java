@@ -30,9 +30,11 @@ public final class Timers {
 
     /** @return the timer's id, or {@link #NONE} when there is no room. */
     public long schedule(long deadlineNs, TimerKind kind, long subject) {
-        if (size >= limits.of(Limit.TIMERS)) {
-            return NONE;
-        }
+        return hasRoom(1) ? scheduleBeyondCapacity(deadlineNs, kind, subject) : NONE;
+    }
+
+    /** For timers whose number another capacity bounds. */
+    public long scheduleBeyondCapacity(long deadlineNs, TimerKind kind, long subject) {
         final long id = nextId++;
         restore(id, deadlineNs, kind, subject);
         return id;

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.Valuation;
+import io.lockstep.statemachine.engine.strategy.StrategyCalls;
 import io.lockstep.statemachine.engine.sum.ShardSum;
 import io.lockstep.statemachine.engine.sum.Summation;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -38,7 +39,15 @@ final class IncrementalSumTest {
     private void addShards(int count) {
         for (int id = 0; id < count; id++) {
             final Shard like = new LedgerWorld(InstrumentKind.SPOT, 0, 0, UNITS).shard;
-            shards.add(new Shard(id, like.account(), like.book(), PositionSide.NET, like.accounts(), like.scope()));
+            shards.add(new Shard(
+                    id,
+                    like.account(),
+                    like.book(),
+                    PositionSide.NET,
+                    like.accounts(),
+                    like.scope(),
+                    new Levels(),
+                    new StrategyCalls()));
             shards.get(id).exposure().change(Side.BUY, 1);
             like.book().onFeedState(FeedState.SYNCED, 1, clock.nowNs());
             quote(id, 10);

@@ -11,10 +11,12 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.strategy.StrategyCalls;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 
@@ -24,7 +26,7 @@ final class LedgerWorld {
     final Assets assets = new Assets(limits);
     final Ledger ledger = new Ledger(limits);
     final Shard shard;
-    final Bookkeeper bookkeeper = new Bookkeeper(ledger, new Levels(), silent());
+    final Bookkeeper bookkeeper = new Bookkeeper(ledger, new Levels(), new ExitPolicies(new Levels()), silent());
     private long tradeId;
 
     LedgerWorld(InstrumentKind kind, int priceExponent, int quantityExponent, long contractUnits) {
@@ -38,7 +40,9 @@ final class LedgerWorld {
                 book,
                 PositionSide.NET,
                 Objects.requireNonNull(ShardAccounts.open(ledger, 0, 0, book.instrument())),
-                new RiskScopes().define(Scope.SHARD, 0));
+                new RiskScopes().define(Scope.SHARD, 0),
+                new Levels(),
+                new StrategyCalls());
     }
 
     /** Whoever hears nothing. */
@@ -52,7 +56,8 @@ final class LedgerWorld {
     }
 
     boolean fill(Side side, long priceTicks, long lots, long feeUnits, String feeAsset) {
-        return bookkeeper.bookFill(shard, side.sign() * lots, priceTicks, feeUnits, assets.idOf(feeAsset), ++tradeId);
+        return bookkeeper.bookFill(
+                shard, side.sign() * lots, 0, priceTicks, feeUnits, assets.idOf(feeAsset), ++tradeId);
     }
 
     Position position() {

@@ -34,8 +34,11 @@ final class EngineCalls {
                     ? Rules.ALLOWED
                     : "it may contain an identity hash code, which differs between members";
         }
-        final boolean isForHosts =
-                owner.startsWith(ENGINE + "portfolio.") || name.equals("host") || name.equals("owners");
+        final boolean isForHosts = owner.startsWith(ENGINE + "portfolio.")
+                || owner.startsWith(ENGINE + "exit.")
+                || owner.startsWith(ENGINE + "legacy.")
+                || name.equals("host")
+                || name.equals("owners");
         final boolean isPromised = owner.startsWith(STRATEGIES)
                 ? !name.startsWith("restore")
                 : !isVoid && !ENGINES_OWN.matcher(name).matches();

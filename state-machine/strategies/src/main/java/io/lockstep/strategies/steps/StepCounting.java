@@ -113,7 +113,8 @@ public final class StepCounting {
         }
 
         @Override
-        public void accept(CodeBuilder code, CodeElement element) {
+        public void accept(CodeBuilder code, CodeElement read) {
+            final CodeElement element = OwnPositions.redirect(code, read);
             before(code, element);
 
             if (element instanceof ExceptionCatch caught) {

@@ -4,6 +4,7 @@ import static io.lockstep.statemachine.engine.Money.PPM;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
@@ -26,6 +27,7 @@ final class Leg {
 
     private final StrategyContext context;
     private final Shard shard;
+    private final Position position;
     private final Parameter slippagePpm;
     private final SentOrders takers;
     private final Variable retryAtNs;
@@ -34,6 +36,7 @@ final class Leg {
     Leg(StrategyContext context, Shard shard, Parameter slippagePpm) {
         this.context = context;
         this.shard = shard;
+        position = shard.ownPosition();
         this.slippagePpm = slippagePpm;
         takers = new SentOrders(context, ROOM);
         retryAtNs = context.variable(0);
@@ -53,7 +56,11 @@ final class Leg {
     }
 
     long heldUnits() {
-        return shard.position().units();
+        return position.units();
+    }
+
+    long costUnits() {
+        return position.costUnits();
     }
 
     /** What its takers may still do to it. */

@@ -48,7 +48,7 @@ final class Margin {
             return Long.MAX_VALUE;
         }
         final int sign = Long.signum(leg.heldUnits());
-        final long costUnits = leg.shard().position().costUnits();
+        final long costUnits = leg.costUnits();
         final long atLiquidationUnits =
                 Money.multiplyDivide(costUnits, PPM - sign * marginPpm.get(), PPM - sign * maintenancePpm.get());
         return Money.multiplyDivide(valueUnits - atLiquidationUnits, PPM, Math.abs(valueUnits));

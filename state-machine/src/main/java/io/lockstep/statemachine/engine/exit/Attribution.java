@@ -1,0 +1,276 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.order.Attempt;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.FillOrigin;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.Trade;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+import org.jspecify.annotations.Nullable;
+
+/** Rules 1 and 2: whose position a trade changes. */
+final class Attribution implements ExitPolicy.Trades {
+    private final Slots<Shard> shards;
+    private final Outputs out;
+    private final LostFills lost;
+    private final Links links;
+    private final NewExits exits;
+    private final Reconciler reconciler;
+    private final Transfers transfers = new Transfers();
+
+    // The fill that is being applied: what it has opened for its order's owner, and its order if only the attempt is
+    // lost.
+    private long openedLots;
+    private long filledLots;
+    private @Nullable SyntheticOrder recovered;
+
+    Attribution(ExitPolicies.Parts parts, LostFills lost, Links links, NewExits exits, Reconciler reconciler) {
+        shards = parts.state().shards();
+        out = parts.out();
+        this.lost = lost;
+        this.links = links;
+        this.exits = exits;
+        this.reconciler = reconciler;
+    }
+
+    /** A strategy that sells the wallet's coins tracks them as a short position, and so does an operator's plain sale. */
+    private static boolean onlyCloses(SyntheticOrder order) {
+        final boolean sellsWallet =
+                order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
+        return order.isBackstop() || (order.role().reduces() && (order.purpose().extraLots() == 0 || sellsWallet));
+    }
+
+    @Override
+    public long unownedUnits(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill) {
+        if (!Holdings.isSpotSale(shard, order == null ? fill.side() : order.side())
+                || (order != null && !onlyCloses(order))) {
+            return 0;
+        }
+        final long soldUnits = Math.max(
+                0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
+        if (order == null) {
+            return lost.includes(shard, fill, shard.position().units()) ? 0 : Coins.unownedPart(shard, soldUnits);
+        }
+        final long heldUnits = order.ownerId() == Owner.ANY
+                ? Holdings.grossUnits(shard, Side.SELL)
+                : shard.owners().units(order.ownerId());
+        return soldUnits - Math.clamp(heldUnits, 0, soldUnits);
+    }
+
+    @Override
+    public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
+        transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
+        filledLots = fill.quantityLots();
+        final boolean isLost = order == null && lost.includes(shard, fill, trade.unitsBefore());
+        recovered = isLost ? lost.order(shard, fill) : null;
+        final SyntheticOrder known = order == null ? recovered : order;
+        if (known != null) {
+            attributeOrder(known, trade);
+        } else if (isLost && lost.ownerId(shard, fill) != ExecutionReport.UNKNOWN_OWNER) {
+            attributeLost(shard, fill, trade);
+        } else {
+            if (isLost) {
+                lost.markUnowned(shard, fill, trade);
+            }
+            attributeOutside(shard, trade.priceTicks(), fill.fillOrigin() != FillOrigin.ORDER);
+        }
+        Transfers.finish(shard);
+    }
+
+    private void attributeOrder(SyntheticOrder order, Trade trade) {
+        final Shard shard = order.shard();
+        final int ownerId = order.ownerId();
+        final Side opened = order.side().opposite();
+        final long unitsBefore = order.side().sign() * transfers.heldUnits(shard, ownerId);
+        if (onlyCloses(order) && (order.isBackstop() || order.attempt().isReduceOnly() || isOneSided(shard))) {
+            close(shard, ownerId, trade);
+        } else {
+            open(shard, ownerId, order.side(), trade);
+        }
+        if (ownerId == Owner.ANY && ExitRules.isOperatorReduction(order.strategyId(), order.terms())) {
+            crossIfFlat(shard, trade.priceTicks());
+        }
+        openedLots = order.role() == OrderRole.ENTRY || ownerId == Owner.ANY
+                ? 0
+                : Holdings.lots(shard, ownerId, opened)
+                        - Holdings.toStep(
+                                shard, unitsBefore / shard.instrument().unitsPerLot());
+    }
+
+    private static boolean isOneSided(Shard shard) {
+        return shard.instrument().kind().isSpot() || shard.positionSide() != PositionSide.NET;
+    }
+
+    private void attributeLost(Shard shard, ExecutionReport fill, Trade trade) {
+        final int ownerId = fill.ownerId();
+        if (fill.attempt() == Attempt.BACKSTOP
+                || !shard.positionSide().permits(fill.side().sign())
+                || (Holdings.isSpotSale(shard, fill.side())
+                        && (ownerId == Owner.OPERATOR || shard.owners().find(ownerId) != null))) {
+            close(shard, ownerId, trade);
+        } else {
+            open(shard, ownerId, fill.side(), trade);
+            lost.reportStop(shard, shard.owners().get(ownerId).id(), fill.side());
+        }
+        if (ownerId == Owner.ANY) {
+            crossIfFlat(shard, trade.priceTicks());
+        }
+    }
+
+    private void attributeOutside(Shard shard, long priceTicks, boolean isReduceOnly) {
+        transfers.reduceSuspense(shard);
+        transfers.reduceAll(shard);
+        if (!shard.instrument().kind().isSpot()) {
+            crossIfFlat(shard, priceTicks);
+            if (isReduceOnly || !shard.positionSide().permits(transfers.restUnits())) {
+                giveToUnreportedEntry(shard);
+            }
+        }
+    }
+
+    /** The trade may open a position. */
+    private void open(Shard shard, int ownerId, Side side, Trade trade) {
+        if (trade.isLate() || shard.positionSide() != PositionSide.NET) {
+            transfers.reduceSuspense(shard); // an outside trade that closed it was reported first
+        }
+        if (ownerId == Owner.ANY) {
+            transfers.reduceAll(shard);
+        }
+        final long units = side.sign() * filledLots * shard.instrument().unitsPerLot();
+        if (shard.instrument().kind().isSpot()
+                && ownerId < Owner.ANY
+                && shard.owners().find(ownerId) == null) {
+            transfers.give(shard, ownerId, units, 0); // the trade and then a fee in coins, at the ledger's average cost
+        }
+        transfers.give(shard, ownerId, transfers.restUnits(), trade.feeUnits());
+    }
+
+    /** The venue let the trade only reduce, so on a derivative any excess has closed the positions of others. */
+    private void close(Shard shard, int ownerId, Trade trade) {
+        final boolean isSpot = shard.instrument().kind().isSpot();
+        if (ownerId != Owner.ANY) {
+            transfers.reduce(shard, ownerId, trade.feeUnits());
+        }
+        if (ownerId == Owner.ANY || !isSpot) {
+            transfers.reduceAll(shard);
+        }
+        if (!isSpot) {
+            giveToUnreportedEntry(shard);
+        }
+    }
+
+    /** A reduction beyond all positions has closed an entry whose fill is not reported yet. */
+    private void giveToUnreportedEntry(Shard shard) {
+        for (SyntheticOrder order = shard.orders().first();
+                order != null && transfers.restUnits() != 0;
+                order = order.nextInShard()) {
+            final long liveUnits = order.side().sign()
+                    * order.attempt().liveLots()
+                    * shard.instrument().unitsPerLot();
+            if (!order.attempt().isDeferred() && order.terms().isImmediate()) {
+                transfers.give(shard, order.ownerId(), Owner.closingPart(transfers.restUnits(), liveUnits), 0);
+            }
+        }
+    }
+
+    private void crossIfFlat(Shard shard, long priceTicks) {
+        if (Holdings.isFlat(shard, Owner.ANY)) {
+            transfers.cross(shard, priceTicks);
+        }
+    }
+
+    @Override
+    public void onFill(SyntheticOrder order, long lots) {
+        final Shard shard = order.shard();
+        links.onFill(order, lots);
+        if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
+            links.cover(order, openedLots);
+        } else if (openedLots > 0 && onlyCloses(order) && !order.attempt().isReduceOnly()) {
+            closeExcess(order);
+        } else if (isSignalExit(order)) {
+            links.shrinkBrackets(shard, order.ownerId(), order.side(), lots);
+        }
+    }
+
+    /** An exit that could not be reduce-only has met a smaller position than it was sent for. */
+    private void closeExcess(SyntheticOrder exit) {
+        final PortfolioLeg leg = exit.shard().owners().find(exit.ownerId());
+        if (leg == null) {
+            exits.close(exit.shard(), Owner.OPERATOR, exit.ownerId(), openedLots, false);
+        } else if (!leg.target().isClosingOut()) {
+            leg.onBackstopFill();
+        }
+    }
+
+    private static boolean isSignalExit(SyntheticOrder order) {
+        return order.terms().type() == OrderType.MARKET
+                && order.strategyId() != Owner.OPERATOR
+                && order.shard().orders().followPosition()
+                && (order.terms().isReduceOnly()
+                        || order.shard().instrument().kind().isSpot());
+    }
+
+    @Override
+    public void afterFill(Shard shard) {
+        final SyntheticOrder order = recovered;
+        recovered = null;
+        if (order != null
+                && order.role().isExit()
+                && !order.isEnded()
+                && !shard.owners().isExit(order)) {
+            links.shrink(order, filledLots);
+        } else if (order != null) {
+            lost.reportStop(shard, Protection.ownerOf(order), order.side());
+        }
+        reconciler.add(shard);
+    }
+
+    @Override
+    public void onCorrection(Shard shard, long priceTicks, long unitsBefore) {
+        transfers.begin(shard.position().units() - unitsBefore, priceTicks);
+        attributeOutside(shard, priceTicks, false);
+        Transfers.finish(shard);
+        out.positionChanged(shard);
+        reconciler.add(shard);
+    }
+
+    @Override
+    public void onCoinsLeft(Shard shard) {
+        reconciler.add(shard);
+    }
+
+    @Override
+    public void onRulesChanged(int instrumentId) {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null
+                    && shard.instrument().instrumentId() == instrumentId
+                    && shard.orders().followPosition()) {
+                markLegs(shard);
+                reconciler.add(shard);
+            }
+        }
+    }
+
+    private static void markLegs(Shard shard) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            final PortfolioLeg leg = owner.leg();
+            if (leg != null) {
+                leg.markChanged();
+            }
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.Attempt;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.OrderEdits;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.order.Purpose;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.order.TriggerList;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.time.Timers;
+
+/** Rules 7 and 8: derives the next attempt of a due exit. Whatever prevents that attempt only makes the exit wait. */
+final class ExitSender {
+    private static final long SECOND_NS = 1_000_000_000L;
+    private static final int MAX_STOP_DOUBLINGS = 3;
+    private static final int MAX_TARGET_DOUBLINGS = 6;
+
+    private final SyntheticOrders orders;
+    private final OrderWorker worker;
+    private final RiskEngine risk;
+    private final LimitExits limits;
+    private final Links links;
+    private final Room room;
+    private final NewExits exits;
+
+    ExitSender(ExitPolicies.Parts parts, Links links, Room room, NewExits exits) {
+        orders = parts.state().orders();
+        worker = parts.desk().worker();
+        risk = parts.risk();
+        limits = new LimitExits(parts.state().scopes());
+        this.links = links;
+        this.room = room;
+        this.exits = exits;
+    }
+
+    /** Takes a resting exit off the book if it may not stay there. */
+    void reviewResting(SyntheticOrder exit) {
+        final boolean mayRest = limits.mayRest(exit, exit.reservedLots());
+        if (risk.exitRules().areSuspended(exit.shard(), exit.strategyId())
+                || limits.isBeyondBackstop(exit)
+                || !(mayRest || TriggerList.isMarketable(exit))) {
+            worker.withdraw(exit);
+        } else if ((!mayRest || exit.isStop()) && exit.sliceTimerId() == Timers.NONE) {
+            worker.wakeAfter(exit, SECOND_NS);
+        }
+    }
+
+    void send(SyntheticOrder exit) {
+        final Shard shard = exit.shard();
+        final PortfolioLeg leg = shard.owners().isExit(exit) ? shard.owners().find(exit.ownerId()) : null;
+        final long closableLots = Holdings.closableLots(exit);
+        if (closableLots == 0 || links.awaitsOthers(exit) || (leg != null && !leg.isReadyToExit())) {
+            return;
+        } else if (exit.orderId() < orders.firstSafeId() || !worker.hasAttemptsLeft(exit)) {
+            exits.reissue(exit, exit.strategyId(), RejectReason.NONE);
+            return;
+        }
+        final long wantedLots = fit(exit, closableLots);
+        final long lots = Room.availableLots(exit, wantedLots);
+        final boolean needsAll = Room.rank(exit) == 0 || Holdings.openingLots(exit) > 0;
+        if (lots == 0
+                || Room.isAwaited(shard, exit.side(), Room.rank(exit))
+                || (lots < wantedLots && needsAll && Claims.inFlightLots(shard, exit.ownerId(), exit.side()) > 0)) {
+            worker.setWaiting(exit, RejectReason.NONE);
+        } else if (!TriggerList.isMarketable(exit) && !limits.mayRest(exit, lots)) {
+            pause(exit, RejectReason.NONE, SECOND_NS);
+        } else {
+            checkAndSend(exit, lots, lots == wantedLots);
+        }
+    }
+
+    /** Adapts a due exit to its position and to the venue's current steps. Returns the quantity that it closes. */
+    private long fit(SyntheticOrder exit, long closableLots) {
+        final Shard shard = exit.shard();
+        final long step = ExitRules.stepLots(shard);
+        final long lots = Math.min(closableLots, Math.ceilDiv(Math.min(closableLots, exit.leavesLots()), step) * step);
+        final long wholeLots = lots + Holdings.openingLots(exit);
+        // While an entry works, the exit keeps its size for further fills.
+        if (wholeLots > exit.leavesLots() || !Claims.awaitsEntry(exit)) {
+            OrderEdits.setQuantityLots(exit, exit.filledLots() + wholeLots);
+        }
+        if (limits.isBeyondBackstop(exit)) {
+            exit.terms()
+                    .type(OrderType.STOP_MARKET, 0)
+                    .flags(false, exit.terms().isReduceOnly());
+        } else if (!exit.terms().type().isAtMarket()) {
+            exit.terms().moveToSteps(shard.instrument().priceStepTicks());
+        }
+        return lots;
+    }
+
+    private void checkAndSend(SyntheticOrder exit, long closingLots, boolean isWhole) {
+        final Shard shard = exit.shard();
+        final long openingLots = Holdings.openingLots(exit);
+        final long lots = Math.min(closingLots + openingLots, partLots(exit));
+        final RejectReason reason = shard.account().hasKillFile(shard.shardId())
+                ? RejectReason.GATEWAY_BLOCKED
+                : risk.checkOpen(
+                        exit,
+                        lots,
+                        Room.rank(exit) == 0 || openingLots > 0
+                                ? 0
+                                : Claims.restingLots(shard, Owner.ANY, exit.side()));
+        if (reason == RejectReason.NONE && !room.clear(exit, Math.min(lots, closingLots))) {
+            worker.setWaiting(exit, RejectReason.REDUCE_ONLY);
+        } else if (reason == RejectReason.NONE) {
+            OrderEdits.setReason(exit, RejectReason.NONE);
+            worker.sendAttempt(exit, lots);
+        } else if (openingLots > 0 && reason != RejectReason.NO_GATEWAY && reason != RejectReason.STALE_BOOK) {
+            exit.purpose().setExtraLots(0);
+            send(exit);
+        } else if (reason != RejectReason.QUANTITY_BELOW_MINIMUM && reason != RejectReason.NOTIONAL_BELOW_MINIMUM) {
+            pause(exit, reason, SECOND_NS);
+        } else if (lots < closingLots) {
+            exit.terms().algorithm(Algorithm.NONE, 0, 0, 0); // its parts are too small
+            send(exit);
+        } else if (isWhole) {
+            onBelowMinimum(exit, lots, reason);
+        } else {
+            pause(exit, reason, SECOND_NS);
+        }
+    }
+
+    private long partLots(SyntheticOrder exit) {
+        final long lots = exit.terms().algorithm() == Algorithm.TWAP ? exit.nextSlice() : exit.nextPart();
+        return Math.max(
+                ExitRules.stepLots(exit.shard()), Holdings.toStep(exit.shard(), risk.withSmallRemainder(exit, lots)));
+    }
+
+    /** A strategy may wait for the end of its order, so the engine takes over the rest of a stop under a new id. */
+    private void onBelowMinimum(SyntheticOrder exit, long lots, RejectReason reason) {
+        final boolean mayGrow = orders.findOpen(exit.parentId()) != null;
+        final boolean mayRecover = exit.terms().type().isTriggered()
+                && exit.filledLots() == 0
+                && reason == RejectReason.NOTIONAL_BELOW_MINIMUM;
+        if (exit.strategyId() == Owner.OPERATOR || exit.shard().owners().isExit(exit) || mayGrow || mayRecover) {
+            pause(exit, reason, SECOND_NS);
+        } else if (exit.role() == OrderRole.TARGET) {
+            worker.cancel(exit, reason);
+        } else {
+            OrderEdits.setQuantityLots(exit, exit.filledLots() + lots);
+            exits.reissue(exit, Owner.OPERATOR, reason);
+        }
+    }
+
+    /** An attempt has ended, and a quantity is left. */
+    void onRemainder(SyntheticOrder exit) {
+        final Purpose purpose = exit.purpose();
+        final Attempt attempt = exit.attempt();
+        if (exit.state() == OrderState.WAITING) {
+            worker.changed(exit); // a late fill
+        } else if (attempt.filledLots() == 0) {
+            final int doublings = Math.min(
+                    purpose.failures(), exit.role() == OrderRole.TARGET ? MAX_TARGET_DOUBLINGS : MAX_STOP_DOUBLINGS);
+            purpose.setFailures(doublings + 1);
+            if (Holdings.openingLots(exit) > 0 && (attempt.state() == OrderState.REJECTED || doublings > 0)) {
+                purpose.setExtraLots(0);
+            }
+            pause(exit, RejectReason.NONE, SECOND_NS << doublings);
+        } else if (exit.terms().algorithm() == Algorithm.TWAP && exit.slicesLeft() > 1) {
+            OrderEdits.setSlicesLeft(exit, exit.slicesLeft() - 1);
+            pause(
+                    exit,
+                    RejectReason.NONE,
+                    exit.terms().durationNs() / exit.terms().slices());
+        } else {
+            purpose.setFailures(0);
+            resume(exit);
+        }
+    }
+
+    /** The reconciler sends it again within this input. */
+    void resume(SyntheticOrder exit) {
+        worker.cancelWake(exit);
+        worker.setWaiting(exit, RejectReason.NONE);
+    }
+
+    private void pause(SyntheticOrder exit, RejectReason reason, long pauseNs) {
+        worker.cancelWake(exit);
+        worker.wakeAfter(exit, pauseNs);
+        worker.setWaiting(exit, reason);
+    }
+}

@@ -1,0 +1,95 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderEdits;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.order.Purpose;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+
+/** Rules 5 and 6: when an order becomes an exit, and when an exit ends with its position. */
+final class Lifetimes {
+    private final OrderWorker worker;
+    private final Links links;
+
+    Lifetimes(OrderWorker worker, Links links) {
+        this.worker = worker;
+        this.links = links;
+    }
+
+    /** The rebalancer derives a portfolio's stops and targets from its levels, and ends them. */
+    void review(SyntheticOrder order) {
+        if (order.isHeld() || Claims.isLeaving(order) || order.shard().owners().isExit(order)) {
+            return;
+        }
+        if (order.role() == OrderRole.CONDITIONAL_ENTRY && !hasFired(order) && Holdings.lots(order) > 0) {
+            OrderEdits.setRole(order, Roles.ofExit(order.terms()));
+            order.purpose().setExtraLots(Claims.leavesLots(order));
+            order.reserve(order.openLots());
+            order.shard().lostStops().onOrder(order);
+        }
+        if (!order.role().isExit()) {
+            return;
+        }
+        final long heldLots = Holdings.lots(order);
+        final long openingLots = Holdings.openingLots(order);
+        if (heldLots == 0) {
+            onFlat(order);
+            return;
+        }
+        order.purpose().setHasPosition(true);
+        if (openingLots > 0 && Claims.leavesLots(order) - heldLots < openingLots) {
+            setOpeningLots(order, Math.max(0, Claims.leavesLots(order) - heldLots));
+        }
+    }
+
+    /** A target that no longer opens anything returns to the venue as reduce-only. */
+    void setOpeningLots(SyntheticOrder exit, long lots) {
+        exit.purpose().setExtraLots(lots);
+        if (lots == 0) {
+            worker.withdraw(exit);
+        }
+    }
+
+    private static boolean hasFired(SyntheticOrder order) {
+        return order.terms().type().isTriggered() ? order.isTriggered() : order.filledLots() > 0;
+    }
+
+    private void onFlat(SyntheticOrder exit) {
+        final Purpose purpose = exit.purpose();
+        if (Holdings.closableLots(exit) > 0) {
+            purpose.setHasPosition(false);
+            limitToExtra(exit);
+        } else if (Holdings.openingLots(exit) > 0 && hasFired(exit)) {
+            limitToExtra(exit);
+            purpose.setExtraLots(0);
+            OrderEdits.setRole(exit, OrderRole.ENTRY);
+            if (exit.isReady()) {
+                worker.checkAndStart(exit);
+            }
+        } else if (purpose.hasPosition()
+                || purpose.extraLots() > 0
+                || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
+            end(exit);
+        }
+    }
+
+    private void limitToExtra(SyntheticOrder exit) {
+        if (Claims.leavesLots(exit) > exit.purpose().extraLots()) {
+            worker.resize(exit, exit.filledLots() + exit.purpose().extraLots());
+        }
+    }
+
+    private void end(SyntheticOrder exit) {
+        if (exit.attempt().state() == OrderState.FILLED) {
+            OrderEdits.setQuantityLots(exit, exit.filledLots());
+            worker.end(exit, OrderState.FILLED, RejectReason.NONE);
+        } else {
+            worker.cancel(
+                    exit, exit.listKind() == ListKind.BRACKET ? RejectReason.LIST_ENDED : RejectReason.REDUCE_ONLY);
+        }
+        links.cancelEntryOf(exit);
+    }
+}

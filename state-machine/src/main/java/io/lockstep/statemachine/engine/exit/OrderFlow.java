@@ -1,0 +1,136 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.Attempt;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderEdits;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
+
+/** Sends and retries entries and plain reductions, which end when a check fails. It leaves exits to the reconciler. */
+final class OrderFlow implements ExitPolicy.Attempts {
+    private final SyntheticOrders orders;
+    private final OrderWorker worker;
+    private final RiskEngine risk;
+    private final Links links;
+    private final Room room;
+    private final ExitSender sender;
+    private final Reconciler reconciler;
+
+    OrderFlow(ExitPolicies.Parts parts, Links links, Room room, ExitSender sender, Reconciler reconciler) {
+        orders = parts.state().orders();
+        worker = parts.desk().worker();
+        risk = parts.risk();
+        this.links = links;
+        this.room = room;
+        this.sender = sender;
+        this.reconciler = reconciler;
+    }
+
+    @Override
+    public boolean waitsOnTrigger(SyntheticOrder order) {
+        links.onTrigger(order);
+        return order.role().isExit() || links.awaitsOthers(order);
+    }
+
+    @Override
+    public void start(SyntheticOrder order) {
+        if (order.role().isExit()) {
+            reconciler.add(order.shard());
+        } else if (!links.awaitsOthers(order) && !retires(order)) {
+            worker.cancelWake(order);
+            final RejectReason reason = risk.checkWaiting(order);
+            if (reason == RejectReason.NONE) {
+                OrderEdits.setReason(order, reason);
+                worker.firstAttempt(order);
+            } else {
+                worker.end(order, OrderState.CANCELLED, reason);
+            }
+        }
+    }
+
+    @Override
+    public void sendRest(SyntheticOrder order) {
+        if (order.role().isExit()) {
+            sender.resume(order);
+        } else if (!retires(order)) {
+            final long lots = risk.withSmallRemainder(order, order.nextPart());
+            final RejectReason reason = worker.checkAttempt(order, lots);
+            if (reason == RejectReason.NONE) {
+                worker.sendAttempt(order, lots);
+            } else {
+                worker.end(order, OrderState.CANCELLED, reason);
+            }
+        }
+    }
+
+    @Override
+    public void onRemainder(SyntheticOrder order) {
+        final Attempt attempt = order.attempt();
+        if (order.role().isExit()) {
+            sender.onRemainder(order);
+        } else if (attempt.state() == OrderState.FILLED) {
+            sendRest(order);
+        } else if (worker.unsent().mayRetry(order)) {
+            worker.unsent().awaitRetry(order);
+        } else if (order.retriesLeft() > 0 && attempt.isWorthRetrying()) {
+            OrderEdits.setRetriesLeft(order, order.retriesLeft() - 1);
+            sendRest(order);
+        } else {
+            worker.end(order, attempt.state(), worker.unsent().cause(order));
+        }
+    }
+
+    /** A reduction is also limited to what is left of its position. */
+    @Override
+    public boolean retires(SyntheticOrder order) {
+        if (order.orderId() < orders.firstSafeId()) {
+            worker.cancel(order, RejectReason.NONE);
+        } else if (order.role() == OrderRole.REDUCTION) {
+            final long freeLots = Claims.freeLots(order.shard(), order.ownerId(), order.side()) + order.reservedLots();
+            final long lots = Math.min(freeLots, Holdings.closableLots(order));
+            if (lots < order.leavesLots() && Holdings.toStep(order.shard(), lots) == 0) {
+                worker.cancel(order, RejectReason.REDUCE_ONLY);
+            } else if (lots < order.leavesLots()) {
+                OrderEdits.setQuantityLots(order, order.filledLots() + Holdings.toStep(order.shard(), lots));
+            }
+        }
+        return order.isEnded();
+    }
+
+    @Override
+    public long prepare(SyntheticOrder order, long lots) {
+        if (!order.role().reduces()) {
+            return lots;
+        }
+        final long exitLots = risk.exitPartLots(order, lots);
+        if (exitLots == 0) {
+            return risk.sentLots(order, lots);
+        }
+        room.cancelCrossing(order);
+        return exitLots;
+    }
+
+    @Override
+    public void onChange(SyntheticOrder order) {
+        reconciler.onChange(order.shard());
+    }
+
+    @Override
+    public void onEnd(SyntheticOrder order) {
+        if (order.listKind() != ListKind.SINGLE) {
+            links.onEnd(order);
+        }
+    }
+
+    @Override
+    public boolean reconcile() {
+        return reconciler.work();
+    }
+}

@@ -1,0 +1,217 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.BackstopPlan;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.TriggerList;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+
+/** An operator's commands and the loss limits, on the positions of the operator and of tick strategies. */
+final class OwnerCommands implements ExitPolicy.Commands {
+    private final ExitPolicies.Parts parts;
+    private final OrderDesk desk;
+    private final ExitRules rules;
+    private final NewExits exits;
+    private final Halts halts;
+    private final Migration migration;
+    private final Reconciler reconciler;
+
+    OwnerCommands(ExitPolicies.Parts parts, NewExits exits, Halts halts, Migration migration, Reconciler reconciler) {
+        this.parts = parts;
+        desk = parts.desk();
+        rules = parts.risk().exitRules();
+        this.exits = exits;
+        this.halts = halts;
+        this.migration = migration;
+        this.reconciler = reconciler;
+    }
+
+    @Override
+    public void takeOver() {
+        final Slots<Shard> shards = parts.state().shards();
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null) {
+                migration.convert(shard);
+                reconciler.add(shard);
+            }
+        }
+    }
+
+    @Override
+    public void onHalt(RiskScope scope) {
+        halts.onHalt(scope);
+    }
+
+    @Override
+    public void onStrategyStopped(RiskScope scope) {
+        halts.onStrategyStopped(scope);
+    }
+
+    @Override
+    public void cancelEntries(RiskScope scope) {
+        halts.cancelEntries(scope);
+    }
+
+    @Override
+    public int resolveOwner(Shard shard, int ownerId) {
+        if (ownerId == Owner.OPERATOR) {
+            return Roles.managedOwner(shard);
+        }
+        return LostFills.isOwner(parts.state(), shard, ownerId) ? ownerId : NO_OWNER;
+    }
+
+    /** Moves the armed stop-market orders in place, and covers the rest of the position. */
+    @Override
+    public RejectReason setStop(Shard shard, int ownerId, Side side, long lots, long ticks) {
+        long uncoveredLots = lots;
+        long triggeredLots = 0;
+        SyntheticOrder growable = null;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (isMovable(order, ownerId, side)) {
+                final long priceTicks =
+                        TriggerList.price(shard.book(), order.terms().triggerBy(), side);
+                if (priceTicks > 0 && side.sign() * (priceTicks - ticks) >= 0) {
+                    return RejectReason.TRIGGER_PRICE;
+                }
+                uncoveredLots -= Math.clamp(order.leavesLots() - order.purpose().extraLots(), 0, uncoveredLots);
+                growable = order.strategyId() == Owner.OPERATOR ? order : growable;
+            } else if (BackstopPlan.isStopOf(order, ownerId, side)
+                    && order.isTriggered()
+                    && order.terms().type().isAtMarket()) {
+                triggeredLots += order.leavesLots();
+            }
+        }
+        if (triggeredLots >= lots) {
+            return RejectReason.WRONG_STATE;
+        }
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (isMovable(order, ownerId, side)) {
+                desk.amend(order, 0, 0, ticks);
+            }
+        }
+        if (growable == null) {
+            exits.stop(shard, ownerId, side, uncoveredLots == 0 ? 0 : lots, ticks);
+        } else if (uncoveredLots > 0) {
+            desk.worker().resize(growable, growable.wantedLots() + uncoveredLots);
+        }
+        return RejectReason.NONE;
+    }
+
+    /** A stop that only protects unowned coins keeps its price. */
+    private static boolean isMovable(SyntheticOrder order, int ownerId, Side side) {
+        return BackstopPlan.isStopOf(order, ownerId, side)
+                && order.isArmed()
+                && order.terms().type() == OrderType.STOP_MARKET
+                && order.leavesLots() > order.purpose().extraLots();
+    }
+
+    /** Only a close of the whole position may follow another that is open. */
+    @Override
+    public RejectReason close(Shard shard, int ownerId, Side side, long lots, boolean isWhole) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (!isWhole
+                    && isClose(order, ownerId, side)
+                    && OrderSizes.isTradable(shard, side.sign() * order.leavesLots())) {
+                return RejectReason.WRONG_STATE;
+            }
+        }
+        if (!parts.state().orders().hasRoom(1)) {
+            return RejectReason.CAPACITY;
+        }
+        exits.close(shard, Owner.OPERATOR, ownerId, lots, true);
+        return RejectReason.NONE;
+    }
+
+    private static boolean isClose(SyntheticOrder order, int ownerId, Side side) {
+        return order.role().reduces()
+                && order.terms().type() == OrderType.MARKET
+                && Claims.isOf(order, ownerId, side)
+                && !Claims.isLeaving(order)
+                && !order.isHeld();
+    }
+
+    @Override
+    public RejectReason closeOffsets(Shard shard) {
+        if (!Holdings.isFlat(shard, Owner.ANY) || Holdings.holders(shard) == 0) {
+            return RejectReason.REDUCE_ONLY;
+        }
+        new Transfers().cross(shard, Transfers.valuationTicks(shard));
+        publish(shard);
+        return RejectReason.NONE;
+    }
+
+    private void publish(Shard shard) {
+        Transfers.finish(shard);
+        parts.out().positionChanged(shard);
+        reconciler.add(shard);
+    }
+
+    @Override
+    public RejectReason exit(StrategySlot slot, boolean isForced) {
+        RejectReason reason = RejectReason.NONE;
+        for (int i = 0; i < slot.shards().end(); i++) {
+            final Shard shard = slot.shards().get(i);
+            if (isForced || !rules.areSuspended(shard, Owner.OPERATOR)) {
+                closeAll(shard, slot.strategyId(), isForced);
+            } else if (!Holdings.isFlat(shard, slot.strategyId())) {
+                reason = RejectReason.HALTED;
+            }
+        }
+        return reason;
+    }
+
+    @Override
+    public void closeOnLoss(Shard shard, RiskScope scope) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            final boolean isInScope = scope.kind() != Scope.STRATEGY || scope.id() == owner.id();
+            if (isInScope
+                    && owner.leg() == null
+                    && OrderSizes.isTradable(shard, -Protection.lotsOf(shard, owner.id()))
+                    && !rules.areSuspended(shard, owner.id())) {
+                closeAll(shard, owner.id(), false);
+            }
+        }
+    }
+
+    /** The close takes whatever other orders leave, so only an equal one makes it unnecessary. */
+    private void closeAll(Shard shard, int ownerId, boolean isForced) {
+        final Side side = Holdings.closingSide(shard, ownerId);
+        final long lots = Holdings.lots(shard, ownerId, side);
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.role() == OrderRole.CLOSE
+                    && order.ownerId() == ownerId
+                    && isClose(order, ownerId, side)
+                    && order.leavesLots() >= lots
+                    && (!isForced || ExitRules.isOperatorClose(shard, order.strategyId(), order.terms()))) {
+                return;
+            }
+        }
+        if (lots > 0) {
+            exits.close(shard, Owner.OPERATOR, ownerId, lots, isForced);
+        }
+    }
+
+    @Override
+    public RejectReason assign(Shard shard, int fromId, int toId, long lots, long stopTicks) {
+        final RejectReason reason = new Reassignment(parts, exits).assign(shard, fromId, toId, lots, stopTicks);
+        if (reason == RejectReason.NONE) {
+            publish(shard);
+        }
+        return reason;
+    }
+}

@@ -1,0 +1,37 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+
+/** Assembles today's exit rules. */
+public final class OwnerExits {
+    private OwnerExits() {}
+
+    public static ExitPolicy create(ExitPolicies.Parts parts) {
+        final EngineState state = parts.state();
+        final OrderWorker worker = parts.desk().worker();
+        final RoleClassifier classifier = new RoleClassifier();
+        final LostFills lost = new LostFills(state);
+        final NewExits exits = new NewExits(parts);
+        final Links links = new Links(parts, exits);
+        final Lifetimes lifetimes = new Lifetimes(worker, links);
+        final Room room = new Room(state.orders(), worker);
+        final ExitSender sender = new ExitSender(parts, links, room, exits);
+        final Reconciler reconciler = new Reconciler(
+                new Coins(parts.bookkeeper(), parts.out()),
+                lifetimes,
+                room,
+                sender,
+                parts.desk().backstopAgenda());
+        return new ExitPolicy(
+                new OrderAdmission(parts, exits),
+                new OrderFlow(parts, links, room, sender, reconciler),
+                classifier,
+                new Attribution(parts, lost, links, exits, reconciler),
+                new OwnerCommands(
+                        parts, exits, new Halts(parts, lifetimes, reconciler), new Migration(parts, links), reconciler),
+                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits));
+    }
+}

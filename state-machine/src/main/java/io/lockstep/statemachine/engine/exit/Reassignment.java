@@ -1,0 +1,127 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.BackstopPlan;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
+import org.jspecify.annotations.Nullable;
+
+/** Moves a position and its stop to another owner. Nothing is traded, and the ledger does not change. */
+final class Reassignment {
+    private final EngineState state;
+    private final OrderDesk desk;
+    private final NewExits exits;
+
+    Reassignment(ExitPolicies.Parts parts, NewExits exits) {
+        state = parts.state();
+        desk = parts.desk();
+        this.exits = exits;
+    }
+
+    /** See {@link ExitPolicy.Commands#assign}. */
+    RejectReason assign(Shard shard, int fromId, int toId, long lots, long stopTicks) {
+        if (!LostFills.isOwner(state, shard, fromId) || !LostFills.isOwner(state, shard, toId)) {
+            return RejectReason.UNKNOWN_STRATEGY;
+        }
+        final Side side = Holdings.closingSide(shard, fromId);
+        final long heldUnits = shard.owners().units(fromId);
+        final boolean moves = fromId != toId && heldUnits != 0;
+        if (moves
+                ? Claims.inFlightLots(shard, fromId, side) > 0
+                : !shard.owners().unowned().exists() && Holdings.isFlat(shard, toId)) {
+            return RejectReason.WRONG_STATE;
+        } else if (lots < 0 || lots > Holdings.exactLots(shard, fromId, side) || stopTicks < 0) {
+            return RejectReason.INVALID_VALUE;
+        }
+        if (moves) {
+            moveWithStop(
+                    shard,
+                    fromId,
+                    toId,
+                    lots == 0
+                            ? heldUnits
+                            : -side.sign() * lots * shard.instrument().unitsPerLot(),
+                    stopTicks == 0);
+        }
+        if (stopTicks > 0) {
+            setStop(shard, toId, stopTicks);
+        }
+        if (lots == 0) {
+            shard.owners().unowned().clear();
+            shard.lostStops().forget(toId);
+        }
+        return RejectReason.NONE;
+    }
+
+    private void setStop(Shard shard, int ownerId, long ticks) {
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        final Side side = Holdings.closingSide(shard, ownerId);
+        if (leg == null) {
+            exits.stop(shard, ownerId, side, Holdings.lots(shard, ownerId, side), ticks);
+        } else {
+            leg.requestExit(ExitKind.STOP_LOSS, ticks);
+        }
+    }
+
+    private void moveWithStop(Shard shard, int fromId, int toId, long units, boolean keepsStop) {
+        final Side side = Holdings.closingSide(shard, fromId);
+        final long lots =
+                Holdings.toStep(shard, Math.abs(units) / shard.instrument().unitsPerLot());
+        final SyntheticOrder own = stopOfPart(shard, fromId, side, lots);
+        final long ticks = own == null
+                ? Protection.nearestStopTicks(state.orders(), shard, fromId)
+                : own.terms().triggerTicks();
+        move(shard, fromId, toId, units);
+        if (keepsStop) {
+            exits.stop(shard, toId, side, lots, ticks);
+        }
+        if (own != null) {
+            desk.cancel(own);
+        }
+    }
+
+    /** The stop for exactly this part, if the other stops cover the rest. */
+    private static @Nullable SyntheticOrder stopOfPart(Shard shard, int ownerId, Side side, long lots) {
+        final long heldLots = Holdings.lots(shard, ownerId, side);
+        SyntheticOrder found = null;
+        long coveredLots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (BackstopPlan.isStopOf(order, ownerId, side) && order.isArmed()) {
+                coveredLots += order.leavesLots();
+                found = order.leavesLots() == lots ? order : found;
+            }
+        }
+        return lots < heldLots && coveredLots >= heldLots ? found : null;
+    }
+
+    /** The suspense account goes first. Each part moves at its entry price, and recovered fills bring their fees. */
+    private static void move(Shard shard, int fromId, int toId, long units) {
+        final ShardOwners owners = shard.owners();
+        final Owner from = owners.get(fromId);
+        final Owner to = owners.get(toId);
+        final long suspenseUnits = fromId == Owner.OPERATOR ? -Owner.closingPart(-units, owners.suspenseUnits()) : 0;
+        if (suspenseUnits != 0) {
+            final UnownedPosition unowned = owners.unowned();
+            to.book(
+                    unowned.exists() ? unowned.priceTicks() : Transfers.valuationTicks(shard),
+                    suspenseUnits,
+                    unowned.take(Math.abs(suspenseUnits)));
+        }
+        if (units != suspenseUnits) {
+            final long ticks = Transfers.averageTicks(
+                    shard, from.position().costUnits(), from.position().units());
+            from.book(ticks, suspenseUnits - units, 0);
+            to.book(ticks, units - suspenseUnits, 0);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.BackstopAgenda;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.time.Timers;
+
+/**
+ * Derives a shard's exits and backstops from its positions and stored protection, after each input that changes either. A pass decides
+ * from the current state alone, and passes repeat until one changes nothing.
+ */
+final class Reconciler {
+    private final Coins coins;
+    private final Lifetimes lifetimes;
+    private final Room room;
+    private final ExitSender sender;
+    private final BackstopAgenda backstops;
+
+    /** The changed shards as a stack and by id. Both are empty between inputs. */
+    private final Slots<Shard> due = new Slots<>();
+
+    private final Slots<Shard> dueById = new Slots<>();
+    private int dueCount;
+
+    Reconciler(Coins coins, Lifetimes lifetimes, Room room, ExitSender sender, BackstopAgenda backstops) {
+        this.coins = coins;
+        this.lifetimes = lifetimes;
+        this.room = room;
+        this.sender = sender;
+        this.backstops = backstops;
+    }
+
+    /** An order has changed. */
+    void onChange(Shard shard) {
+        if (shard.orders().followPosition()) {
+            add(shard);
+        }
+        backstops.onTrade(shard);
+    }
+
+    void add(Shard shard) {
+        if (dueById.find(shard.shardId()) == null) {
+            dueById.put(shard.shardId(), shard);
+            due.put(dueCount++, shard);
+        }
+    }
+
+    /** Returns whether any shard had changed. */
+    boolean work() {
+        final boolean hasWork = dueCount > 0;
+        while (dueCount > 0) {
+            final Shard shard = due.get(--dueCount);
+            dueById.remove(shard.shardId());
+            coins.review(shard);
+            backstops.onTrade(shard);
+            if (shard.orders().followPosition()) {
+                reconcile(shard);
+            }
+        }
+        return hasWork;
+    }
+
+    private void reconcile(Shard shard) {
+        boolean hasDueExits = false;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            lifetimes.review(order);
+            if (order.role().isExit()
+                    && order.reservedLots() > 0
+                    && Claims.rests(order)
+                    && order.goal() == SyntheticOrder.Goal.FILL) {
+                sender.reviewResting(order);
+            }
+            hasDueExits |= isDue(order);
+            backstops.onOrder(order);
+        }
+        room.trim(shard);
+        for (int rank = Room.TOP_RANK; hasDueExits && rank >= 0; rank--) {
+            for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+                if (isDue(order) && Room.rank(order) == rank) {
+                    sender.send(order);
+                }
+            }
+        }
+    }
+
+    private static boolean isDue(SyntheticOrder order) {
+        return order.role().isExit() && order.isReady() && order.sliceTimerId() == Timers.NONE;
+    }
+}

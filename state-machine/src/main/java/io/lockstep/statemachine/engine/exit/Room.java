@@ -1,0 +1,218 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.order.TriggerList;
+import io.lockstep.statemachine.engine.time.Timers;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Rules 4 and 8: shares a position among the orders that close it. An exit needs room in its owner's position, and in the pool that
+ * the venue checks: the wallet for a spot sale, and otherwise the positions of all owners.
+ */
+final class Room {
+    static final int TOP_RANK = 3;
+
+    private final SyntheticOrders orders;
+    private final OrderWorker worker;
+    private final Long2LongHashMap claimedByOwner = new Long2LongHashMap(0);
+
+    Room(SyntheticOrders orders, OrderWorker worker) {
+        this.orders = orders;
+        this.worker = worker;
+    }
+
+    /** A resting order gives way to an exit of a higher rank: market orders, then stop-limits, then take-profit limits. */
+    static int rank(SyntheticOrder order) {
+        final OrderType type = order.terms().type();
+        if (!order.role().isExit() || type == OrderType.LIMIT) {
+            return 0;
+        }
+        return type.isAtMarket() ? TOP_RANK : type.isStop() ? 2 : 1;
+    }
+
+    /** Whether an exit of a higher rank is waiting for resting orders to leave, so that no other may take their place. */
+    static boolean isAwaited(Shard shard, Side side, int rank) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.reason() == RejectReason.REDUCE_ONLY
+                    && order.side() == side
+                    && order.isReady()
+                    && order.sliceTimerId() == Timers.NONE
+                    && rank(order) > rank) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean yields(SyntheticOrder order, SyntheticOrder exit) {
+        return order.reservedLots() > 0 && Claims.rests(order) && rank(order) < rank(exit);
+    }
+
+    private static boolean competes(SyntheticOrder order, SyntheticOrder exit, boolean inPool) {
+        return inPool
+                ? order.side() == exit.side()
+                        && (order.role().reduces()
+                                || Holdings.isSpotSale(exit.shard(), exit.side())
+                                || (isRejected(exit) && yields(order, exit)))
+                : Claims.isOf(order, exit.ownerId(), exit.side());
+    }
+
+    /** A venue may count any resting order against a reduce-only one, so after two rejections those give way too. */
+    private static boolean isRejected(SyntheticOrder exit) {
+        return exit.purpose().failures() > 1
+                && exit.attempt().state() == OrderState.REJECTED
+                && exit.attempt().isReduceOnly();
+    }
+
+    /** What is left beside all other orders; negative if they exceed the position. */
+    private static long unclaimedLots(SyntheticOrder exit, boolean inPool) {
+        final Shard shard = exit.shard();
+        final Side side = exit.side();
+        if (!inPool) {
+            final long lots = Holdings.exactLots(shard, exit.ownerId(), side)
+                    + walletClaims(exit)
+                    - Claims.inFlightLots(shard, exit.ownerId(), side)
+                    - Claims.restingLots(shard, exit.ownerId(), side);
+            return Holdings.walletLots(exit) > 0 ? Math.max(0, lots) + Holdings.walletLots(exit) : lots;
+        }
+        long lots = Holdings.grossLots(shard, side)
+                + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard, Long.MAX_VALUE / 2) : 0);
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            lots -= competes(order, exit, true)
+                    ? order.reservedLots() - Math.min(order.reservedLots(), Holdings.openingLots(order))
+                    : 0;
+        }
+        return lots;
+    }
+
+    /** The unowned coins in the attempts of an owner's other exits, which take nothing from the position. */
+    private static long walletClaims(SyntheticOrder exit) {
+        final Shard shard = exit.shard();
+        long lots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            lots += competes(order, exit, false) ? Math.min(order.reservedLots(), Holdings.walletLots(order)) : 0;
+        }
+        return lots;
+    }
+
+    private static long yieldingLots(SyntheticOrder exit, boolean inPool) {
+        final Shard shard = exit.shard();
+        long lots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            lots += competes(order, exit, inPool) && yields(order, exit) ? order.reservedLots() : 0;
+        }
+        return lots;
+    }
+
+    /** The part of a quantity that an exit can close once the resting orders have given way. */
+    static long availableLots(SyntheticOrder exit, long lots) {
+        if (exit.shard().exposure().workingLots(exit.side()) == 0) {
+            return lots;
+        }
+        final long ownLots = unclaimedLots(exit, false) + yieldingLots(exit, false);
+        return Holdings.toStep(
+                exit.shard(), Math.min(lots, Math.min(ownLots, unclaimedLots(exit, true) + yieldingLots(exit, true))));
+    }
+
+    /** Shrinks or cancels the oldest resting orders until a quantity fits. Returns whether it fits already. */
+    boolean clear(SyntheticOrder exit, long lots) {
+        return exit.shard().exposure().workingLots(exit.side()) == 0
+                || (clear(exit, lots, false) && clear(exit, lots, true));
+    }
+
+    private boolean clear(SyntheticOrder exit, long lots, boolean inPool) {
+        final Shard shard = exit.shard();
+        long missingLots = lots - unclaimedLots(exit, inPool);
+        if (missingLots <= 0) {
+            return true;
+        }
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            missingLots -=
+                    competes(order, exit, inPool) && yields(order, exit) ? order.reservedLots() - keptLots(order) : 0;
+        }
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            final long keptLots = competes(order, exit, inPool) && yields(order, exit) ? keptLots(order) : 0;
+            if (missingLots > 0 && keptLots > 0) {
+                limit(order, keptLots - missingLots);
+                missingLots -= keptLots - keptLots(order);
+            }
+        }
+        return false;
+    }
+
+    /** What an order reserves once its pending change has been carried out. */
+    private static long keptLots(SyntheticOrder order) {
+        if (order.role().isExit()) {
+            return order.goal() == SyntheticOrder.Goal.FILL ? order.reservedLots() : 0;
+        }
+        return Claims.isLeaving(order) ? 0 : Claims.leavesLots(order);
+    }
+
+    /** An exit keeps its quantity, and returns to the venue with what is free then. */
+    private void limit(SyntheticOrder order, long lots) {
+        final long keptLots = lots - lots % order.shard().instrument().quantityStepLots();
+        if (order.role().isExit() && order.attempt().isDeferred()) {
+            worker.resize(order, order.wantedLots());
+        } else if (order.role().isExit()) {
+            worker.withdraw(order);
+        } else if (keptLots <= 0) {
+            worker.cancel(order, RejectReason.REDUCE_ONLY);
+        } else {
+            worker.resize(order, order.filledLots() + keptLots);
+        }
+    }
+
+    /** Limits the working orders that only reduce to what older ones leave of their owner's position. */
+    void trim(Shard shard) {
+        claimedByOwner.clear();
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            final long keptLots = order.role().reduces() && order.reservedLots() > 0 ? keptLots(order) : 0;
+            if (keptLots > 0) {
+                final long key = order.side().sign() * (order.ownerId() + 1L);
+                final long claimedLots = claimedByOwner.get(key);
+                final long freeLots = Holdings.closableLots(order) + Holdings.openingLots(order) - claimedLots;
+                if (keptLots > freeLots) {
+                    limit(order, freeLots);
+                }
+                final long ownLots = keptLots(order) - order.purpose().extraLots();
+                if (ownLots > 0) {
+                    claimedByOwner.put(key, claimedLots + ownLots);
+                }
+            }
+        }
+    }
+
+    /** Clears the cell's orders that an exit would trade with. It does not wait: the venue's self-trade prevention covers the race. */
+    void cancelCrossing(SyntheticOrder exit) {
+        final Book book = exit.shard().book();
+        final Side side = exit.side();
+        final long ticks =
+                exit.terms().type().isAtMarket() ? TriggerList.price(book, TriggerBy.QUOTE, side) : exit.priceTicks();
+        final long ownTicks = book.ownQuotes().bestTicks(side.opposite());
+        if (exit.terms().isPostOnly() || ownTicks <= 0 || side.sign() * (ticks - ownTicks) < 0) {
+            return;
+        }
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final boolean crosses = order.shard().book() == book
+                    && order.side() != side
+                    && !order.terms().type().isAtMarket()
+                    && order.attempt().liveLots() > 0
+                    && !Claims.isLeaving(order)
+                    && side.sign() * (ticks - order.attempt().priceTicks()) >= 0;
+            if (crosses && order.role().isExit()) {
+                worker.withdraw(order);
+            } else if (crosses) {
+                worker.cancel(order, RejectReason.SELF_TRADE);
+            }
+        }
+    }
+}

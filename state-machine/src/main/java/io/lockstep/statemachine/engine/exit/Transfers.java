@@ -1,0 +1,108 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+
+/**
+ * Rule 2: hands a change of the net position to its owners. The ledger's booking has put it into the suspense account, where any
+ * rest stays. Units are signed.
+ */
+final class Transfers {
+    private long priceTicks;
+    private long restUnits;
+
+    void begin(long units, long ticks) {
+        restUnits = units;
+        priceTicks = ticks;
+    }
+
+    /** The part of the change that no owner has yet. */
+    long restUnits() {
+        return restUnits;
+    }
+
+    /** An owner's position without that part. */
+    long heldUnits(Shard shard, int ownerId) {
+        return shard.owners().units(ownerId) - (ownerId >= Owner.ANY ? restUnits : 0);
+    }
+
+    /** The operator's trades close the suspense account before they open a position. */
+    void give(Shard shard, int ownerId, long units, long feeUnits) {
+        final Owner owner = shard.owners().get(ownerId);
+        long ownUnits = units;
+        if (owner.id() == Owner.OPERATOR) {
+            final long beyondUnits =
+                    units - Owner.closingPart(units, owner.position().units());
+            ownUnits -= Owner.closingPart(beyondUnits, shard.owners().suspenseUnits() - restUnits);
+        }
+        if (ownUnits != 0 || feeUnits != 0) {
+            owner.book(priceTicks, ownUnits, feeUnits);
+        }
+        restUnits -= units;
+    }
+
+    void reduce(Shard shard, int ownerId, long feeUnits) {
+        give(shard, ownerId, Owner.closingPart(restUnits, heldUnits(shard, ownerId)), feeUnits);
+    }
+
+    void reduceSuspense(Shard shard) {
+        restUnits -= Owner.closingPart(restUnits, shard.owners().suspenseUnits() - restUnits);
+    }
+
+    /** Reduces the operator's position, then those of the strategies, and last what is already being closed. */
+    void reduceAll(Shard shard) {
+        final Side side = restUnits < 0 ? Side.SELL : Side.BUY;
+        for (Owner owner = shard.owners().operator(); owner != null && restUnits != 0; owner = owner.next()) {
+            final long heldUnits = -side.sign() * heldUnits(shard, owner.id());
+            if (heldUnits > 0) {
+                final long closingUnits = Claims.ownInFlightLots(shard, owner.id(), side)
+                        * shard.instrument().unitsPerLot();
+                give(shard, owner.id(), side.sign() * Math.clamp(heldUnits - closingUnits, 0, Math.abs(restUnits)), 0);
+            }
+        }
+        for (Owner owner = shard.owners().operator(); owner != null && restUnits != 0; owner = owner.next()) {
+            reduce(shard, owner.id(), 0);
+        }
+    }
+
+    /** Closes the long positions against the short ones, without a trade. */
+    void cross(Shard shard, long ticks) {
+        long longUnits = Math.min(Holdings.grossUnits(shard, Side.SELL), Holdings.grossUnits(shard, Side.BUY));
+        long shortUnits = longUnits;
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            final long units = Math.clamp(shard.owners().units(owner.id()), -shortUnits, longUnits);
+            longUnits -= Math.max(0, units);
+            shortUnits -= Math.max(0, -units);
+            if (units != 0) {
+                owner.book(ticks, Owner.closingPart(-units, owner.position().units()), 0);
+            }
+        }
+    }
+
+    /** Forgets what was recorded about positions that are now flat. */
+    static void finish(Shard shard) {
+        shard.lostStops().onTrade(shard);
+        shard.owners().unowned().clearIfClosed(shard);
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            if (owner.backstopCancelledNs() != 0 && Holdings.isFlat(shard, owner.id())) {
+                owner.setBackstopCancelledNs(0);
+            }
+        }
+    }
+
+    /** The price of a change without a trade: the mid price, or else the average entry price. */
+    static long valuationTicks(Shard shard) {
+        final long midTicks = shard.book().twiceMidTicks() / 2;
+        return midTicks > 0
+                ? midTicks
+                : averageTicks(
+                        shard, shard.position().costUnits(), shard.position().units());
+    }
+
+    static long averageTicks(Shard shard, long costUnits, long units) {
+        return costUnits == 0 || units == 0
+                ? 1
+                : Math.max(1, shard.instrument().ticksOf(Math.abs(costUnits), Math.abs(units)));
+    }
+}

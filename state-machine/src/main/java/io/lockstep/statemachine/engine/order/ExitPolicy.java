@@ -1,0 +1,164 @@
+package io.lockstep.statemachine.engine.order;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
+
+/** The decisions about owners and exits. The package {@code exit} has today's rules, and {@code legacy} those of levels 1 to 8. */
+public record ExitPolicy(
+        Admission admission,
+        Attempts attempts,
+        Classifier classifier,
+        Trades trades,
+        Commands commands,
+        BackstopRules backstops) {
+
+    /** New orders. */
+    public interface Admission {
+        /** Before the risk checks. */
+        RejectReason admit(ListKind kind, Proposal[] legs, int count, boolean isFirstHeld);
+
+        /** After the risk checks: whether other orders and owners leave room. */
+        RejectReason checkRoom(ListKind kind, Proposal[] legs);
+
+        /** The orders are linked, and have not begun. */
+        void onAccepted(SyntheticOrder[] opened, Proposal[] legs, int count);
+
+        /** Opens a rejected market order after all, if only other orders were in its way. Returns whether it has. */
+        boolean displaces(Proposal proposal, RejectReason reason, boolean isOfEngine);
+    }
+
+    /** The course of an open order. */
+    public interface Attempts {
+        /** The order is about to be marked as triggered. Returns whether it must wait for other orders. */
+        boolean waitsOnTrigger(SyntheticOrder order);
+
+        /** A waiting order is due. */
+        void start(SyntheticOrder order);
+
+        /** The order needs another attempt, after a replacement or a filled part. */
+        void sendRest(SyntheticOrder order);
+
+        /** The order's attempt has ended, and a quantity is left. */
+        void onRemainder(SyntheticOrder order);
+
+        /** Ends an order that may make no further attempt, as after a loss of records. Returns whether it has. */
+        boolean retires(SyntheticOrder order);
+
+        /** Prepares an attempt, and returns the quantity that is sent at once. */
+        long prepare(SyntheticOrder order, long lots);
+
+        void onChange(SyntheticOrder order);
+
+        /** An attempt of a bracket's exit has ended. */
+        default void onExitReleased(Shard shard) {}
+
+        void onEnd(SyntheticOrder order);
+
+        /** Brings the exits of changed shards in line with their positions. Returns whether there were any. */
+        default boolean reconcile() {
+            return false;
+        }
+    }
+
+    /** The questions of the risk checks and the outbox. */
+    public interface Classifier {
+        /** Whether a quantity only closes the position of the order's owner. */
+        boolean closes(Shard shard, int strategyId, OrderTerms terms, long lots, long reservedLots);
+
+        /** Not positive if the order has nothing to close. */
+        long closableLots(Shard shard, int strategyId, OrderTerms terms);
+
+        /** The coins of other owners, which a spot sale must leave in the wallet. */
+        long withheldUnits(Shard shard, int strategyId, OrderTerms terms);
+
+        /** Whether a plain order in hedge mode would close another owner's position. */
+        boolean exceedsHedgedShare(Shard shard, int strategyId, OrderTerms terms, long lots, long othersLots);
+
+        boolean isReduceOnly(SyntheticOrder order);
+
+        /** Whether an attempt that is not reduce-only closes its owner's part of a derivative position. */
+        boolean isOffsetExit(SyntheticOrder order);
+    }
+
+    /** Changes of positions. An order is null if the log does not have it. */
+    public interface Trades {
+        /** Before a fill is booked: how much of a spot sale belongs to no position. */
+        default long unownedUnits(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill) {
+            return 0;
+        }
+
+        void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade);
+
+        /** The fill has been added to the filled quantity of an order that is no backstop. */
+        void onFill(SyntheticOrder order, long lots);
+
+        /** The fill has been published, and counted for its order. */
+        void afterFill(Shard shard);
+
+        /** Attributes and publishes an operator's correction. */
+        void onCorrection(Shard shard, long priceTicks, long unitsBefore);
+
+        /** Coins have left the wallet of a spot shard's base asset. */
+        default void onCoinsLeft(Shard shard) {}
+
+        /** The steps or filters of an instrument may have changed. */
+        default void onRulesChanged(int instrumentId) {}
+    }
+
+    /** Commands and halts. Portfolios carry out their own closes and stops. */
+    public interface Commands {
+        int NO_OWNER = -1;
+
+        /** These rules take over the positions and orders of an earlier level. */
+        default void takeOver() {}
+
+        void onHalt(RiskScope scope);
+
+        void onStrategyStopped(RiskScope scope);
+
+        /** Cancels everything but exits. */
+        void cancelEntries(RiskScope scope);
+
+        /** The owner whose position a command on this id changes, or {@link #NO_OWNER}. */
+        int resolveOwner(Shard shard, int ownerId);
+
+        RejectReason setStop(Shard shard, int ownerId, Side side, long lots, long ticks);
+
+        RejectReason close(Shard shard, int ownerId, Side side, long lots, boolean isWhole);
+
+        /** Closes the positions that offset each other on a flat shard. */
+        default RejectReason closeOffsets(Shard shard) {
+            return RejectReason.UNKNOWN_STRATEGY;
+        }
+
+        /** Closes the positions of a stopped tick strategy. */
+        RejectReason exit(StrategySlot slot, boolean isForced);
+
+        void closeOnLoss(Shard shard, RiskScope scope);
+
+        /**
+         * @param lots 0 moves the whole position, and confirms all owners of the shard
+         * @param stopTicks the receiver's new stop; 0 selects the nearer of its own stop and the moved quantity's
+         */
+        RejectReason assign(Shard shard, int fromId, int toId, long lots, long stopTicks);
+    }
+
+    /** Stops at the venue. */
+    public interface BackstopRules {
+        BackstopPlan plan();
+
+        void onFill(SyntheticOrder backstop, long lots);
+
+        default void onCancelledOutside(SyntheticOrder backstop) {}
+
+        /** The gateway has found an order that the log does not have. */
+        void onUnknownOrder(Shard shard, ExecutionReport report);
+
+        /** Whether an attempt that waits for a backstop's cancellation must be withdrawn. */
+        boolean isOutOfDate(SyntheticOrder deferred);
+    }
+}

@@ -1,0 +1,119 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.Position;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
+
+/** A strategy or the operator, as the holder of a position on one shard. A portfolio keeps that position in its leg. */
+public final class Owner {
+    public static final int OPERATOR = SyntheticOrder.NO_STRATEGY;
+
+    /** In place of an owner, for an operator's order that may reduce any position of its shard. */
+    public static final int ANY = OPERATOR - 1;
+
+    /** How long a backstop's cancellation at the venue is reported, and on spot respected. */
+    public static final long BACKSTOP_PAUSE_NS = 300_000_000_000L;
+
+    private static final int FEES = OwnPosition.FIELDS;
+    private static final int FUNDING = FEES + 1;
+    private static final int BACKSTOP_CANCELLED_NS = FEES + 2;
+
+    private final int id;
+    private final Shard shard;
+    private final long[] state = new long[BACKSTOP_CANCELLED_NS + 1];
+    private final OwnPosition own;
+    private final Position view;
+
+    @Nullable
+    Owner next;
+
+    Owner(int id, Shard shard) {
+        this.id = id;
+        this.shard = shard;
+        own = new OwnPosition(shard, state);
+        view = new StrategyPosition(shard, this);
+    }
+
+    /** The part of a signed change that reduces a position, at most to zero. */
+    public static long closingPart(long units, long held) {
+        return Long.signum(units) * Long.signum(held) < 0
+                ? Long.signum(units) * Math.min(Math.abs(units), Math.abs(held))
+                : 0;
+    }
+
+    public int id() {
+        return id;
+    }
+
+    /** The strategy with the next higher id; the operator comes first. */
+    public @Nullable Owner next() {
+        return next;
+    }
+
+    /** Null unless it is a portfolio strategy. */
+    public @Nullable PortfolioLeg leg() {
+        return shard.owners().find(id);
+    }
+
+    /** The operator's does not include the suspense account. */
+    public OwnPosition position() {
+        final PortfolioLeg leg = leg();
+        return leg == null ? own : leg.position();
+    }
+
+    /** The position as the API of tick strategies shows it. */
+    public Position view() {
+        return view;
+    }
+
+    public void book(long priceTicks, long units, long feeUnits) {
+        final PortfolioLeg leg = leg();
+        if (leg != null) {
+            leg.book(priceTicks, units, feeUnits);
+        } else {
+            own.book(priceTicks, units, feeUnits);
+            state[FEES] += feeUnits;
+        }
+    }
+
+    void bookFunding(long amountUnits) {
+        position().bookFunding(amountUnits);
+        state[FUNDING] += leg() == null ? amountUnits : 0;
+    }
+
+    /** Takes over a shard's whole position with its history, so that a strategy sees the same figures as before. */
+    public void inherit(Position whole) {
+        own.set(whole.units(), whole.costUnits(), whole.realisedUnits() + whole.fundingUnits() - whole.feesUnits());
+        state[FEES] = whole.feesUnits();
+        state[FUNDING] = whole.fundingUnits();
+    }
+
+    long feesUnits() {
+        return state[FEES];
+    }
+
+    long fundingUnits() {
+        return state[FUNDING];
+    }
+
+    /** When the backstop of its current position was last cancelled from outside; 0 if it was not. */
+    public long backstopCancelledNs() {
+        return state[BACKSTOP_CANCELLED_NS];
+    }
+
+    public void setBackstopCancelledNs(long timeNs) {
+        state[BACKSTOP_CANCELLED_NS] = timeNs;
+    }
+
+    public boolean isBackstopPaused(long nowNs) {
+        return backstopCancelledNs() != 0
+                && nowNs - backstopCancelledNs() < BACKSTOP_PAUSE_NS
+                && shard.instrument().kind().isSpot();
+    }
+
+    /** For snapshots. No decision may depend on whether an owner with only zeroes exists. */
+    public long[] state() {
+        return state;
+    }
+}

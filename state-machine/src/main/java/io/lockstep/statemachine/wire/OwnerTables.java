@@ -1,0 +1,77 @@
+package io.lockstep.statemachine.wire;
+
+import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
+import io.lockstep.codecs.snapshot.OrderPurposeRowEncoder;
+import io.lockstep.codecs.snapshot.OwnerRowDecoder;
+import io.lockstep.codecs.snapshot.OwnerRowEncoder;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.Purpose;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import java.util.Arrays;
+
+/** The snapshot rows of owners, and of what their orders are for. Each read returns the row's length. */
+final class OwnerTables {
+    private OwnerTables() {}
+
+    static void write(SnapshotRows rows, Slots<Shard> shards) {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            for (Owner owner = shard == null ? null : shard.owners().operator(); owner != null; owner = owner.next()) {
+                if (!Arrays.equals(owner.state(), new long[owner.state().length])) {
+                    write(rows, id, owner);
+                }
+            }
+        }
+    }
+
+    private static void write(SnapshotRows rows, int shardId, Owner owner) {
+        final OwnerRowEncoder row =
+                rows.begin(new OwnerRowEncoder()).shardId(shardId).ownerId(owner.id());
+        final OwnerRowEncoder.ValuesEncoder values = row.valuesCount(owner.state().length);
+        for (long value : owner.state()) {
+            values.next().value(value);
+        }
+        rows.done(row);
+    }
+
+    static void write(SnapshotRows rows, SyntheticOrder order) {
+        final Purpose purpose = order.purpose();
+        if (order.ownerId() != order.strategyId()
+                || purpose.extraLots() != 0
+                || purpose.hasPosition()
+                || purpose.failures() != 0) {
+            rows.done(rows.begin(new OrderPurposeRowEncoder())
+                    .orderId(order.orderId())
+                    .extraLots(purpose.extraLots())
+                    .ownerId(order.ownerId())
+                    .hasPosition(SnapshotRows.flag(purpose.hasPosition()))
+                    .failures((short) purpose.failures()));
+        }
+    }
+
+    static int read(OwnerRowDecoder row, EngineState state) {
+        final long[] target =
+                state.shards().get(row.shardId()).owners().get(row.ownerId()).state();
+        final OwnerRowDecoder.ValuesDecoder values = row.values();
+        if (values.count() != target.length) {
+            throw new CorruptSnapshotException(
+                    "an owner has " + values.count() + " values instead of " + target.length);
+        }
+        for (int i = 0; i < target.length; i++) {
+            target[i] = values.next().value();
+        }
+        return row.encodedLength();
+    }
+
+    static int read(OrderPurposeRowDecoder row, EngineState state) {
+        final Purpose purpose =
+                SnapshotReader.latest(state.orders().find(row.orderId())).purpose();
+        purpose.set(purpose.role(), row.ownerId(), row.extraLots());
+        purpose.setHasPosition(row.hasPosition() != 0);
+        purpose.setFailures(row.failures());
+        return row.encodedLength();
+    }
+}
