@@ -17,6 +17,7 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>state-machine</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>strategies</artifactId></dependency>
+    <dependency><groupId>io.lockstep</groupId><artifactId>commands</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>process</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>firm-risk</artifactId></dependency>

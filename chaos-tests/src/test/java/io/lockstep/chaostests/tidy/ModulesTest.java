@@ -57,7 +57,7 @@ final class ModulesTest {
         chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
          services state-machine venue-simulator
         chaos-tests/services:
-        chaos-tests/simulation: cell codecs events firm-risk gateway-egress gateway-ingress observer process state-machine strategies\
+        chaos-tests/simulation: cell codecs commands events firm-risk gateway-egress gateway-ingress observer process state-machine strategies\
          venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs commands connect edge events\
          gateway-egress gateway-ingress market-files process services state-machine strategies venue-simulator

@@ -3,6 +3,7 @@ package io.lockstep.simulation.engine;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Release;
+import io.lockstep.simulation.explore.ExploreOptions;
 import io.lockstep.statemachine.recorded.InputRecorder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,9 +16,11 @@ import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code ./lockstep check-engine}: the engine beside a model of it. */
@@ -69,6 +72,9 @@ public final class CheckEngineMain implements Callable<Integer> {
     @Option(names = "--json", description = "Print only a JSON object.")
     private boolean json;
 
+    @ArgGroup(exclusive = false)
+    private @Nullable ExploreOptions explore;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -85,6 +91,14 @@ public final class CheckEngineMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (explore != null) {
+            for (String option : List.of("--inputs", "--seed", "--seeds", "--record", "--json")) {
+                if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                    throw new ParameterException(spec.commandLine(), option + " cannot be combined with --explore");
+                }
+            }
+            return explore.run(spec.commandLine()) ? 0 : DIFFERENT;
+        }
         if (record == null) {
             return run(null);
         }

@@ -1,0 +1,270 @@
+package io.lockstep.simulation.explore;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Derives each owner's position and exits from the accepted requests and the venue's fills: rules 1 to 6 of the manual's page on stops. */
+final class Positions {
+    /** An entry that has a stop. */
+    private static final class Entry {
+        final Owner owner;
+        final Exit stop;
+        /** 0 until the order of a strategy is reported. */
+        long orderId;
+
+        long openLots;
+        boolean hasProtectedFills;
+
+        Entry(Owner owner, long orderId, long lots, Exit stop) {
+            this.owner = owner;
+            this.orderId = orderId;
+            this.stop = stop;
+            openLots = lots;
+        }
+    }
+
+    final Owner operator;
+    final Owner strategy;
+
+    private final Setup setup;
+    private final List<Entry> entries = new ArrayList<>();
+    private final Map<Long, Owner> orderOwners = new HashMap<>();
+    /** The signed quantities of the operator's open market orders. */
+    private final Map<Long, Long> plainOrders = new HashMap<>();
+
+    private final Set<Long> shardCloses = new HashSet<>();
+    private boolean isShardCloseDue;
+    private long unownedLots;
+
+    Positions(Setup setup) {
+        this.setup = setup;
+        operator = new Owner(setup.isSpot());
+        strategy = new Owner(setup.isSpot());
+        unownedLots = setup.openingLots();
+    }
+
+    long sum(ToLongFunction<Owner> quantity) {
+        return quantity.applyAsLong(operator) + quantity.applyAsLong(strategy);
+    }
+
+    boolean hasExit(Predicate<Exit> filter) {
+        return operator.has(filter) || strategy.has(filter);
+    }
+
+    long netLots() {
+        return sum(Owner::lots);
+    }
+
+    long unownedLots() {
+        return unownedLots;
+    }
+
+    boolean isShardCloseDue() {
+        return isShardCloseDue;
+    }
+
+    long enteringLots(Owner owner) {
+        long lots = 0;
+        for (Entry entry : entries) {
+            lots += entry.owner == owner ? entry.openLots : 0;
+        }
+        for (long plainLots : plainOrders.values()) {
+            lots += owner == operator ? Math.max(0, plainLots) : 0;
+        }
+        return lots;
+    }
+
+    /** Whether an entry is still open although its position has ended. */
+    boolean hasOrphanedEntry() {
+        return entries.stream().anyMatch(Positions::isOrphaned);
+    }
+
+    private static boolean isOrphaned(Entry entry) {
+        return entry.hasProtectedFills && !entry.owner.exits.contains(entry.stop);
+    }
+
+    boolean isExit(VenueOrder order) {
+        return !plainOrders.containsKey(order.id) && entry(order.id) == null;
+    }
+
+    boolean isShardClose(VenueOrder order) {
+        return shardCloses.contains(order.id);
+    }
+
+    /** Rule 2: the owner to whom a manual exit applies. */
+    Owner manualOwner() {
+        return !setup.hasPortfolio() && operator.lots() == 0 && enteringLots(operator) == 0 && strategy.lots() != 0
+                ? strategy
+                : operator;
+    }
+
+    void onPlainOrder(long orderId, long signedLots) {
+        plainOrders.put(orderId, signedLots);
+    }
+
+    void onShardClose(long orderId) {
+        shardCloses.add(orderId);
+        isShardCloseDue = true;
+    }
+
+    void onEntry(Owner owner, long orderId, long signedLots, boolean hasTarget) {
+        final Exit stop = Exit.stop(Long.signum(signedLots), 0);
+        stop.hasTarget = hasTarget;
+        entries.add(new Entry(owner, orderId, Math.abs(signedLots), stop));
+    }
+
+    /** Rule 5, for a stop or an OCO that sells. */
+    void onManualStop(long orderId, long lots, boolean hasTarget) {
+        final Owner owner = manualOwner().lots() >= lots ? manualOwner() : operator;
+        final Exit stop = Exit.stop(1, Math.min(lots, owner.held(1) + (setup.isSpot() ? enteringLots(owner) : 0)));
+        stop.hasTarget = hasTarget;
+        if (isPortfolioAgainstEntries()) {
+            stop.maxLots = lots;
+        }
+        stop.excessLots = lots - stop.maxLots;
+        link(owner, stop, orderId);
+        owner.exits.add(stop);
+    }
+
+    private void link(Owner owner, Exit stop, long firstOrderId) {
+        for (long id = firstOrderId; id <= firstOrderId + (stop.hasTarget ? 1 : 0); id++) {
+            stop.orderIds.add(id);
+            orderOwners.put(id, owner);
+        }
+    }
+
+    void onOrderStatus(Responses.OrderStatus status) {
+        final Owner owner = status.isOfStrategy() ? strategy : operator;
+        final Entry unreported = entry(0);
+        if (orderOwners.putIfAbsent(status.orderId(), owner) == null
+                && unreported != null
+                && owner == strategy
+                && status.sign() == unreported.stop.direction) {
+            unreported.orderId = status.orderId();
+        }
+        if (status.isEnded()) {
+            entries.removeIf(entry -> entry.orderId == status.orderId());
+            plainOrders.remove(status.orderId());
+        }
+    }
+
+    /** Rule 7: a stop entry is cancelled, and a stop-and-reverse may lose its entry part. */
+    void onHalt() {
+        if (!setup.isSpot()) {
+            operator.exits.forEach(exit -> exit.isExcessOptional = true);
+            operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered);
+        }
+    }
+
+    private boolean isPortfolioAgainstEntries() {
+        return setup == Setup.PERPETUAL_PORTFOLIO && strategy.lots() > 0;
+    }
+
+    void onSettled() {
+        operator.onSettled();
+        strategy.onSettled();
+        entries.removeIf(entry -> entry.orderId == 0);
+    }
+
+    /** @param reportedStrategyLots the strategy's position as listed after the fill; used only where the manual permits several results */
+    void onFill(VenueOrder order, long lots, long reportedStrategyLots) {
+        final long netBefore = netLots();
+        final Entry entry = order.id == VenueOrder.OUTSIDE ? null : entry(order.id);
+        if (entry != null) {
+            fillEntry(entry, lots);
+        } else if (order.id == VenueOrder.OUTSIDE || isShardClose(order) || plainOrders.containsKey(order.id)) {
+            fillShared(order, lots, reportedStrategyLots);
+        } else {
+            fillExit(order, lots);
+        }
+        isShardCloseDue &= netLots() * netBefore > 0 && Math.abs(netLots()) <= Math.abs(netBefore);
+        if (isPortfolioAgainstEntries()) {
+            operator.exits.forEach(exit -> exit.isExcessOptional = true);
+        }
+    }
+
+    private @Nullable Entry entry(long orderId) {
+        for (Entry entry : entries) {
+            if (entry.orderId == orderId) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    private void fillEntry(Entry entry, long lots) {
+        final Owner owner = entry.owner;
+        final int direction = entry.stop.direction;
+        final long before = owner.held(direction);
+        owner.trade(direction * lots);
+        entry.openLots -= lots;
+        final long added = owner.held(direction) - before;
+        if (isOrphaned(entry)) {
+            owner.exits.add(Exit.close(direction, added));
+        } else if (owner == strategy && setup.hasPortfolio()) {
+            owner.exits.add(Exit.stop(direction, Exit.WHOLE_POSITION));
+        } else if (added > 0) {
+            entry.stop.grow(added);
+            if (!entry.hasProtectedFills) {
+                entry.hasProtectedFills = true;
+                link(owner, entry.stop, entry.orderId + 1);
+                owner.exits.add(entry.stop);
+            }
+        }
+    }
+
+    /** Rules 2 and 3. */
+    private void fillShared(VenueOrder order, long filledLots, long reportedStrategyLots) {
+        final boolean isSpotSale = setup.isSpot() && order.sign < 0;
+        final long fromWallet = !isSpotSale
+                ? 0
+                : order.id == VenueOrder.OUTSIDE
+                        ? Math.min(filledLots, unownedLots)
+                        : Math.max(0, filledLots - netLots());
+        Verdict.require(
+                fromWallet == 0 || !isShardClose(order) || order.isOvertaken,
+                "rule 4: close --shard sold unowned coins");
+        unownedLots -= fromWallet;
+        final long lots = filledLots - fromWallet;
+        final long max = Math.min(lots, strategy.held(-order.sign));
+        long fromStrategy = Math.clamp(lots - operator.held(-order.sign), 0, max);
+        if (hasExit(Exit::mayFill)) {
+            fromStrategy = Math.clamp(order.sign * (reportedStrategyLots - strategy.lots()), fromStrategy, max);
+        }
+        strategy.trade(order.sign * fromStrategy);
+        operator.trade(order.sign * (lots - fromStrategy));
+        if (netLots() == 0 && !plainOrders.containsKey(order.id)) {
+            operator.trade(-operator.lots());
+            strategy.trade(-strategy.lots());
+        }
+    }
+
+    /** Rules 4 and 5. */
+    private void fillExit(VenueOrder order, long lots) {
+        final Owner owner = orderOwners.getOrDefault(order.id, operator);
+        final long closed = Math.min(lots, owner.held(-order.sign));
+        final long beyond = lots - closed + owner.deduct(order, closed);
+        if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0) {
+            if (order.isOvertaken) {
+                throw Verdict.exemption(
+                        "an outside trade overtook an exit that filled before the venue answered again");
+            }
+            throw Verdict.violation(
+                    closed < lots
+                            ? "rule 4: an exit closed more than its owner held"
+                            : "rule 6: a position was closed by an exit that had ended or was not due");
+        }
+        if (setup.isSpot()) {
+            unownedLots -= lots - closed;
+            Verdict.require(unownedLots >= 0, "rule 2: a stop for unowned coins sold a position's coins");
+        }
+        owner.trade(order.sign * (setup.isSpot() ? closed : lots));
+    }
+}
