@@ -1,6 +1,6 @@
 package io.lockstep.simulation.explore;
 
-import io.lockstep.simulation.explore.VenueOrder.Type;
+
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +23,9 @@ final class Rules {
             return;
         }
         final boolean isClose =
-                order.type == Type.MARKET && (positions.isShardClose(order) || positions.hasExit(exit -> !exit.isStop));
+                order.type == VenueOrder.Type.MARKET && (positions.isShardClose(order) || positions.hasExit(exit -> !exit.isStop));
         Verdict.require(
-                order.type == Type.BACKSTOP || !restriction.suspendsExits() || isClose,
+                order.type == VenueOrder.Type.BACKSTOP || !restriction.suspendsExits() || isClose,
                 "rule 7: an exit was sent during a kill or under a kill file");
         final boolean mayBeOffset =
                 positions.sum(owner -> owner.held(order.sign)) > 0 || positions.enteringLots(positions.strategy) > 0;
@@ -73,13 +73,13 @@ final class Rules {
             return "rule 5: a stop did not sell its quantity beyond the position";
         } else if (restriction != Restriction.KILL_FILE && positions.isShardCloseDue()) {
             return "rule 2: close --shard left a position";
-        } else if (restriction != Restriction.NONE && venue.restingLots(Type.LIMIT, 1) > positions.strategy.held(-1)) {
+        } else if (restriction != Restriction.NONE && venue.restingLots(VenueOrder.Type.LIMIT, 1) > positions.strategy.held(-1)) {
             return "rule 7: an entry stayed open in a halt";
         } else if (positions.hasOrphanedEntry()) {
             return "rule 6: the rest of an entry outlived its position";
         }
         final long targetLots = positions.sum(owner -> owner.covered(1, exit -> exit.hasTarget ? exit.maxLots : 0));
-        if (venue.restingLots(Type.LIMIT, -1) > (restriction.suspendsExits() ? 0 : targetLots)) {
+        if (venue.restingLots(VenueOrder.Type.LIMIT, -1) > (restriction.suspendsExits() ? 0 : targetLots)) {
             return "rules 4 and 7: a target exceeds its position, or rests during a kill";
         }
         final String ofLongs = outstandingBackstop(1);
@@ -94,7 +94,7 @@ final class Rules {
     }
 
     private @Nullable String outstandingBackstop(int direction) {
-        final long lots = venue.restingLots(Type.BACKSTOP, -direction);
+        final long lots = venue.restingLots(VenueOrder.Type.BACKSTOP, -direction);
         final long walletLots = Math.min(positions.unownedLots(), positions.operator.sum(exit -> exit.excessLots));
         if (lots < positions.sum(owner -> owner.covered(direction, exit -> exit.minLots) - owner.held(-direction))) {
             return "rule 9: a stop has no backstop";

@@ -1,7 +1,7 @@
 package io.lockstep.simulation.explore;
 
 import io.lockstep.codecs.log.ExecutionKind;
-import io.lockstep.simulation.explore.VenueOrder.Type;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class TinyVenue {
         return priceTicks;
     }
 
-    long restingLots(Type type, int sign) {
+    long restingLots(VenueOrder.Type type, int sign) {
         long lots = 0;
         for (VenueOrder order : book) {
             lots += order.type == type && order.sign == sign ? order.openLots : 0;
@@ -51,7 +51,7 @@ final class TinyVenue {
     }
 
     long unlockedLots() {
-        return heldLots - restingLots(Type.LIMIT, -1) - restingLots(Type.BACKSTOP, -1);
+        return heldLots - restingLots(VenueOrder.Type.LIMIT, -1) - restingLots(VenueOrder.Type.BACKSTOP, -1);
     }
 
     boolean hasRequests() {
@@ -74,7 +74,7 @@ final class TinyVenue {
     /** Requests what a gateway requests when it finds its kill file. */
     void cancelLimitOrders() {
         for (VenueOrder order : received) {
-            if (order.type == Type.LIMIT && order.openLots > 0) {
+            if (order.type == VenueOrder.Type.LIMIT && order.openLots > 0) {
                 requests.add(new Request(order, true));
             }
         }
@@ -100,7 +100,7 @@ final class TinyVenue {
     void movePrice(long newTicks) {
         priceTicks = newTicks;
         for (VenueOrder order : List.copyOf(book)) {
-            if (order.type == Type.LIMIT && isExecutable(order)) {
+            if (order.type == VenueOrder.Type.LIMIT && isExecutable(order)) {
                 execute(order, order.priceTicks == priceTicks ? 1 : order.openLots, order.priceTicks);
             }
         }
@@ -108,7 +108,7 @@ final class TinyVenue {
 
     void triggerBackstops() {
         for (VenueOrder order : List.copyOf(book)) {
-            if (order.type == Type.BACKSTOP && isExecutable(order)) {
+            if (order.type == VenueOrder.Type.BACKSTOP && isExecutable(order)) {
                 execute(order, order.openLots, priceTicks);
             }
         }
@@ -117,14 +117,14 @@ final class TinyVenue {
     void tradeOutside(long signedLots) {
         received.forEach(order -> order.isOvertaken = true);
         execute(
-                new VenueOrder(VenueOrder.OUTSIDE, 0, Type.MARKET, signedLots, 0, false),
+                new VenueOrder(VenueOrder.OUTSIDE, 0, VenueOrder.Type.MARKET, signedLots, 0, false),
                 Math.abs(signedLots),
                 priceTicks);
     }
 
     private void accept(VenueOrder order) {
         final boolean lacksCoins = isSpot && order.sign < 0 && order.openLots > unlockedLots();
-        if (lacksCoins || fillableLots(order) == 0 || (order.type == Type.BACKSTOP && isExecutable(order))) {
+        if (lacksCoins || fillableLots(order) == 0 || (order.type == VenueOrder.Type.BACKSTOP && isExecutable(order))) {
             end(order, ExecutionKind.REJECTED);
             return;
         }
