@@ -7,6 +7,7 @@ import io.lockstep.python.Python;
 import io.lockstep.services.Chromium;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,10 @@ final class BenchSmokeTest {
             assertThat(figures.get("engine." + kind + ".inputsPerSecond")).isGreaterThan(1_000);
             // Of the whole run's allocation, JMH's own is in it as well; AllocationTest asserts the exact nothing.
             assertThat(figures.get("engine." + kind + ".bytesPerInput")).isLessThan(8);
+        }
+        for (String kind : List.of("protectedQuote", "stopMove")) {
+            assertThat(figures.get("engine." + kind + ".costRatio")).isPositive();
+            assertThat(figures).containsKey("engine." + kind + "Of1000.bytesPerInput");
         }
         assertThat(figures.get("engine.snapshot.writeMillis")).isPositive();
         assertThat(figures.get("engine.snapshot.loadMillis")).isPositive();

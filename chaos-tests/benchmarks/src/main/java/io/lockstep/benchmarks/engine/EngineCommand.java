@@ -9,7 +9,10 @@ import io.lockstep.cell.ChildProcess;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
@@ -57,7 +60,8 @@ public final class EngineCommand implements Callable<Integer> {
                         + " counted. bestQuoteOf1000: 996 more instruments. depthUpdate: 20 levels. executionReport:"
                         + " one-lot fills of two large orders. orderLife: proposal, risk checks, attempt,"
                         + " acknowledgement, two fills with fees, and ledger postings. timer: a heartbeat that fires one"
-                        + " of 200 strategy timers.");
+                        + " of 200 strategy timers. protectedQuote and stopMove: a quote or a set-stop for one of 10"
+                        + " positions with a stop and a confirmed backstop; Of1000: beside 990 more such positions.");
         runInputs(figures);
         runSnapshot(figures);
         runManyOrders(figures);
@@ -68,6 +72,7 @@ public final class EngineCommand implements Callable<Integer> {
     private void runInputs(Figures figures) throws RunnerException {
         final ChainedOptionsBuilder builder = new OptionsBuilder()
                 .include(EngineBench.class.getName() + "\\.")
+                .include(ProtectionBench.class.getName() + "\\.")
                 .forks(1)
                 .jvmArgs(EngineBaseline.jvmArguments())
                 .addProfiler(GCProfiler.class)
@@ -81,16 +86,26 @@ public final class EngineCommand implements Callable<Integer> {
         }
         final OutputFormat progress = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.NORMAL);
         final Collection<RunResult> results = new Runner(builder.build(), progress).run();
+        final Map<String, Double> rates = new HashMap<>();
         for (RunResult result : results) {
-            final String instruments = result.getParams().getParam("instruments");
-            final String kind = result.getPrimaryResult().getLabel()
-                    + (instruments == null || instruments.equals(FEW_INSTRUMENTS) ? "" : "Of" + instruments);
-            figures.add(
-                    "engine." + kind + ".inputsPerSecond",
-                    result.getPrimaryResult().getScore(),
-                    "inputs/s");
+            final String kind = kind(result);
+            final double rate = result.getPrimaryResult().getScore();
+            rates.put(kind, rate);
+            figures.add("engine." + kind + ".inputsPerSecond", rate, "inputs/s");
             figures.add("engine." + kind + ".bytesPerInput", allocated(result), "bytes");
         }
+        for (String kind : List.of("protectedQuote", "stopMove")) {
+            final double few = Objects.requireNonNull(rates.get(kind));
+            final double many = Objects.requireNonNull(rates.get(kind + "Of" + ProtectionBench.MANY));
+            figures.add("engine." + kind + ".costRatio", few / many, "times");
+        }
+    }
+
+    private static String kind(RunResult result) {
+        final String instruments = result.getParams().getParam("instruments");
+        final String size = instruments == null ? result.getParams().getParam("positions") : instruments;
+        final boolean isSmall = size == null || size.equals(FEW_INSTRUMENTS) || size.equals(ProtectionBench.FEW);
+        return result.getPrimaryResult().getLabel() + (isSmall ? "" : "Of" + size);
     }
 
     @SuppressWarnings("rawtypes") // JMH's own map of results is

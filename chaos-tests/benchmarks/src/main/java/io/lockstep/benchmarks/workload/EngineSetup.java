@@ -96,12 +96,16 @@ public final class EngineSetup {
 
     /** A limit of the whole cell that is checked, and never reached. */
     public void cellLimit(RiskLimit limit) {
+        cellLimit(limit, MUCH);
+    }
+
+    public void cellLimit(RiskLimit limit, long value) {
         log.send(
                 Role.OPERATOR,
                 log.begin(Role.OPERATOR, new RiskLimitSetEncoder())
                         .scopeKind(Scope.TOTAL)
                         .limitKind(limit)
-                        .value(MUCH));
+                        .value(value));
     }
 
     /** Raises the engine's capacity, where that is needed. */

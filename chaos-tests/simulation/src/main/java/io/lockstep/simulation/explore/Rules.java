@@ -1,6 +1,5 @@
 package io.lockstep.simulation.explore;
 
-
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +21,8 @@ final class Rules {
             Verdict.require(restriction != Restriction.KILL, "rule 7: an entry was sent during a kill");
             return;
         }
-        final boolean isClose =
-                order.type == VenueOrder.Type.MARKET && (positions.isShardClose(order) || positions.hasExit(exit -> !exit.isStop));
+        final boolean isClose = order.type == VenueOrder.Type.MARKET
+                && (positions.isShardClose(order) || positions.hasExit(exit -> !exit.isStop));
         Verdict.require(
                 order.type == VenueOrder.Type.BACKSTOP || !restriction.suspendsExits() || isClose,
                 "rule 7: an exit was sent during a kill or under a kill file");
@@ -73,7 +72,8 @@ final class Rules {
             return "rule 5: a stop did not sell its quantity beyond the position";
         } else if (restriction != Restriction.KILL_FILE && positions.isShardCloseDue()) {
             return "rule 2: close --shard left a position";
-        } else if (restriction != Restriction.NONE && venue.restingLots(VenueOrder.Type.LIMIT, 1) > positions.strategy.held(-1)) {
+        } else if (restriction != Restriction.NONE
+                && venue.restingLots(VenueOrder.Type.LIMIT, 1) > positions.strategy.held(-1)) {
             return "rule 7: an entry stayed open in a halt";
         } else if (positions.hasOrphanedEntry()) {
             return "rule 6: the rest of an entry outlived its position";

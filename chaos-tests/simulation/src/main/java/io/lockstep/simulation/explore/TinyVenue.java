@@ -1,7 +1,6 @@
 package io.lockstep.simulation.explore;
 
 import io.lockstep.codecs.log.ExecutionKind;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
