@@ -46,11 +46,13 @@ final class Attribution implements ExitPolicy.Trades {
         this.reconciler = reconciler;
     }
 
-    /** A strategy that sells the wallet's coins tracks them as a short position, and so does an operator's plain sale. */
+    /** A strategy that sells the wallet's coins tracks them as a short position. A plain order does what the venue makes of it. */
     private static boolean onlyCloses(SyntheticOrder order) {
-        final boolean sellsWallet =
-                order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
-        return order.isBackstop() || (order.role().reduces() && (order.purpose().extraLots() == 0 || sellsWallet));
+        if (order.role() == OrderRole.REDUCTION) {
+            return order.attempt().isReduceOnly() || Roles.mustReduce(order.shard(), order.strategyId(), order.terms());
+        }
+        final boolean sellsWallet = order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
+        return order.isBackstop() || (order.role().isExit() && (order.purpose().extraLots() == 0 || sellsWallet));
     }
 
     @Override
@@ -64,10 +66,7 @@ final class Attribution implements ExitPolicy.Trades {
         if (order == null) {
             return lost.includes(shard, fill, shard.position().units()) ? 0 : Coins.unownedPart(shard, soldUnits);
         }
-        final long heldUnits = order.ownerId() == Owner.ANY
-                ? Holdings.grossUnits(shard, Side.SELL)
-                : shard.owners().units(order.ownerId());
-        return soldUnits - Math.clamp(heldUnits, 0, soldUnits);
+        return Coins.unownedPart(order, soldUnits);
     }
 
     @Override

@@ -106,6 +106,11 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     }
 
     @Override
+    public void onExitSuspended(Shard shard) {
+        parts.desk().backstopAgenda().add(shard);
+    }
+
+    @Override
     public boolean isOutOfDate(SyntheticOrder deferred) {
         final Shard shard = deferred.shard();
         return shard.account().hasKillFile(shard.shardId())

@@ -1,5 +1,9 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.order.BackstopPlan;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
@@ -22,6 +26,22 @@ final class Coins {
                 Math.max(0, soldUnits - Math.max(0, shard.owners().suspenseUnits()));
         final long unownedUnits = Math.clamp(Holdings.unownedUnits(shard), 0, beyondSuspense);
         return Math.max(unownedUnits, soldUnits - Holdings.grossUnits(shard, Side.SELL));
+    }
+
+    /** The same for an order that only closes. It takes from the position first, up to the part that it protects. */
+    static long unownedPart(SyntheticOrder sale, long soldUnits) {
+        final Shard shard = sale.shard();
+        final long heldUnits = sale.ownerId() == Owner.ANY ? Holdings.grossUnits(shard, Side.SELL) : shard.owners().units(sale.ownerId());
+        long walletLots = 0;
+        long positionLots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (sale.isBackstop() ? BackstopPlan.isStopOf(order, sale.ownerId(), Side.SELL) : order == sale) {
+                walletLots += order.purpose().extraLots();
+                positionLots += Protection.coveredLots(order);
+            }
+        }
+        final long maxUnits = walletLots == 0 ? heldUnits : Math.min(heldUnits, positionLots * shard.instrument().unitsPerLot());
+        return soldUnits - Math.clamp(maxUnits, 0, soldUnits);
     }
 
     void review(Shard shard) {

@@ -73,10 +73,14 @@ final class ExitSender {
                 || Room.isAwaited(shard, exit.side(), Room.rank(exit))
                 || (lots < wantedLots && needsAll && Claims.inFlightLots(shard, exit.ownerId(), exit.side()) > 0)) {
             worker.setWaiting(exit, RejectReason.NONE);
-        } else if (!TriggerList.isMarketable(exit) && !limits.mayRest(exit, lots)) {
-            pause(exit, RejectReason.NONE, SECOND_NS);
-        } else {
+        } else if (TriggerList.isMarketable(exit) || limits.mayRest(exit, lots)) {
             checkAndSend(exit, lots, lots == wantedLots);
+        } else if (exit.terms().type() == OrderType.LIMIT) {
+            OrderEdits.turnIntoTakeProfit(exit);
+            OrderEdits.setReason(exit, RejectReason.NONE);
+            worker.release(exit);
+        } else {
+            pause(exit, RejectReason.NONE, SECOND_NS);
         }
     }
 
@@ -88,6 +92,7 @@ final class ExitSender {
         final long wholeLots = lots + Holdings.openingLots(exit);
         // While an entry works, the exit keeps its size for further fills.
         if (wholeLots > exit.leavesLots() || !Claims.awaitsEntry(exit)) {
+            exit.purpose().setExtraLots(Holdings.walletLots(exit) + Holdings.openingLots(exit));
             OrderEdits.setQuantityLots(exit, exit.filledLots() + wholeLots);
         }
         if (limits.isBeyondBackstop(exit)) {

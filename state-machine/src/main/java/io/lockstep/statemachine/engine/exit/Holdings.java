@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
@@ -36,7 +37,10 @@ final class Holdings {
     /** The most that an order may close: its owner's position, and the unowned coins that it protects. */
     static long closableLots(SyntheticOrder order) {
         final Shard shard = order.shard();
-        final long lots = exactLots(shard, order.ownerId(), order.side()) + walletLots(order);
+        final long heldLots = exactLots(shard, order.ownerId(), order.side());
+        final long lots = order.purpose().extraLots() > 0 && isSpotSale(shard, order.side())
+                ? Math.min(heldLots, Protection.coveredLots(order)) + walletLots(order)
+                : heldLots;
         final boolean isPlainLimit =
                 !order.role().isExit() && !order.terms().type().isAtMarket();
         return isPlainLimit ? lots - lots % shard.instrument().quantityStepLots() : toStep(shard, lots);

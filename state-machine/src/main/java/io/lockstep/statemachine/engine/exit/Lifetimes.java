@@ -26,7 +26,7 @@ final class Lifetimes {
         }
         if (order.role() == OrderRole.CONDITIONAL_ENTRY && !hasFired(order) && Holdings.lots(order) > 0) {
             OrderEdits.setRole(order, Roles.ofExit(order.terms()));
-            order.purpose().setExtraLots(Claims.leavesLots(order));
+            setOpeningLots(order, Math.max(0, Claims.leavesLots(order) - Holdings.lots(order)));
             order.reserve(order.openLots());
             order.shard().lostStops().onOrder(order);
         }
@@ -35,7 +35,7 @@ final class Lifetimes {
         }
         final long heldLots = Holdings.lots(order);
         final long openingLots = Holdings.openingLots(order);
-        if (heldLots == 0) {
+        if (heldLots == 0 || (order.purpose().extraLots() > 0 && Holdings.closableLots(order) == 0)) {
             onFlat(order);
             return;
         }
@@ -60,8 +60,10 @@ final class Lifetimes {
     private void onFlat(SyntheticOrder exit) {
         final Purpose purpose = exit.purpose();
         if (Holdings.closableLots(exit) > 0) {
-            purpose.setHasPosition(false);
-            limitToExtra(exit);
+            if (purpose.hasPosition()) {
+                purpose.setHasPosition(false);
+                limitToExtra(exit);
+            }
         } else if (Holdings.openingLots(exit) > 0 && hasFired(exit)) {
             limitToExtra(exit);
             purpose.setExtraLots(0);
@@ -70,8 +72,7 @@ final class Lifetimes {
                 worker.checkAndStart(exit);
             }
         } else if (purpose.hasPosition()
-                || purpose.extraLots() > 0
-                || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
+                || ((purpose.extraLots() > 0 || exit.isTriggered()) && !Claims.awaitsEntry(exit))) {
             end(exit);
         }
     }

@@ -42,9 +42,15 @@ final class NewExits {
     /** A portfolio has one stop for its whole position, which only moves nearer. */
     void stop(Shard shard, int ownerId, Side side, long lots, long ticks) {
         final PortfolioLeg leg = shard.owners().find(ownerId);
+        if (lots == 0 || ticks == 0 || Holdings.lots(shard, ownerId, side) == 0) {
+            return;
+        }
         if (leg != null) {
+            if (!leg.reliesOnStop()) {
+                shard.lostStops().put(ownerId, -side.sign() * ticks); // until it is armed, which needs the venue's minimum
+            }
             leg.tightenStop(side, ticks);
-        } else if (lots > 0 && ticks > 0 && Holdings.lots(shard, ownerId, side) > 0) {
+        } else {
             terms.begin(side, lots).type(OrderType.STOP_MARKET, 0).trigger(TriggerBy.QUOTE, ticks, 0);
             terms.moveToSteps(shard.instrument().priceStepTicks());
             open(shard, Owner.OPERATOR, ownerId);

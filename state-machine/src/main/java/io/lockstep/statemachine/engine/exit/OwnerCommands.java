@@ -88,7 +88,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
                 if (priceTicks > 0 && side.sign() * (priceTicks - ticks) >= 0) {
                     return RejectReason.TRIGGER_PRICE;
                 }
-                uncoveredLots -= Math.clamp(order.leavesLots() - order.purpose().extraLots(), 0, uncoveredLots);
+                uncoveredLots -= Math.min(Protection.coveredLots(order), uncoveredLots);
                 growable = order.strategyId() == Owner.OPERATOR ? order : growable;
             } else if (BackstopPlan.isStopOf(order, ownerId, side)
                     && order.isTriggered()
@@ -117,7 +117,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
         return BackstopPlan.isStopOf(order, ownerId, side)
                 && order.isArmed()
                 && order.terms().type() == OrderType.STOP_MARKET
-                && order.leavesLots() > order.purpose().extraLots();
+                && Protection.coveredLots(order) > 0;
     }
 
     /** Only a close of the whole position may follow another that is open. */

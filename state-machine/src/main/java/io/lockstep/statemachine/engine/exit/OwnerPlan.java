@@ -38,6 +38,7 @@ final class OwnerPlan extends BackstopPlan {
                         + (shard.accounts().isHeldKnown() ? Holdings.unownedLots(shard, Long.MAX_VALUE / 2) : 0)
                 : Holdings.lots(shard, Owner.ANY, side);
         coverCount = 0;
+        isMoving = false;
         boolean isCovered = true;
         // An owner that has a backstop comes first, and so keeps it if there is not enough for all.
         for (SyntheticOrder backstop = shard.backstops().first(); backstop != null; backstop = orders.after(backstop)) {
@@ -47,6 +48,7 @@ final class OwnerPlan extends BackstopPlan {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             final PortfolioLeg leg = owner.leg();
             if (leg != null && leg.lots() != 0 && leg.reliesOnStop()) {
+                isMoving |= leg.isExitFailing();
                 addCover(shard, owner.id());
             }
         }
@@ -58,7 +60,7 @@ final class OwnerPlan extends BackstopPlan {
     private void readOrders(Shard shard) {
         orderCount = 0;
         isClosing = false;
-        isMoving = false;
+        
         hasOneHolder = Holdings.holders(shard) == 1;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             ofShard.put(orderCount++, order);

@@ -251,11 +251,17 @@ public final class Bookkeeper {
         group.post();
         out.posted(group);
         for (int i = 0; i < group.size(); i++) {
-            final Shard[] holders = group.account(i).spotShards;
-            for (int at = 0; at < holders.length && group.amountUnits(i) < 0; at++) {
-                policies.current().trades().onCoinsLeft(holders[at]);
+            if (group.amountUnits(i) < 0) {
+                reviewCoins(group.account(i));
             }
         }
         return true;
+    }
+
+    /** The wallet may now have fewer coins than its positions. */
+    void reviewCoins(LedgerAccount wallet) {
+        for (Shard holder : wallet.spotShards) {
+            policies.current().trades().onCoinsLeft(holder);
+        }
     }
 }

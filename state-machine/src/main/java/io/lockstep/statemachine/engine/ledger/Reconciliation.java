@@ -219,6 +219,7 @@ public final class Reconciliation {
             }
         } while (wallet.distanceTo(wraps, lowUnits) != 0);
         wallet.setOpened();
+        bookkeeper.reviewCoins(wallet);
         return true;
     }
 }

@@ -91,9 +91,7 @@ public final class BackstopAgenda {
                 && terms.type == OrderType.LIMIT
                 && terms.algorithm == Algorithm.NONE
                 && !terms.isImmediate()) {
-            terms.trigger(TriggerBy.QUOTE, terms.priceTicks, 0).type(OrderType.TAKE_PROFIT_MARKET, 0);
-            terms.postOnly = false;
-            target.triggered = false;
+            OrderEdits.turnIntoTakeProfit(target);
         }
     }
 }

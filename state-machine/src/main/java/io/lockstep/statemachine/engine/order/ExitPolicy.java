@@ -155,6 +155,9 @@ public record ExitPolicy(
 
         default void onCancelledOutside(SyntheticOrder backstop) {}
 
+        /** A portfolio has an exit whose order cannot be placed during a kill. */
+        default void onExitSuspended(Shard shard) {}
+
         /** The gateway has found an order that the log does not have. */
         void onUnknownOrder(Shard shard, ExecutionReport report);
 

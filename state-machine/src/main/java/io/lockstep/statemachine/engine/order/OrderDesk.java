@@ -168,6 +168,9 @@ public final class OrderDesk {
                 order.purpose().setExtraLots(Math.max(0, extraLots + quantityLots - order.wantedLots()));
             }
             worker.replace(order, priceTicks, quantityLots);
+            if (order.role().reduces()) {
+                worker.rules().onChange(order);
+            }
         }
         return reason;
     }

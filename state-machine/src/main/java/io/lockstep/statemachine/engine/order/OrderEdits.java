@@ -50,6 +50,13 @@ public final class OrderEdits {
         order.childId = orderId;
     }
 
+    /** A limit order then waits in the engine for the quote to reach its price, and is sent at market. */
+    public static void turnIntoTakeProfit(SyntheticOrder target) {
+        target.terms.trigger(TriggerBy.QUOTE, target.terms.priceTicks, 0).type(OrderType.TAKE_PROFIT_MARKET, 0);
+        target.terms.postOnly = false;
+        target.triggered = false;
+    }
+
     /** Puts an order in the place that another has in its list. */
     public static void moveLinks(SyntheticOrders orders, SyntheticOrder from, SyntheticOrder to) {
         final long none = SyntheticOrder.NONE;

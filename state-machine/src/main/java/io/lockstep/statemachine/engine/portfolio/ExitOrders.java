@@ -284,6 +284,7 @@ final class ExitOrders {
     private void place(PortfolioLeg leg, ExitKind kind) {
         final Exits exits = leg.exits();
         if (isSuspended(leg)) {
+            desk.policy().backstops().onExitSuspended(leg.shard());
             exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
             return;
         }

@@ -68,7 +68,7 @@ public final class Protection {
             if (isStop(order)) {
                 final long key = Hashing.compoundKey(order.shard().shardId(), ownerOf(order));
                 coveredLots.put(
-                        key, Math.min(Long.MAX_VALUE - order.leavesLots(), coveredLots.get(key)) + order.leavesLots());
+                        key, Math.min(Long.MAX_VALUE - coveredLots(order), coveredLots.get(key)) + coveredLots(order));
                 final SyntheticOrder other = stops.get(key);
                 if (other == null || precedes(order, other)) {
                     stops.put(key, order);
@@ -89,11 +89,16 @@ public final class Protection {
 
     /** Whether an order is a stop-loss or trailing stop of its owner's position. */
     public static boolean isStop(SyntheticOrder order) {
-        return order.isStop()
+        return order.isStop() && (order.purpose().extraLots() == 0 || coveredLots(order) > 0)
                 && !order.isHeld()
                 && !order.awaitsActivation()
                 && order.goal() != SyntheticOrder.Goal.CANCEL
                 && order.side().sign() * lotsOf(order.shard(), ownerOf(order)) < 0;
+    }
+
+    /** The most that an exit takes from its owner's position. */
+    public static long coveredLots(SyntheticOrder exit) {
+        return Math.max(0, exit.leavesLots() - exit.purpose().extraLots());
     }
 
     /** Whether a stop on this side triggers before another one. A price of 0 stands for no stop. */
