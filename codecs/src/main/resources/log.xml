@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="5" semanticVersion="1.3"
+                   package="io.lockstep.codecs.log" id="1101" version="6" semanticVersion="1.4"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -584,6 +584,7 @@
         <field name="lastSentOrderId" id="7" type="OrderId" sinceVersion="3" description="Of the journal's last record."/>
         <field name="lastSentAttempt" id="8" type="Attempt" sinceVersion="3" description="Of the journal's last record."/>
         <field name="unissuedOrderId" id="9" type="OrderId" sinceVersion="3" description="An order id at the venue above the LeaseOrderIds of the previous lease; 0 is none."/>
+        <field name="supportsOwnerTags" id="10" type="uint8" sinceVersion="6" description="1 if the gateway puts an attempt's owner in its client order id."/>
     </sbe:message>
 
     <sbe:message name="LeaseRenew" id="41" description="The holder lives. Answer: LeaseRenewed, or LeaseRefused when it is no longer the holder.">
@@ -592,6 +593,7 @@
         <field name="epoch" id="3" type="Epoch"/>
         <field name="acknowledgedSequence" id="4" type="Sequence" description="Outbox entries up to here are in the gateway's hands."/>
         <field name="environment" id="5" type="VenueEnvironment" sinceVersion="3" description="Repeated, so that a cell records it as soon as it is raised to level 6."/>
+        <field name="supportsOwnerTags" id="8" type="uint8" sinceVersion="6" description="Repeated, so that a cell records it as soon as it is raised to level 9."/>
         <group name="killFiles" id="6" sinceVersion="5" description="The shards whose orders a kill file of the gateway blocks. May be omitted.">
             <field name="shardId" id="7" type="ShardId" description="65535 for the whole account."/>
         </group>
@@ -628,6 +630,7 @@
         <field name="venueCode" id="15" type="VenueCode" description="Of a rejection, negative. Of NOT_SENT and ABSENT, the positive code of a NotSentCause. Of a fill, 1000 if it is no whole number of ticks and lots."/>
         <field name="fillOrigin" id="16" type="FillOrigin" description="Of a fill; ORDER otherwise."/>
         <field name="feeAsset" id="17" type="Asset" description="Of a fill; empty is the instrument's settlement asset."/>
+        <field name="ownerTag" id="18" type="int32" sinceVersion="6" description="The owner id in the client order id, plus 1; 0 if it has none."/>
     </sbe:message>
 
     <sbe:message name="FillIdsReport" id="67" sinceVersion="5" description="For audits: the venue's own ids of the preceding fill, if they are text. It changes no state.">

@@ -17,6 +17,9 @@
         | PlaceOrder(seq 10, previous 9)          |
         |────────────────────────────────────────>|
 
+  PlaceOrder, CancelAttempt, ResolveOrder and LeaseOrder have two more bytes in their block if the attempt's
+  client order id names its owner (OwnerTags). They are not a field, because other attempts keep their released bytes.
+
   Events (30 and up) go to nobody: whoever replays the log has them. They feed the hash chain, so that
   two replicas with equal hashes have said the same things.
 

@@ -449,6 +449,16 @@
         <field name="shardId" id="2" type="ShardId" description="65535 for the whole account."/>
     </sbe:message>
 
+    <sbe:message name="OwnerTagsRow" id="140" sinceVersion="4" description="An account whose client order ids name their owners.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="sinceEpoch" id="2" type="Epoch"/>
+    </sbe:message>
+
+    <sbe:message name="AttemptOwnerRow" id="141" sinceVersion="4" description="The owner in the client order id of an order's latest attempt.">
+        <field name="orderId" id="1" type="OrderId"/>
+        <field name="ownerId" id="2" type="StrategyId"/>
+    </sbe:message>
+
     <sbe:message name="OrderIdsRow" id="50" sinceVersion="3" description="Follows all orders. Absent while it has its initial values.">
         <field name="highestOpenedOrderId" id="1" type="OrderId" description="-1 while it is not tracked."/>
         <field name="firstSafeOrderId" id="2" type="OrderId" description="The first after the last recovery; 0 without one."/>

@@ -5,12 +5,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name an attempt has at the venue: {@code L-<cell>-<shard>-<order>-<attempt>}, each number in base 36. Derived, so
+ * The name an attempt has at the venue: {@code L-<cell>-<shard>-<order>-<attempt>-<owner>}, each number in base 36. Derived, so
  * that it is the same whoever computes it and never used twice; at most 36 characters of those that venues allow.
  *
  * @param cell the cluster's number, 0 to 1295
+ * @param ownerId whose position the attempt trades; the name omits {@link #NO_OWNER}
  */
-public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
+public record ClientOrderId(int cell, int shardId, long orderId, int attempt, int ownerId) {
+    /** The owner of an attempt that began below behaviour level 9, or under a gateway of release 0.4 or older. */
+    public static final int NO_OWNER = -1;
+
+    static final int MAX_OWNER = 65_535;
+
     /** The number of a backstop's only attempt. Its name alone then identifies it as a stop, which some venues list separately. */
     public static final int STOP_ATTEMPT = 65_535;
 
@@ -18,13 +24,23 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
     private static final int MAX_CELL = RADIX * RADIX - 1;
     private static final String PREFIX = "L-";
     private static final Pattern OURS =
-            Pattern.compile("L-([0-9a-z]{1,2})-([0-9a-z]{1,5})-([0-9a-z]{1,13})-([0-9a-z]{1,5})");
+            Pattern.compile("L-([0-9a-z]{1,2})-([0-9a-z]{1,5})-([0-9a-z]{1,13})-([0-9a-z]{1,5})(?:-([0-9a-z]{1,4}))?");
     private static final ThreadLocal<Matcher> MATCHER = ThreadLocal.withInitial(() -> OURS.matcher(""));
 
     public ClientOrderId {
-        if (cell < 0 || cell > MAX_CELL || shardId < 0 || orderId < 0 || attempt < 0) {
+        if (cell < 0
+                || cell > MAX_CELL
+                || shardId < 0
+                || orderId < 0
+                || attempt < 0
+                || ownerId < NO_OWNER
+                || ownerId > MAX_OWNER) {
             throw new IllegalArgumentException("invalid client order id: " + cell + " " + shardId + " " + orderId);
         }
+    }
+
+    public ClientOrderId(int cell, int shardId, long orderId, int attempt) {
+        this(cell, shardId, orderId, attempt, NO_OWNER);
     }
 
     /** How logs and reports name an attempt. */
@@ -44,6 +60,9 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
         appendDigits(to.append('-'), shardId);
         appendDigits(to.append('-'), orderId);
         appendDigits(to.append('-'), attempt);
+        if (ownerId != NO_OWNER) {
+            appendDigits(to.append('-'), ownerId);
+        }
     }
 
     private static void appendDigits(StringBuilder to, long number) {
@@ -76,10 +95,11 @@ public record ClientOrderId(int cell, int shardId, long orderId, int attempt) {
                             Integer.parseInt(text, parts.start(1), parts.end(1), RADIX),
                             Integer.parseInt(text, parts.start(2), parts.end(2), RADIX),
                             Long.parseLong(text, parts.start(3), parts.end(3), RADIX),
-                            Integer.parseInt(text, parts.start(4), parts.end(4), RADIX))
+                            Integer.parseInt(text, parts.start(4), parts.end(4), RADIX),
+                            parts.start(5) < 0 ? NO_OWNER : Integer.parseInt(text, parts.start(5), parts.end(5), RADIX))
                     : null;
-        } catch (NumberFormatException e) {
-            return null; // an order number beyond 64 bits
+        } catch (IllegalArgumentException e) {
+            return null; // an order id or owner id out of range
         }
     }
 }

@@ -17,13 +17,25 @@ final class ClientOrderIdTest {
     }
 
     @Test
+    void shouldCarryEveryOwnerWithinOkxsLength() {
+        assertThat(new ClientOrderId(1, 3, 36, 2, 0).text()).isEqualTo("L-1-3-10-2-0");
+        for (int owner = ClientOrderId.NO_OWNER; owner <= 65_535; owner++) {
+            final ClientOrderId id = new ClientOrderId(1_295, 65_534, 1L << 53, 65_535, owner);
+            assertThat(id.text()).hasSizeLessThanOrEqualTo(32);
+            assertThat(ClientOrderId.parse(id.text())).isEqualTo(id);
+        }
+    }
+
+    @Test
     void shouldKnowWhatIsNotOurs() {
         for (String other : new String[] {
             "",
             "web_1234",
             "autoclose-123",
             "L-1-2-3",
-            "L-1-2-3-4-5",
+            "L-1-2-3-4-5-6",
+            "L-1-2-3-4-",
+            "L-1-2-3-4-1ekg",
             "x-L-1-2-3-4",
             "L-?-2-3-4",
             "L----",

@@ -36,8 +36,8 @@ final class Journals {
     private static final int RADIX = 36;
 
     /** Our names as Binance and as OKX have them: cell, shard, order, attempt. */
-    private static final Pattern NAME =
-            Pattern.compile("L[-X]([0-9a-z]{1,2})[-X]([0-9a-z]{1,5})[-X]([0-9a-z]{1,13})[-X]([0-9a-z]{1,5})\\b");
+    private static final Pattern NAME = Pattern.compile(
+            "L[-X]([0-9a-z]{1,2})[-X]([0-9a-z]{1,5})[-X]([0-9a-z]{1,13})[-X]([0-9a-z]{1,5})(?:[-X][0-9a-z]{1,4})?\\b");
 
     private static final Pattern REQUEST = Pattern.compile("^\\{\"(?:id|reqId)\":\"([^\"]+)\"");
     /** When the venue did it, in milliseconds: Binance's answers, Binance's events, OKX, Bybit. */

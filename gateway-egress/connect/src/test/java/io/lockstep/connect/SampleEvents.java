@@ -108,7 +108,8 @@ public final class SampleEvents {
                 time,
                 time.plusSeconds(1),
                 null,
-                repeated);
+                repeated,
+                null);
     }
 
     public Fill fill(long tradeId, String realised, String fee) {

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
@@ -86,7 +87,7 @@ final class ReportWriter {
     boolean unmanaged(AttemptId id, VenueShard shard, VenueOrder order) {
         final VenueOrder.Stop stop = order.stop();
         final VenueTrade terms = stop == null || !id.isStop() ? NO_TRADE : terms(shard, stop);
-        final AttemptId unknown = new AttemptId(id.shardId(), id.orderId(), 0);
+        final AttemptId unknown = new AttemptId(id.shardId(), id.orderId(), 0, id.ownerId());
         add(under -> write(under, unknown, ExecutionKind.ACCEPTED, order.venueOrderId(), 0, terms));
         return hasLease;
     }
@@ -252,6 +253,7 @@ final class ReportWriter {
         writer.commit(writer.begin(encoder)
                 .shardId(id.shardId())
                 .attempt(id.attempt())
+                .ownerTag(OwnerTags.forReport(id.ownerId()))
                 .kind(kind)
                 .side(trade.side())
                 .liquidity(trade.isMaker() ? Liquidity.MAKER : Liquidity.TAKER)

@@ -189,7 +189,7 @@ final class TradeReader {
             if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var page)) {
                 final List<VenueTrade> unreported =
                         page.stream().filter(read::isUnreported).toList();
-                final Runnable report = () -> report(read, page, 0);
+                final Runnable report = () -> report(read, page, 0, session.renamesTriggeredStops());
                 if (unreported.isEmpty()) {
                     report.run();
                 } else {
@@ -221,7 +221,7 @@ final class TradeReader {
         });
     }
 
-    private void report(Read read, List<VenueTrade> page, int from) {
+    private void report(Read read, List<VenueTrade> page, int from, boolean mayHaveLostStops) {
         final VenueShard shard = read.shard;
         if (!read.cursor.equals(cursor(shard.shardId()))) {
             // A new lease reads from its own start. Without the trades before it, this page could seem older than the
@@ -235,11 +235,11 @@ final class TradeReader {
                 continue;
             }
             final Owner owner = owner(shard, trade);
+            final int next = i;
             if (owner == null) {
-                final int next = i;
                 session.query(read.nowNs, trade.venueOrderId(), shard, answer -> {
                     if (onOrder(read.nowNs, shard, trade.venueOrderId(), answer)) {
-                        report(read, page, next);
+                        report(read, page, next, mayHaveLostStops);
                     } else {
                         read.failed.run();
                     }
@@ -248,6 +248,14 @@ final class TradeReader {
             }
             if (owner.id.orderId() != 0) {
                 fromTheBeginning.remove(shard.shardId());
+            } else if (mayHaveLostStops && owner.origin == FillOrigin.ORDER && !isOfBefore(owner.id, trade)) {
+                stops.identifyLost(
+                        shard,
+                        page.subList(i, page.size()),
+                        name -> attempt(shard, name),
+                        () -> report(read, page, next, false),
+                        read.failed);
+                return;
             }
             if (!isOfBefore(owner.id, trade)) {
                 sink.onTrade(owner.id, trade.madeBy(owner.origin));

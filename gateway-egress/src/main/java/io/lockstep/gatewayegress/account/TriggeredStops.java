@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ final class TriggeredStops {
     private final SequencedMap<OrderKey, AttemptId> stops = new LinkedHashMap<>();
     private final SequencedMap<AttemptId, Long> filledNs = new LinkedHashMap<>();
     private final Map<AttemptId, Long> unknownSinceNs = new HashMap<>();
+    private final Map<Integer, Long> historyFailedNs = new HashMap<>();
 
     TriggeredStops(VenueSession session, Supplier<KnownOrders> orders) {
         this.session = session;
@@ -82,6 +84,34 @@ final class TriggeredStops {
                 return;
             }
             identify(candidates, then, failed);
+        });
+    }
+
+    /**
+     * Finds the stops behind these fills in the venue's history, which also has those that the log has lost. If the venue keeps failing,
+     * the fills count as foreign.
+     */
+    void identifyLost(
+            VenueShard shard,
+            List<VenueTrade> fills,
+            Function<String, AttemptId> attempts,
+            Runnable then,
+            Runnable failed) {
+        final long nowNs = orders.get().nowNs();
+        session.stopHistory(nowNs, shard, answer -> {
+            if (answer instanceof VenueAnswer.Ok<Map<Long, String>>(var names)) {
+                for (final VenueTrade fill : fills) {
+                    final AttemptId stop = attempts.apply(names.getOrDefault(fill.venueOrderId(), ""));
+                    if (stop.isStop()) {
+                        link(stop, fill.venueOrderId());
+                    }
+                }
+            } else if (nowNs - historyFailedNs.computeIfAbsent(shard.shardId(), _ -> nowNs) < UNKNOWN_NS) {
+                failed.run();
+                return;
+            }
+            historyFailedNs.remove(shard.shardId());
+            then.run();
         });
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.outbox;
 
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.LeaseReleaseEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
@@ -158,6 +159,7 @@ public final class OutboxReader {
                 writer.begin(leaseRequest)
                         .accountId(accountId)
                         .gatewayId(gatewayId)
+                        .supportsOwnerTags((short) 1)
                         .environment(environment);
                 listener.history().describe(leaseRequest);
                 asked = writer.commit(leaseRequest);
@@ -179,6 +181,7 @@ public final class OutboxReader {
         final List<Integer> killed = listener.killedShards();
         final LeaseRenewEncoder.KillFilesEncoder files = writer.begin(leaseRenew)
                 .accountId(accountId)
+                .supportsOwnerTags((short) 1)
                 .environment(environment)
                 .epoch(epoch)
                 .acknowledgedSequence(taken)
@@ -281,7 +284,7 @@ public final class OutboxReader {
         if (message.accountId() != accountId || message.epoch() != epoch || held) {
             return message.accountId() == accountId;
         }
-        onBook.add(new AttemptId(message.shardId(), message.orderId(), message.attempt()));
+        onBook.add(new AttemptId(message.shardId(), message.orderId(), message.attempt(), OwnerTags.ofOutput(message)));
         beginIfComplete(nowNs);
         return true;
     }
@@ -322,7 +325,7 @@ public final class OutboxReader {
 
     private boolean onCancel(long nowNs, CancelAttemptDecoder m) {
         if (m.accountId() == accountId && take(nowNs, m.epoch(), m.sequence(), m.previousSequence())) {
-            listener.onCancel(new AttemptId(m.shardId(), m.orderId(), m.attempt()));
+            listener.onCancel(new AttemptId(m.shardId(), m.orderId(), m.attempt(), OwnerTags.ofOutput(m)));
         }
         return m.accountId() == accountId;
     }
@@ -330,7 +333,7 @@ public final class OutboxReader {
     private boolean onResolve(long nowNs, ResolveOrderDecoder m) {
         if (m.accountId() == accountId && take(nowNs, m.epoch(), m.sequence(), m.previousSequence())) {
             listener.onResolve(new ResolveRequest(
-                    new AttemptId(m.shardId(), m.orderId(), m.attempt()),
+                    new AttemptId(m.shardId(), m.orderId(), m.attempt(), OwnerTags.ofOutput(m)),
                     m.placedByGatewayId(),
                     m.placedEpoch(),
                     m.committedTimeNs(),

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.outbox;
 
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.Side;
@@ -62,7 +63,7 @@ public record PlaceRequest(
     /** As the engine says it. */
     public static PlaceRequest of(PlaceOrderDecoder m) {
         return new PlaceRequest(
-                new AttemptId(m.shardId(), m.orderId(), m.attempt()),
+                new AttemptId(m.shardId(), m.orderId(), m.attempt(), OwnerTags.ofOutput(m)),
                 m.epoch(),
                 m.side(),
                 m.orderType(),

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * the journal" proves that it never left. It is not fsynced, so it proves nothing about the time before a reboot.
  *
  * <p>File: a header of 16 bytes (magic, creation time in nanoseconds), then records of 24 bytes: shard and attempt (4
- * bytes each), order id (8), their checksum (8). A record that is cut off or does not match was never acted upon.
+ * bytes each), order id (8), their checksum (8). A record that is cut off or does not match was never acted upon. A record has no
+ * owner, so it counts for every attempt with its numbers.
  */
 public final class SendJournal implements SentAttempts, AutoCloseable {
     private static final long MAGIC = 0x4C4F434B53454E44L;
@@ -188,7 +189,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
     }
 
     private void remember(AttemptId id) {
-        sent.add(id);
+        sent.add(id.withoutOwner());
         highestOrderId = Math.max(highestOrderId, id.orderId());
         last = id;
     }
@@ -205,7 +206,7 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
 
     @Override
     public boolean provesNotSent(AttemptId id, long committedTimeNs) {
-        return isCompleteSince(committedTimeNs) && !sent.contains(id);
+        return isCompleteSince(committedTimeNs) && !sent.contains(id.withoutOwner());
     }
 
     private boolean isCompleteSince(long timeNs) {

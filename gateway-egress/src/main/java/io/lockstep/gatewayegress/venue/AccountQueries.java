@@ -2,11 +2,17 @@ package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** What can be asked about an account at a venue. Questions may wait for the venue's limits; each gets exactly one answer. */
 public interface AccountQueries {
     void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then);
+
+    /** The client order ids of the shard's latest triggered stops, by the venue's ids of the orders that they placed. */
+    default void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        then.accept(new VenueAnswer.Ok<>(Map.of()));
+    }
 
     /** The open conditional orders that {@link #openOrders} does not list, because the venue keeps them separately. */
     default void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
@@ -96,8 +97,8 @@ abstract class AccountFixture {
             if (isCancel && refusesCancels) {
                 answer = "\"status\":400,\"error\":{\"code\":-2015,\"msg\":\"Invalid API-key, IP, or permissions.\"}";
             } else if (isCancel || nowNs >= foundFromNs) {
-                answer = "\"status\":200,\"result\":{\"symbol\":\"BTCUSDT\",\"orderId\":7,\"clientOrderId\":\"" + OURS
-                        + "\","
+                answer = "\"status\":200,\"result\":{\"symbol\":\"BTCUSDT\",\"orderId\":7,\"clientOrderId\":\""
+                        + foundName + "\","
                         + (foundAs.isEmpty() ? "\"status\":\"" + (refusesCancels ? "NEW" : "CANCELED") + "\"" : foundAs)
                         + "}";
             } else {
@@ -194,6 +195,9 @@ abstract class AccountFixture {
 
     /** If not empty, the status fields of every order in a response. */
     String foundAs = "";
+
+    String foundName = OURS;
+    final List<Integer> owners = new ArrayList<>();
 
     /** A symbol that the venue has delisted. */
     String unlisted = "";
@@ -326,6 +330,7 @@ abstract class AccountFixture {
             final ExecutionReportDecoder report = new ExecutionReportDecoder().wrapAndApplyHeader(copy, 0, header);
             holdings.add("trade " + report.tradeId()
                     + (report.fillOrigin() == FillOrigin.ORDER ? "" : " " + report.fillOrigin()));
+            owners.add(OwnerTags.ofReport(report));
             executions.add(report.kind() + " of " + report.orderId() + "-" + report.attempt()
                     + (report.tradeId() == 0 && report.quantityLots() > 0
                             ? " with " + report.quantityLots() + " lots"

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backstop that the gateway has inherited at USD-M. */
 final class BackstopsTest extends AccountFixture {
-    private static final AttemptId STOP = new AttemptId(3, 41, ClientOrderId.STOP_ATTEMPT);
+    private static final AttemptId STOP = new AttemptId(3, 41, ClientOrderId.STOP_ATTEMPT, 6);
 
     @Override
     AccountSettings settings() {
@@ -76,6 +76,32 @@ final class BackstopsTest extends AccountFixture {
     }
 
     @Test
+    void shouldReportTheOwnerOfALostBackstopThatHasTriggered() {
+        respond("allAlgoOrders", "[" + algo(STOP.clientOrderId(1), "FINISHED", "7") + "]");
+        takeOverAfterRenamedFill();
+        assertThat(fills).containsExactly("5 of order 41 on shard 3");
+        assertThat(owners).containsExactly(6);
+    }
+
+    @Test
+    void shouldReportAFillAsForeignIfTheStopHistoryKeepsFailing() {
+        responses.put("allAlgoOrders", VenueWire.RestAnswer.of(503, ""));
+        takeOverAfterRenamedFill();
+        assertThat(fills).isEmpty();
+        run(10);
+        assertThat(fills).containsExactly("5 of order 0 on shard 3");
+        assertThat(gateway.isTrading()).isTrue();
+    }
+
+    private void takeOverAfterRenamedFill() {
+        foundName = "renamed";
+        lastTradeId = 1;
+        trade(5, false);
+        lease(7);
+        run(2);
+    }
+
+    @Test
     void shouldCancelAnOrphan() {
         takeOver(List.of());
         run(6);
@@ -92,6 +118,7 @@ final class BackstopsTest extends AccountFixture {
         assertThat(asked).doesNotContain("algoOrder.cancel");
         takeOver(List.of());
         assertThat(executions).contains("ACCEPTED of 41-0");
+        assertThat(owners).containsOnly(6);
 
         gateway.onResolve(new ResolveRequest(STOP, 0, 0, 0, 0));
         run(30);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadline the gateway and the venue reject the attempt after this time
  * @param causeTime when the feed received the market data that led to the attempt; null if none did
  * @param repeated true if the gateway missed the attempt and requested it again; it is still placed at most once
+ * @param ownerId the last part of the client order id; null if it has none
  */
 public record AttemptSent(
         @JsonUnwrapped EventHeader header,
@@ -38,10 +39,13 @@ public record AttemptSent(
         Instant committedTime,
         Instant deadline,
         @Nullable Instant causeTime,
-        boolean repeated)
+        boolean repeated,
+        @Nullable Integer ownerId)
         implements Event {
     /** The attempt's id at the venue. The cell number is the gateway's setting {@code cell}, which the log does not contain. */
     public String clientOrderId(int cellNumber) {
-        return new ClientOrderId(cellNumber, shard.id(), orderId, attempt).text();
+        return new ClientOrderId(
+                        cellNumber, shard.id(), orderId, attempt, ownerId == null ? ClientOrderId.NO_OWNER : ownerId)
+                .text();
     }
 }

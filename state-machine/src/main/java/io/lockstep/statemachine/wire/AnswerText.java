@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.LogLine.other;
 
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InputAckDecoder;
@@ -56,7 +57,8 @@ final class AnswerText {
                         "CancelAttempt",
                         m.shardId(),
                         m.orderId(),
-                        "outbox " + m.sequence() + " cancel " + attempt(m.orderId(), m.attempt()));
+                        "outbox " + m.sequence() + " cancel " + attempt(m.orderId(), m.attempt())
+                                + owner(OwnerTags.ofOutput(m)));
             }
             case ResolveOrderDecoder.TEMPLATE_ID -> {
                 final var m = new ResolveOrderDecoder().wrapAndApplyHeader(buffer, offset, header);
@@ -65,7 +67,8 @@ final class AnswerText {
                         m.shardId(),
                         m.orderId(),
                         "outbox " + m.sequence() + " resolve " + attempt(m.orderId(), m.attempt()) + " placed in epoch "
-                                + m.placedEpoch() + " by gateway " + m.placedByGatewayId());
+                                + m.placedEpoch() + " by gateway " + m.placedByGatewayId()
+                                + owner(OwnerTags.ofOutput(m)));
             }
             case InstrumentInfoDecoder.TEMPLATE_ID -> {
                 final var m = new InstrumentInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
@@ -155,7 +158,7 @@ final class AnswerText {
                         m.shardId(),
                         m.orderId(),
                         "lease has " + attempt(m.orderId(), m.attempt()) + " on the book, filled "
-                                + names.quantity(m.shardId(), m.filledLots()));
+                                + names.quantity(m.shardId(), m.filledLots()) + owner(OwnerTags.ofOutput(m)));
             }
             case LeaseRenewedDecoder.TEMPLATE_ID -> {
                 final var m = new LeaseRenewedDecoder().wrapAndApplyHeader(buffer, offset, header);
@@ -187,7 +190,8 @@ final class AnswerText {
                         + " " + m.timeInForce()
                         + (m.flags().postOnly() && m.attempt() != ClientOrderId.STOP_ATTEMPT ? " POST_ONLY" : "")
                         + (m.flags().reduceOnly() ? " REDUCE_ONLY" : "")
-                        + (m.flags().offsetExit() ? " OFFSET_EXIT" : "") + " epoch " + m.epoch());
+                        + (m.flags().offsetExit() ? " OFFSET_EXIT" : "") + " epoch " + m.epoch()
+                        + owner(OwnerTags.ofOutput(m)));
     }
 
     private String terms(int shardId, long quantityLots, long priceTicks) {
@@ -196,5 +200,9 @@ final class AnswerText {
 
     private static String attempt(long orderId, int attempt) {
         return orderId + "/" + ClientOrderId.attemptName(attempt);
+    }
+
+    static String owner(int ownerId) {
+        return ownerId == ClientOrderId.NO_OWNER ? "" : " owner " + ownerId;
     }
 }

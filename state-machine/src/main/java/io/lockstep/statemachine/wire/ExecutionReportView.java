@@ -36,7 +36,7 @@ final class ExecutionReportView implements ExecutionReport {
 
     /** @return false where the bytes are not such a message */
     boolean wrap(DirectBuffer buffer, int offset, int blockLength, int version) {
-        if (blockLength < ExecutionReportDecoder.BLOCK_LENGTH) {
+        if (blockLength < ExecutionReportDecoder.ownerTagEncodingOffset()) {
             return false;
         }
         message.wrap(buffer, offset, blockLength, version);

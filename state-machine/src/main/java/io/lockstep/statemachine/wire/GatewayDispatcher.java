@@ -129,7 +129,7 @@ final class GatewayDispatcher {
                 killFiles.addInt(file.shardId());
             }
         }
-        final VenueEnvironment environment = blockLength < LeaseRenewDecoder.BLOCK_LENGTH
+        final VenueEnvironment environment = blockLength < LeaseRenewDecoder.supportsOwnerTagsEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
         return inputs.onLeaseRenew(

@@ -5,6 +5,7 @@ import static io.lockstep.statemachine.wire.LogLine.units;
 
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FillIdsReportDecoder;
@@ -119,7 +120,7 @@ final class GatewayText implements InputText.Family {
                 m.shardId(),
                 m.orderId(),
                 "report " + m.orderId() + "/" + ClientOrderId.attemptName(m.attempt()) + " " + names.shard(m.shardId())
-                        + " " + m.kind() + what);
+                        + " " + m.kind() + what + AnswerText.owner(OwnerTags.ofReport(m)));
     }
 
     private LogLine margin(MarginReportDecoder m) {

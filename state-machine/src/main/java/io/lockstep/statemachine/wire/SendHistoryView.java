@@ -13,7 +13,9 @@ final class SendHistoryView implements SendHistory {
 
     @Override
     public long journalSinceNs() {
-        return request.encodedLength() < LeaseRequestDecoder.BLOCK_LENGTH ? 0 : request.journalSinceNs();
+        return request.encodedLength() < LeaseRequestDecoder.supportsOwnerTagsEncodingOffset()
+                ? 0
+                : request.journalSinceNs();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.simulation.recovery;
 
 import io.lockstep.cell.audit.VenueLedgerFile;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -24,7 +25,13 @@ final class SendWatch {
             final ExecutionReportDecoder report =
                     new ExecutionReportDecoder().wrapAndApplyHeader(entry.bytes(), 0, header);
             if (report.kind() == ExecutionKind.NOT_SENT) {
-                notSent.add(LongStream.of(ModelledGateway.CELL, report.shardId(), report.orderId(), report.attempt())
+                notSent.add(LongStream.of(
+                                ModelledGateway.CELL,
+                                report.shardId(),
+                                report.orderId(),
+                                report.attempt(),
+                                OwnerTags.ofReport(report))
+                        .filter(part -> part >= 0)
                         .mapToObj(part -> Long.toString(part, Character.MAX_RADIX))
                         .collect(Collectors.joining("-", "L-", "")));
             }

@@ -76,7 +76,8 @@ final class OrderScript {
                 header.time(),
                 header.time().plusSeconds(1),
                 time(causeMillis),
-                repeated));
+                repeated,
+                null));
     }
 
     OrderScript updated(OrderState state, boolean ended) {

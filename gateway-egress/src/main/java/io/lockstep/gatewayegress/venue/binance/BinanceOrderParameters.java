@@ -17,7 +17,7 @@ public final class BinanceOrderParameters implements OrderParameters {
         about(shard, request.committedTimeNs(), params);
         params.putClientOrderId(
                 dialect.isAlgo(id) ? "clientAlgoId" : "newClientOrderId",
-                new ClientOrderId(cell, id.shardId(), id.orderId(), id.attempt()));
+                new ClientOrderId(cell, id.shardId(), id.orderId(), id.attempt(), id.ownerId()));
         params.putNumber("recvWindow", TimeUnit.NANOSECONDS.toMillis(request.deadlineNs() - request.committedTimeNs()));
         dialect.describe(request, shard, params);
     }

@@ -86,6 +86,21 @@ final class BinanceQueries implements AccountQueries {
                 documents -> BinanceLists.read(documents, json -> AlgoOrders.order(json, "", VenueOrder.Status.OPEN)));
     }
 
+    @Override
+    public void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
+        params.put("limit", Integer.toString(ORDERS_AT_ONCE));
+        rest(
+                nowNs,
+                dialect.restPath() + "/allAlgoOrders",
+                5,
+                params,
+                BinanceFields.ALGO_ORDER,
+                then,
+                documents ->
+                        ConditionalOrder.namesByOrder(BinanceLists.read(documents, json -> AlgoOrders.read(json, ""))));
+    }
+
     void algoOrder(long nowNs, String name, Consumer<VenueAnswer<ConditionalOrder>> then) {
         final Map<String, String> params = new LinkedHashMap<>(Map.of("clientAlgoId", name));
         rest(

@@ -10,6 +10,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -142,6 +143,22 @@ final class OkxQueries implements AccountQueries {
             params.put("ordType", type);
             pages(nowNs, TRADE + "orders-algo-pending", 1, params, stop, _ -> false, new LinkedHashMap<>(), joined);
         }
+    }
+
+    @Override
+    public void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        final Map<String, String> params = params("instType", dialect.name());
+        params.put("instId", shard.symbol());
+        params.put("ordType", dialect == OkxDialect.SPOT ? "trigger" : "conditional");
+        params.put("state", "effective");
+        rest.get(
+                nowNs,
+                TRADE + "orders-algo-history",
+                1,
+                params,
+                null,
+                then,
+                body -> ConditionalOrder.namesByOrder(body.list("data", OkxStops::read)));
     }
 
     /** Those that ended within the last seven days. */

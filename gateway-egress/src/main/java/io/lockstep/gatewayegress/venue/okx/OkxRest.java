@@ -35,6 +35,7 @@ final class OkxRest {
             Map.entry("/api/v5/trade/fills-history", limit(10, 2)),
             Map.entry("/api/v5/trade/orders-history", limit(40, 2)),
             Map.entry("/api/v5/trade/order-algo", limit(20, 2)),
+            Map.entry("/api/v5/trade/orders-algo-history", limit(20, 2)),
             Map.entry("/api/v5/trade/orders-algo-pending", limit(20, 2)));
 
     private final OkxSession session;

@@ -91,7 +91,7 @@ final class OkxStops {
         return new VenueOrder(OrderNames.ours(json.text(p + "algoClOrdId")), json.number(p + "algoId"), status);
     }
 
-    private static ConditionalOrder read(FlatJson json, String p) throws IOException {
+    static ConditionalOrder read(FlatJson json, String p) throws IOException {
         final String state = json.text(p + "state");
         final VenueOrder.Status status = switch (state) {
             case "live", "pause", "effective", "partially_effective" -> VenueOrder.Status.OPEN;

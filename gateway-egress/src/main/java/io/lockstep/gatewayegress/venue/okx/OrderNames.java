@@ -5,10 +5,11 @@ import java.util.regex.Pattern;
 
 /**
  * How our orders are called at OKX, which takes 32 letters and digits and tells capitals from small letters: our names with
- * an X where they have a hyphen. They have no other capital but the first letter, so this can be read back.
+ * an X where they have a hyphen. They have no other capital but the first letter, so this can be read back. With an order id below 2^53, a name
+ * has at most 31 characters.
  */
 final class OrderNames {
-    private static final Pattern OURS = Pattern.compile("L(X[0-9a-z]+){4}");
+    private static final Pattern OURS = Pattern.compile("L(X[0-9a-z]+){4,5}");
 
     private OrderNames() {}
 

@@ -18,6 +18,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueWire.Channel;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -276,6 +277,11 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     @Override
     public final void openStops(long atNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
         queries().openStops(atNs, shard, orNone(failures.logging(atNs, "conditional orders", then)));
+    }
+
+    @Override
+    public final void stopHistory(long atNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        queries().stopHistory(atNs, shard, failures.logging(atNs, "triggered stops", then));
     }
 
     @Override

@@ -86,7 +86,8 @@ final class AccountApi {
             case "GET trade/orders-history", "GET trade/orders-history-archive" ->
                 account -> orders(account, args, false);
             case "GET trade/order-algo" -> account -> List.of(algos.status(account, args));
-            case "GET trade/orders-algo-pending" -> account -> algos.pending(account, args);
+            case "GET trade/orders-algo-pending" -> account -> algos.list(account, args, "live");
+            case "GET trade/orders-algo-history" -> account -> algos.list(account, args, args.require("state"));
             case "GET trade/fills", "GET trade/fills-history" -> account -> fills(account, args);
             case "GET asset/currencies" -> account -> currencies(account);
             case "GET asset/balances" -> _ -> List.of(); // all there is, is for trading

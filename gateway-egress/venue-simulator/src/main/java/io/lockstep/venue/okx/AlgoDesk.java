@@ -98,20 +98,20 @@ final class AlgoDesk {
         return row(instrument, found.getLast());
     }
 
-    List<Row> pending(PaperAccount account, Args args) throws Refusal {
+    List<Row> list(PaperAccount account, Args args, String state) throws Refusal {
         final List<String> types = List.of(args.require("ordType").split(","));
         final Page page = Page.of(args);
         final List<Page.Line> lines = new ArrayList<>();
         for (final Instrument instrument : instruments.wanted(args)) {
-            final List<AlgoOrder> open = venue.algos()
+            final List<AlgoOrder> found = venue.algos()
                     .find(
                             account.name(),
-                            order -> order.status() == AlgoOrder.Status.NEW
+                            order -> state(order).equals(state)
                                     && order.listing() == instrument.listing()
                                     && types.contains(type(order)));
             page.addTo(
                     lines,
-                    open,
+                    found,
                     order -> List.of(new Page.Line(
                             order.algoId(),
                             TimeUnit.MILLISECONDS.toNanos(order.createdMs()),
@@ -138,12 +138,6 @@ final class AlgoDesk {
                 order.status() == AlgoOrder.Status.TRIGGERED ? List.of(Long.toString(order.orderId())) : List.of();
         final BigDecimal size =
                 new BigDecimal(order.text("quantity", "0")).scaleByPowerOfTen(-instrument.contractExponent());
-        final String state = switch (order.status()) {
-            case NEW -> "live";
-            case TRIGGERED -> "effective";
-            case CANCELED -> "canceled";
-            case REJECTED, EXPIRED -> "order_failed";
-        };
         return brief(order)
                 .put("instType", instrument.instType())
                 .put("instId", instrument.instId())
@@ -156,9 +150,18 @@ final class AlgoDesk {
                         isTrigger ? "triggerPx" : "slTriggerPx",
                         instrument.price(order.stop().ticks()))
                 .put(isTrigger ? "ordPx" : "slOrdPx", "-1")
-                .put("state", state)
+                .put("state", state(order))
                 .object("ordIdList", Row.texts(orderIds))
                 .put("cTime", order.createdMs())
                 .put("uTime", order.updatedMs());
+    }
+
+    private static String state(AlgoOrder order) {
+        return switch (order.status()) {
+            case NEW -> "live";
+            case TRIGGERED -> "effective";
+            case CANCELED -> "canceled";
+            case REJECTED, EXPIRED -> "order_failed";
+        };
     }
 }

@@ -5,6 +5,7 @@ import io.lockstep.archivetools.log.DelegatingListener;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -62,6 +63,10 @@ public final class CommittedOrders {
             new io.lockstep.codecs.log.MessageHeaderDecoder();
     private final ExecutionReportDecoder report = new ExecutionReportDecoder();
     private final Set<String> declaredUnsent = new HashSet<>();
+
+    /** The owner in each attempt's name, by its name without one. */
+    private final Map<ClientOrderId, Integer> owners = new HashMap<>();
+
     private long inputs;
     private final LeaderTerms terms = new LeaderTerms();
     private List<String> quiet = List.of();
@@ -130,7 +135,7 @@ public final class CommittedOrders {
 
     /** An input of the log: a gateway may say in it that it never sent an attempt. */
     public void onInput(DirectBuffer buffer, int offset, int length) {
-        if (length < MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.BLOCK_LENGTH) {
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.ownerTagEncodingOffset()) {
             return;
         }
         inputHeader.wrap(buffer, offset);
@@ -149,6 +154,9 @@ public final class CommittedOrders {
         switch (header.templateId()) {
             case PlaceOrderDecoder.TEMPLATE_ID -> {
                 place.wrapAndApplyHeader(buffer, offset, header);
+                owners.put(
+                        new ClientOrderId(cell, place.shardId(), place.orderId(), place.attempt()),
+                        OwnerTags.ofOutput(place));
                 final String name = name(place.shardId(), place.orderId(), place.attempt());
                 attempts.putIfAbsent(
                         name, new Attempt(place.causeTimeNs(), CommittedTerms.of(place), OrderState.PENDING, 0));
@@ -174,7 +182,9 @@ public final class CommittedOrders {
     }
 
     private String name(int shardId, long orderId, int attempt) {
-        return new ClientOrderId(cell, shardId, orderId, attempt).text();
+        final int ownerId =
+                owners.getOrDefault(new ClientOrderId(cell, shardId, orderId, attempt), ClientOrderId.NO_OWNER);
+        return new ClientOrderId(cell, shardId, orderId, attempt, ownerId).text();
     }
 
     /** By the name each has at the venue, in the order they were committed. */

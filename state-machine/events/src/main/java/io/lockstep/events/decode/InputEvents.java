@@ -81,7 +81,7 @@ final class InputEvents {
     void endEntry() {
         firstOrderId = 0;
         if (out.wants(EventKind.EXECUTION_REPORTED)
-                && input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.BLOCK_LENGTH)
+                && input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.ownerTagEncodingOffset())
                 && input.isValid()) {
             final Shard shard = state.shards().find(input.decode(report).shardId());
             if (shard != null) {

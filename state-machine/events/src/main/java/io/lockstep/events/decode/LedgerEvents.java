@@ -98,9 +98,10 @@ final class LedgerEvents {
         }
         fill.wrapAndApplyHeader(buffer, offset, header);
         final Instrument instrument = directory.instrumentOf(fill.shardId());
-        final long venueNs = input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.BLOCK_LENGTH)
-                ? input.decode(report).venueTimeNs()
-                : 0;
+        final long venueNs =
+                input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.ownerTagEncodingOffset())
+                        ? input.decode(report).venueTimeNs()
+                        : 0;
         out.emit(new Fill(
                 out.header(index),
                 fill.orderId(),

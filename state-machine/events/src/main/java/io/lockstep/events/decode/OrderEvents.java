@@ -1,6 +1,7 @@
 package io.lockstep.events.decode;
 
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -94,6 +95,7 @@ final class OrderEvents {
             lastSequences.put(place.accountId(), place.sequence());
         }
         final Instrument instrument = directory.instrumentOf(place.shardId());
+        final int ownerId = OwnerTags.ofOutput(place);
         out.emit(new AttemptSent(
                 out.header(index),
                 place.orderId(),
@@ -112,7 +114,8 @@ final class OrderEvents {
                 EpochNanos.toInstant(place.committedTimeNs()),
                 EpochNanos.toInstant(place.deadlineNs()),
                 place.causeTimeNs() == 0 ? null : EpochNanos.toInstant(place.causeTimeNs()),
-                isRepeated));
+                isRepeated,
+                ownerId == ClientOrderId.NO_OWNER ? null : ownerId));
     }
 
     void onCancel(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {
