@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The selected PnL and position on one shard. A portfolio strategy has its own position. Any other strategy sees the shared part, from its
- * own first fill until that is flat.
+ * The selected PnL and position on one shard. The operator, and a strategy without a position of its own, see the shared part from
+ * their first fill until it is flat.
  */
 final class ShardRecord {
     static final String CARRIED_IN = "carried in";
@@ -179,19 +179,17 @@ final class ShardRecord {
     }
 
     private void remember() {
-        final OwnPosition own = own();
         booked = Pnl.ZERO;
         ownFeesUnits = 0;
         shardUnits = followedUnits();
         shardCostUnits = followedCostUnits();
 
-        ownUnits = own == null ? 0 : own.units();
+        ownUnits = units();
     }
 
     private @Nullable OwnPosition own() {
         final StrategySlot slot = selection.slot(state);
-        final PortfolioLeg leg = slot == null ? null : shard.owners().find(slot.strategyId());
-        return leg == null ? null : leg.position();
+        return slot == null ? null : ShardParts.ownPosition(shard, slot.strategyId());
     }
 
     /** A remainder below the quantity step cannot be traded, and counts as flat. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record AssignPosition(
         @Doc("The shard's name or number") @Numeric String shard,
 
-        @Doc("A portfolio strategy or bot; unassigned for manual orders and tick strategies") @Numeric
+        @Doc("A strategy or bot; unassigned for the operator") @Numeric
         String to,
 
         @Doc("The current holder; unassigned by default") @Numeric @Nullable

@@ -11,7 +11,7 @@ public record CloseTrade(
         @Doc("The shard's name or number") @Numeric String shard,
 
         @Doc(
-                "A portfolio strategy or bot. The default is unassigned: the position of manual orders and tick strategies")
+                "A strategy or bot. The default is unassigned: the operator's position, or else the only one of a tick strategy")
         @Numeric
         @Nullable
         String owner,

@@ -1,5 +1,6 @@
 package io.lockstep.commands;
 
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
@@ -42,7 +43,7 @@ final class FixedCell implements CellQueries {
     final Map<Target, Map<RiskLimit, Long>> limits = new HashMap<>();
     int level = STATUS_LEVEL;
     boolean isStale;
-    boolean hasKillFile;
+    boolean hasKillFile; List<OwnedPosition> positions = List.of();
     ShardStatus status = new ShardStatus(0, 1, Long.MAX_VALUE, 6_000_000, 6_000_001);
 
     CommandValidator validator() {
@@ -102,4 +103,6 @@ final class FixedCell implements CellQueries {
     public boolean hasKillFile(Directory.Shard shard) {
         return hasKillFile;
     }
+
+@Override public List<OwnedPosition> positions(Directory.Shard shard) { return positions; }
 }

@@ -227,9 +227,7 @@ public final class CellApply {
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
         }
-        if (!cell.backstop().isEmpty()) {
-            setLimits("backstop", backstopOf(cell), requests);
-        }
+        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) { setLimits(limit.getKey(), limit.getValue(), requests); }
         requests.requireNone();
     }
 
@@ -241,8 +239,11 @@ public final class CellApply {
         }
     }
 
-    static SetLimit backstopOf(CellConfig cell) {
-        return new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null);
+    /** The limits of the whole cell that its file sets, by setting. */
+static Map<String, SetLimit> cellLimitsOf(CellConfig cell) { final Map<String, SetLimit> limits = new TreeMap<>();
+limits.put("backstop", new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null));
+limits.put("backstop-owners", new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
+limits.values().removeIf(limit -> "".equals(limit.value())); return limits;
     }
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {

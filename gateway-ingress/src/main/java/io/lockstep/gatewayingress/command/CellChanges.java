@@ -26,9 +26,7 @@ public final class CellChanges {
             for (final CellConfig.Shard shard : cell.shards()) {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
             }
-            if (!cell.backstop().isEmpty()) {
-                lines.addAll(orError("backstop", () -> commands.validator().changes(CellApply.backstopOf(cell))));
-            }
+            CellApply.cellLimitsOf(cell).forEach((setting, limit) -> lines.addAll(orError(setting, () -> commands.validator().changes(limit))));
             for (final CellConfig.Strategy strategy : cell.strategies()) {
                 lines.addAll(orError(strategy.name(), () -> compare(strategy, queries.directory())));
             }

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
  * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
  *
  * @param backstop the distance of backstops from their stops; empty leaves the engine's setting as it is
+ * @param backstopOwners the most owners with backstops on one derivative position; empty leaves the engine's setting as it is
  */
-public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, String backstop) {
+public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, String backstop, String backstopOwners) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -132,7 +133,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
     }
 
     public CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
-        this(instruments, shards, strategies, "");
+        this(instruments, shards, strategies, "", "");
     }
 
     /** A bare number would be in ppm, and put the backstop right at the stop. */
@@ -149,7 +150,11 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
         return distance;
     }
 
-    /** @throws RuntimeException that names the invalid setting */
+    private static String backstopOwners(String count) {
+if (!count.matches("([1-9][0-9]{0,3})?")) { throw new IllegalArgumentException("backstop-owners must be a whole number from 1 to 9999, but is \"" + count + "\""); }
+return count; }
+
+/** @throws RuntimeException that names the invalid setting */
     public static CellConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("cell", file, settings);
         return new CellConfig(
@@ -158,7 +163,7 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
                 config.getConfigList("strategies").stream()
                         .map(CellConfig::strategy)
                         .toList(),
-                backstop(config.getString("backstop").strip()));
+                backstop(config.getString("backstop").strip()), backstopOwners(config.getString("backstop-owners").strip()));
     }
 
     /** Reads only the instruments, for a feed, which rereads the file while it runs. */

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.log.SubmitOrdersEncoder;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.ClosePosition;
@@ -133,20 +135,19 @@ public final class Commands {
         if (command instanceof DefineShard || command instanceof DefineStrategy || command instanceof RaiseLevel) {
             queries.forgetDirectory();
         }
-        final boolean opensOrders = command instanceof PlaceOrder || command instanceof ClosePosition;
+        
         final List<String> orders = new ArrayList<>();
         for (final LogInput input : valid.inputs()) {
-            final RejectReason reason =
-                    RejectReason.valueOf(desk.carryOut(input.encode(desk)).name());
+            final MessageEncoderFlyweight message = input.encode(desk); final RejectReason reason = RejectReason.valueOf(desk.carryOut(message).name());
             if (reason != RejectReason.NONE) {
                 throw new RejectedCommandException(
                         reason,
                         valid.subject(),
                         rejection(valid, reason) + (orders.isEmpty() ? "" : " " + valid.partial(orders.size())));
             }
-            orders.add(opensOrders ? Objects.toString(desk.latestOrder(), "(ID unknown)") : "");
+            if (message instanceof SubmitOrdersEncoder) { orders.add(Objects.toString(desk.latestOrder(), "(ID unknown)")); }
         }
-        return opensOrders
+        return !orders.isEmpty()
                 ? (orders.size() == 1 ? "order " : "orders ") + String.join(", ", orders) + " submitted: "
                         + valid.summary()
                 : valid.summary();

@@ -99,7 +99,7 @@ final class Kill {
         try {
             final List<String> failures = Flatten.run(
                     commands.directory().shardsOf(target),
-                    shard -> commands.query(cell -> cell.status(shard)),
+                    shard -> commands.query(cell -> cell.isFlat(shard)),
                     close -> out.println(commands.execute(close)),
                     commands.timeoutNs());
             list("NOT CLOSED, although trading is halted:", failures);

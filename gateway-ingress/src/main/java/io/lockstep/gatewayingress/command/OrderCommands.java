@@ -266,7 +266,7 @@ final class OrderCommands {
         @Option(
                 names = "--owner",
                 paramLabel = "OWNER",
-                description = "Close only the trade of this portfolio strategy or bot, or unassigned.")
+                description = "Close only the trade of this strategy or bot, or unassigned.")
         @Nullable
         String owner;
 
@@ -295,7 +295,7 @@ final class OrderCommands {
                 names = "--owner",
                 paramLabel = "OWNER",
                 description =
-                        "A portfolio strategy or bot (default: unassigned, for manual orders and tick strategies).")
+                        "A strategy or bot (default: unassigned, the operator's position, or else the only one of a tick strategy).")
         @Nullable
         String owner;
 

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.commands.ScopedCommand;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
@@ -25,7 +26,7 @@ final class PositionReport {
                     case ACCOUNT, SHARD -> isOnShardOf(cell, target, each);
                     case STRATEGY ->
                         each.strategyId() == target.id()
-                                || (each.strategyId() == SyntheticOrder.NO_STRATEGY && isOnShardOf(cell, target, each));
+                                || (each.strategyId() == SyntheticOrder.NO_STRATEGY && cell.directory().level() < Behaviour.OWNED_POSITIONS.level() && isOnShardOf(cell, target, each));
                 })
                 .toList();
     }
@@ -96,7 +97,7 @@ final class PositionReport {
                         + (each.hasKillFile()
                                 ? ". A gateway's kill file blocks its orders: see ./lockstep status"
                                 : ". This strategy only stops. To close it: ./lockstep close --shard " + each.shardId()
-                                        + " --owner " + OwnedPosition.UNASSIGNED))
+                                        + " --owner " + (each.strategyId() == before.id() ? before.name() : OwnedPosition.UNASSIGNED)))
                 .toList();
     }
 

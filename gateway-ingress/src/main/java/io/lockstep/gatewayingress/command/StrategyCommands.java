@@ -139,7 +139,7 @@ final class StrategyCommands {
                 names = "--to",
                 required = true,
                 paramLabel = "OWNER",
-                description = "A portfolio strategy or bot; unassigned for manual orders and tick strategies.")
+                description = "A strategy or bot; unassigned for the operator.")
         String to;
 
         @Option(names = "--from", paramLabel = "OWNER", description = "The current holder (default: unassigned).")

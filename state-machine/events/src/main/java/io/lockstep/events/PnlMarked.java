@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The amounts that turn a shard's ledger postings into the PnL of one holder, as {@code PnlTracker} attributes it. Unlike that tracker's
  * results, these do not depend on where a stream began, so a projection can resume from a snapshot.
  *
- * @param owner a portfolio strategy; null for the shared part, and for the shard's last trader, who has the ledger's postings
+ * @param owner a strategy with its own position; null for the shared part, and for the shard's last trader, who has the ledger's postings
  * @param shared whether the holder is the shared part
  * @param trader the name under which the shared part counts from now on; null if it stays the same
  * @param asOf the time of the prices

@@ -75,7 +75,7 @@ final class HaltRoutes {
     private String flatten(Call call, HaltTrading halt) {
         try {
             final List<String> failures =
-                    Flatten.run(shards(halt), cell::status, close -> close(call, close), FLATTEN_TIMEOUT_NS);
+                    Flatten.run(shards(halt), cell::isFlat, close -> close(call, close), FLATTEN_TIMEOUT_NS);
             return failures.isEmpty() ? "" : "NOT CLOSED, although trading is halted: " + String.join("; ", failures);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.edge.model.ExitReason;
 import io.lockstep.edge.view.TradeRecord.Execution;
 import io.lockstep.events.Fill;
@@ -45,7 +46,7 @@ final class ShardTrades {
         name = names.shard(shard.shardId());
     }
 
-    /** Opens the trades of a snapshot. It has no entry price for the shared part, which gets the shard's average. */
+    /** Opens the trades of a snapshot. The suspense account has no entry price, and gets the shard's average. */
     void carryIn() {
         booked = ShardParts.of(shard);
         thirdAssetFees.takeNew(state, shard);
@@ -56,11 +57,7 @@ final class ShardTrades {
                         ownerId,
                         OwnedPosition.UNASSIGNED,
                         new Execution(leg == null ? 0 : leg.trade().entryNs(), 0, 0, ExitReason.ADJUSTMENT));
-                trade.increase(
-                        units,
-                        leg == null
-                                ? shard.instrument().valueUnits(averageTicks(), units)
-                                : leg.position().costUnits());
+                final OwnPosition own = shard.owners().get(ownerId).position(); trade.increase(units, own.costUnits() + shard.instrument().valueUnits(averageTicks(), units - own.units()));
             }
         });
     }
@@ -78,21 +75,15 @@ final class ShardTrades {
     private Map<Integer, Long> holdings() {
         final Map<Integer, Long> holdings = new TreeMap<>();
         open.keySet().forEach(ownerId -> holdings.put(ownerId, 0L));
-        long shared = shard.position().units();
-        for (int id = 0; id < shard.owners().end(); id++) {
-            final PortfolioLeg leg = shard.owners().find(id);
-            if (leg != null) {
-                shared -= leg.position().units();
-                holdings.put(id, leg.lots() == 0 ? 0 : leg.position().units());
-            }
-        }
-        final boolean isFlat = Math.abs(shared) / shard.instrument().unitsPerLot()
-                < shard.instrument().quantityStepLots();
-        holdings.put(SyntheticOrder.NO_STRATEGY, isFlat ? 0 : shared);
+for (final int id : booked.holders()) {
+final PortfolioLeg leg = shard.owners().find(id);
+final long units = booked.units(id);
+final boolean isFlat = leg == null ? Math.abs(units) / shard.instrument().unitsPerLot() < shard.instrument().quantityStepLots() : leg.lots() == 0;
+holdings.put(id, isFlat ? 0 : units); }
         return holdings;
     }
 
-    /** @param fill null for funding, an assignment or a correction */
+    /** @param fill null for funding, an assignment, a correction, a write-off or crossed owners */
     void onBooking(@Nullable Fill fill) {
         final ShardParts before = booked;
         booked = ShardParts.of(shard);
@@ -108,7 +99,7 @@ final class ShardTrades {
         changes.values().removeIf(units -> units == 0);
 
         final Execution execution = fill == null ? adjustment(before, changes) : execution(fill);
-        final String trader = fill == null || fill.strategy() == null
+        final String trader = fill == null || fill.strategy() == null || shard.owners().areSeparate()
                 ? PnlKey.MANUAL
                 : fill.strategy().name();
         changes.forEach((ownerId, units) ->
@@ -153,7 +144,7 @@ final class ShardTrades {
         return trade;
     }
 
-    /** The price is the one that the engine has booked for a portfolio, or else the entry price. */
+    /** The price is the one that the engine has booked, or else the entry price. */
     private Execution adjustment(ShardParts before, Map<Integer, Long> changes) {
         for (final int ownerId : changes.keySet()) {
             final long units = booked.units(ownerId) - before.units(ownerId);

@@ -1,5 +1,6 @@
 package io.lockstep.commands.cell;
 
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.PositionSide;
@@ -181,4 +182,6 @@ public final class EngineQueries implements CellQueries {
     public boolean hasKillFile(Directory.Shard shard) {
         return read(state -> state.shards().get(shard.id()).account().hasKillFile(shard.id()));
     }
+
+@Override public List<OwnedPosition> positions(Directory.Shard shard) { return read(state -> List.of(new Protection(state).positions(state.shards().get(shard.id())))); }
 }

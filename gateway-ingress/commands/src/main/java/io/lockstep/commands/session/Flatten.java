@@ -14,10 +14,10 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Closes all positions of a halted scope. */
 public final class Flatten {
-    /** Reads a shard's current position. */
+    /** Queries {@link CellQueries#isFlat}. */
     @FunctionalInterface
     public interface Positions {
-        Optional<CellQueries.ShardStatus> of(Directory.Shard shard) throws IOException;
+        boolean isFlat(Directory.Shard shard) throws IOException;
     }
 
     /** Executes a close, or throws its rejection. */
@@ -60,10 +60,7 @@ public final class Flatten {
             throws IOException {
         final List<Directory.Shard> open = new ArrayList<>();
         for (final Directory.Shard shard : shards) {
-            if (positions
-                    .of(shard)
-                    .map(status -> Math.abs(status.positionLots()) >= status.stepLots())
-                    .orElse(true)) {
+            if (!positions.isFlat(shard)) {
                 open.add(shard);
             }
         }

@@ -148,7 +148,7 @@ final class StrategyValidator {
                         "assigning " + what,
                         what + " now belongs to " + assign.to())
                 .withRemedy(
-                        RejectReason.UNKNOWN_STRATEGY, "Name a portfolio strategy or bot of this shard, or unassigned.")
+                        RejectReason.UNKNOWN_STRATEGY, "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
                 .withRemedy(RejectReason.INVALID_VALUE, "The quantity must not exceed the holder's position.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,

@@ -102,7 +102,7 @@ public record LiveStrategy(EngineState state, StrategySlot slot) {
                 .collect(Collectors.toMap(Parameter::name, each -> each, (first, _) -> first));
     }
 
-    /** Its position in a shard. A tick strategy has the part that no portfolio strategy owns. */
+    /** Its position in a shard. Below behaviour level 9, a tick strategy has the part that no portfolio strategy owns. */
     long units(Shard shard) {
         return share(shard, shard.position().units(), OwnPosition::units);
     }
@@ -116,7 +116,7 @@ public record LiveStrategy(EngineState state, StrategySlot slot) {
             final PortfolioLeg leg = shard.owners().find(slot.strategyId());
             return leg == null ? 0 : part.applyAsLong(leg.position());
         }
-        long rest = whole;
+        if (shard.owners().areSeparate()) { return part.applyAsLong(shard.owners().get(slot.strategyId()).position()); } long rest = whole;
         for (int id = 0; id < shard.owners().end(); id++) {
             final PortfolioLeg leg = shard.owners().find(id);
             rest -= leg == null ? 0 : part.applyAsLong(leg.position());

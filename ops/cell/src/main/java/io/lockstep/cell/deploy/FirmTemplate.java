@@ -59,6 +59,8 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
 
                 # Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md.
                 cell.backstop = "1%%"
+                # Owners with backstops on one derivative position. With more, one's backstop can close another's part in an outage.
+                cell.backstop-owners = 1
 
                 # Log only the market data that the cell uses: ops/docs/operations/storage.md.
                 feed.full-recording = false

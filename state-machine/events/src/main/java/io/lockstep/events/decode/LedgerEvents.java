@@ -1,5 +1,10 @@
 package io.lockstep.events.decode;
 
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.events.StrategyRef;
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -98,16 +103,13 @@ final class LedgerEvents {
         }
         fill.wrapAndApplyHeader(buffer, offset, header);
         final Instrument instrument = directory.instrumentOf(fill.shardId());
-        final long venueNs =
-                input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.ownerTagEncodingOffset())
-                        ? input.decode(report).venueTimeNs()
-                        : 0;
+        final boolean isReport = input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.ownerTagEncodingOffset()); final long venueNs = isReport ? input.decode(report).venueTimeNs() : 0;
         out.emit(new Fill(
                 out.header(index),
                 fill.orderId(),
                 fill.attempt(),
                 directory.shard(fill.shardId()),
-                directory.strategyOfOrder(fill.orderId()),
+                strategyOfFill(isReport ? OwnerTags.ofReport(report) : ClientOrderId.NO_OWNER),
                 fill.tradeId(),
                 EngineEnums.of(fill.side()),
                 EngineUnits.price(instrument, fill.priceTicks()),
@@ -121,7 +123,13 @@ final class LedgerEvents {
                 directory.exitOfOrder(fill.orderId())));
     }
 
-    void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {
+    /** If the log has lost the order, its client order id names the strategy. */
+private @Nullable StrategyRef strategyOfFill(int ownerId) {
+final SyntheticOrder order = state.orders().find(fill.orderId());
+if (ownerId == ClientOrderId.NO_OWNER || (order != null && (order.orderId() >= state.orders().firstSafeId() || order.attempt().ownerId() == ownerId))) { return directory.strategyOfOrder(fill.orderId()); }
+return state.strategies().find(ownerId) == null ? null : directory.strategy(ownerId); }
+
+void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {
         if (out.wants(EventKind.POSITION_UPDATED)) {
             position.wrapAndApplyHeader(buffer, offset, header);
             out.emit(position(index, state.shards().get(position.shardId())));
@@ -144,21 +152,14 @@ final class LedgerEvents {
     }
 
     private List<PositionUpdated.Owner> owners(Shard shard) {
-        final List<PositionUpdated.Owner> owners = new ArrayList<>();
-        long sharedUnits = shard.position().units();
-        for (int id = 0; id < shard.owners().end(); id++) {
-            final PortfolioLeg leg = shard.owners().find(id);
-            final long units = leg == null ? 0 : leg.position().units();
-            if (units != 0) {
-                owners.add(new PositionUpdated.Owner(
-                        directory.strategy(id), EngineUnits.position(shard.instrument(), units)));
-                sharedUnits -= units;
-            }
-        }
-        if (sharedUnits != 0) {
-            owners.add(new PositionUpdated.Owner(null, EngineUnits.position(shard.instrument(), sharedUnits)));
-        }
-        return owners;
+final List<PositionUpdated.Owner> owners = new ArrayList<>();
+for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) { addOwner(owners, shard, owner.id()); }
+addOwner(owners, shard, Owner.OPERATOR);
+return owners; }
+
+private void addOwner(List<PositionUpdated.Owner> owners, Shard shard, int ownerId) {
+final long units = shard.owners().units(ownerId);
+if (units != 0) { owners.add(new PositionUpdated.Owner(directory.optionalStrategy(ownerId), EngineUnits.position(shard.instrument(), units))); }
     }
 
     BalanceUpdated balance(int index, LedgerAccount wallet) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports each change of a shard's PnL with the strategy that it belongs to, as {@link ShardParts} divides it. The shared part belongs to
- * the operator or tick strategy that traded it last. How often positions are revalued does not change the sums.
+ * the operator, or below behaviour level 9 to its last trader. How often positions are revalued does not change the sums.
  */
 public final class PnlTracker implements EventListener {
     /** Receives changes, which may be zero. The asset is the shard's settlement asset, or that of a fee without a price. */
@@ -83,7 +83,7 @@ public final class PnlTracker implements EventListener {
     public void onEvent(Event event) {
         if (event instanceof Fill fill) {
             filled = state().orders().find(fill.orderId());
-            if (filled != null) {
+            if (filled != null || fill.strategy() != null) {
                 lastTraders.put(
                         fill.shard().id(),
                         fill.strategy() == null

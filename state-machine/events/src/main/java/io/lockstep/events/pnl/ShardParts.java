@@ -1,5 +1,6 @@
 package io.lockstep.events.pnl;
 
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
@@ -16,11 +17,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's position between two bookings, divided among its owners: portfolio strategies, and {@link #SHARED}. It defines each owner's
+ * A shard's position between two bookings, divided among its owners: strategies, and {@link #SHARED}. It defines each owner's
  * PnL for statements, SQL and the dashboard, and needs no history.
  */
 public final class ShardParts {
-    /** The owner of the part that operators and tick strategies share. */
+    /** The operator, with the suspense account. Below behaviour level 9, tick strategies share this part. */
     public static final int SHARED = SyntheticOrder.NO_STRATEGY;
 
     private record Part(@Nullable OwnPosition source, long units, long costUnits, long netUnits, long feesUnits) {
@@ -28,17 +29,17 @@ public final class ShardParts {
     }
 
     private final Shard shard;
-    private final Pnl ledger;
+    private final boolean areSeparate; private final Pnl ledger;
     private final long units;
     private final long costUnits;
-    private final Map<Integer, Part> portfolios = new TreeMap<>();
+    private final Map<Integer, Part> strategies = new TreeMap<>();
 
     /** The owners with a position; the shared part is last. */
     private final List<Integer> holders = new ArrayList<>();
 
     private ShardParts(Shard shard, Pnl ledger, long units, long costUnits) {
         this.shard = shard;
-        this.ledger = ledger;
+        areSeparate = shard.owners().areSeparate(); this.ledger = ledger;
         this.units = units;
         this.costUnits = costUnits;
     }
@@ -55,40 +56,42 @@ public final class ShardParts {
                 new Pnl(whole.realisedUnits(), 0, whole.feesUnits(), whole.fundingUnits()),
                 whole.units(),
                 whole.costUnits());
-        for (int id = 0; id < shard.owners().end(); id++) {
-            final PortfolioLeg leg = shard.owners().find(id);
-            if (leg != null) {
-                final OwnPosition own = leg.position();
-                parts.portfolios.put(
-                        id, new Part(own, own.units(), own.costUnits(), own.realisedUnits(), own.bookedFeesUnits()));
+        for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) { final OwnPosition own = ownPosition(shard, owner.id()); if (own != null) { parts.strategies.put(owner.id(), new Part(own, own.units(), own.costUnits(), own.realisedUnits(), own.bookedFeesUnits()));
             }
         }
-        Stream.concat(parts.portfolios.keySet().stream(), Stream.of(SHARED))
+        Stream.concat(parts.strategies.keySet().stream(), Stream.of(SHARED))
                 .filter(id -> parts.units(id) != 0)
                 .forEach(parts.holders::add);
         return parts;
     }
 
-    /** The shard's realised PnL, fees and funding. */
+    /** A strategy's position; null if it trades the shared part instead. */
+public static @Nullable OwnPosition ownPosition(Shard shard, int strategyId) {
+return shard.owners().areSeparate() || shard.owners().find(strategyId) != null ? shard.owners().get(strategyId).position() : null; }
+
+/** The ids of the owners with a position; {@link #SHARED} is last. */
+public List<Integer> holders() { return List.copyOf(holders); }
+
+/** The shard's realised PnL, fees and funding. */
     public Pnl ledger() {
         return ledger;
     }
 
     public long units(int ownerId) {
         return ownerId == SHARED
-                ? units - portfolios.values().stream().mapToLong(Part::units).sum()
+                ? units - strategies.values().stream().mapToLong(Part::units).sum()
                 : part(ownerId).units;
     }
 
     private Part part(int ownerId) {
-        return portfolios.getOrDefault(ownerId, Part.FLAT);
+        return strategies.getOrDefault(ownerId, Part.FLAT);
     }
 
-    /** The cost that the ledger's average leaves beyond the portfolios' own. The last holder carries it, so a flat owner has none. */
+    /** The cost that the ledger's average leaves beyond the strategies' own. The last holder carries it, so a flat owner has none. */
     private long extraCost(int ownerId) {
         return units(ownerId) != 0 && ownerId == holders.getLast()
                 ? costUnits
-                        - portfolios.values().stream()
+                        - strategies.values().stream()
                                 .mapToLong(Part::costUnits)
                                 .sum()
                 : 0;
@@ -149,14 +152,16 @@ public final class ShardParts {
         return settled;
     }
 
-    /** The value at which a booking has changed a portfolio's position. */
+    /** The value at which a booking has changed an owner's position; 0 if it is unknown. */
     public long tradedValueUnits(ShardParts before, int ownerId) {
-        return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
+        if (ownerId == SHARED && areSeparate && units(SHARED) - before.units(SHARED) == units - before.units) {
+return costUnits - before.costUnits - ledger.minus(before.ledger).realisedUnits(); }
+return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
     }
 
-    /** The PnL that a booking has realised for a portfolio at its own cost, or its funding. */
+    /** The PnL that a booking has realised for a strategy at its own cost, or its funding. */
     public long grossUnits(ShardParts before, int ownerId) {
-        return before.part(ownerId).units == 0 || !portfolios.containsKey(ownerId)
+        return before.part(ownerId).units == 0 || !strategies.containsKey(ownerId)
                 ? 0
                 : part(ownerId).netUnits - before.part(ownerId).netUnits + bookedFees(before, ownerId);
     }
@@ -175,11 +180,14 @@ public final class ShardParts {
     public @Nullable String newSharedTrader(ShardParts before, @Nullable SyntheticOrder order, Names names) {
         if (units(SHARED) == before.units(SHARED)) {
             return null;
-        } else if (order == null) {
+        } else if (areSeparate) {
+// Raising the level divides the part at its cost, which realises nothing.
+return before.areSeparate || units != before.units ? PnlKey.MANUAL : null;
+} else if (order == null) {
             return shard.owners().unowned().exists() && before.units(SHARED) == 0 ? PnlKey.MANUAL : null;
         } else if (order.strategyId() == SyntheticOrder.NO_STRATEGY) {
             return PnlKey.MANUAL;
         }
-        return portfolios.containsKey(order.strategyId()) ? null : names.strategy(order.strategyId());
+        return strategies.containsKey(order.strategyId()) ? null : names.strategy(order.strategyId());
     }
 }

@@ -13,6 +13,7 @@ const TOPICS = {
   'unprotected-position': 'Unprotected position',
   'bot-down': 'Bot not running',
   'connector-down': 'Failing connector',
+  backstop: 'Missing or cancelled backstop',
   'strategy-fault': 'Strategy fault',
   'stale-feed': 'Stale feed',
   'venue-down': 'Venue down',
