@@ -8,7 +8,6 @@ import io.lockstep.events.pnl.ShardParts;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.portfolio.OwnPosition;
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import java.util.Map;
 import java.util.Objects;

@@ -100,7 +100,8 @@ public final class MarketNeeds {
     private void addShards(EngineState state) {
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
-            if (shard != null && (shard.position().lots() != 0 || !shard.owners().areFlat())) {
+            if (shard != null
+                    && (shard.position().lots() != 0 || !shard.owners().areFlat())) {
                 exposed.set(shard.instrument().instrumentId());
             }
             if (shard != null && shard.limit(RiskLimit.STALE_AFTER_NS) < MIN_STALE_AFTER_NS) {

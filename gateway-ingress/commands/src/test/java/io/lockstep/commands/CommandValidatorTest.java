@@ -1,8 +1,5 @@
 package io.lockstep.commands;
 
-import io.lockstep.statemachine.engine.protection.Backstop;
-import io.lockstep.statemachine.engine.protection.StopState;
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -18,6 +15,9 @@ import io.lockstep.commands.validation.ValidOrder;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.order.OrderTerms;
+import io.lockstep.statemachine.engine.protection.Backstop;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import java.nio.charset.StandardCharsets;
@@ -217,15 +217,19 @@ final class CommandValidatorTest {
     void shouldRejectACloseThatAKillFileWouldBlock() {
         cell.status = new CellQueries.ShardStatus(10, 10, 10, 1, 2);
         cell.hasKillFile = true;
-        assertThat(explanation(new ClosePosition("0", true))).contains("kill file", "./lockstep status"); }
+        assertThat(explanation(new ClosePosition("0", true))).contains("kill file", "./lockstep status");
+    }
 
-@Test void shouldCrossOffsettingOwnersFromLevelNine() {
-cell.positions = List.of(new OwnedPosition(0, 2, 10, 0, StopState.NONE, false, false, Backstop.NONE), new OwnedPosition(0, 3, -10, 0, StopState.NONE, false, false, Backstop.NONE));
-cell.level = 8;
-assertThat(cell.isFlat(FixedCell.SPOT)).isTrue();
-assertThat(explanation(new ClosePosition("0", false))).contains("nothing to close");
-cell.level = 9;
-assertThat(cell.isFlat(FixedCell.SPOT)).isFalse();
-assertThat(validator.validate(new ClosePosition("0", false)).summary()).contains("without an order");
+    @Test
+    void shouldCrossOffsettingOwnersFromLevelNine() {
+        cell.positions = List.of(
+                new OwnedPosition(0, 2, 10, 0, StopState.NONE, false, false, Backstop.NONE),
+                new OwnedPosition(0, 3, -10, 0, StopState.NONE, false, false, Backstop.NONE));
+        cell.level = 8;
+        assertThat(cell.isFlat(FixedCell.SPOT)).isTrue();
+        assertThat(explanation(new ClosePosition("0", false))).contains("nothing to close");
+        cell.level = 9;
+        assertThat(cell.isFlat(FixedCell.SPOT)).isFalse();
+        assertThat(validator.validate(new ClosePosition("0", false)).summary()).contains("without an order");
     }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.commands;
 
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
@@ -8,6 +7,7 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.HashMap;
@@ -43,7 +43,8 @@ final class FixedCell implements CellQueries {
     final Map<Target, Map<RiskLimit, Long>> limits = new HashMap<>();
     int level = STATUS_LEVEL;
     boolean isStale;
-    boolean hasKillFile; List<OwnedPosition> positions = List.of();
+    boolean hasKillFile;
+    List<OwnedPosition> positions = List.of();
     ShardStatus status = new ShardStatus(0, 1, Long.MAX_VALUE, 6_000_000, 6_000_001);
 
     CommandValidator validator() {
@@ -104,5 +105,8 @@ final class FixedCell implements CellQueries {
         return hasKillFile;
     }
 
-@Override public List<OwnedPosition> positions(Directory.Shard shard) { return positions; }
+    @Override
+    public List<OwnedPosition> positions(Directory.Shard shard) {
+        return positions;
+    }
 }

@@ -227,7 +227,9 @@ public final class CellApply {
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
         }
-        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) { setLimits(limit.getKey(), limit.getValue(), requests); }
+        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) {
+            setLimits(limit.getKey(), limit.getValue(), requests);
+        }
         requests.requireNone();
     }
 
@@ -240,10 +242,14 @@ public final class CellApply {
     }
 
     /** The limits of the whole cell that its file sets, by setting. */
-static Map<String, SetLimit> cellLimitsOf(CellConfig cell) { final Map<String, SetLimit> limits = new TreeMap<>();
-limits.put("backstop", new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null));
-limits.put("backstop-owners", new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
-limits.values().removeIf(limit -> "".equals(limit.value())); return limits;
+    static Map<String, SetLimit> cellLimitsOf(CellConfig cell) {
+        final Map<String, SetLimit> limits = new TreeMap<>();
+        limits.put("backstop", new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null));
+        limits.put(
+                "backstop-owners",
+                new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
+        limits.values().removeIf(limit -> "".equals(limit.value()));
+        return limits;
     }
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {

@@ -26,7 +26,9 @@ public final class CellChanges {
             for (final CellConfig.Shard shard : cell.shards()) {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
             }
-            CellApply.cellLimitsOf(cell).forEach((setting, limit) -> lines.addAll(orError(setting, () -> commands.validator().changes(limit))));
+            CellApply.cellLimitsOf(cell)
+                    .forEach((setting, limit) -> lines.addAll(
+                            orError(setting, () -> commands.validator().changes(limit))));
             for (final CellConfig.Strategy strategy : cell.strategies()) {
                 lines.addAll(orError(strategy.name(), () -> compare(strategy, queries.directory())));
             }

@@ -25,7 +25,12 @@ import org.slf4j.LoggerFactory;
  * @param backstop the distance of backstops from their stops; empty leaves the engine's setting as it is
  * @param backstopOwners the most owners with backstops on one derivative position; empty leaves the engine's setting as it is
  */
-public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, String backstop, String backstopOwners) {
+public record CellConfig(
+        List<Instrument> instruments,
+        List<Shard> shards,
+        List<Strategy> strategies,
+        String backstop,
+        String backstopOwners) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -151,10 +156,14 @@ public record CellConfig(List<Instrument> instruments, List<Shard> shards, List<
     }
 
     private static String backstopOwners(String count) {
-if (!count.matches("([1-9][0-9]{0,3})?")) { throw new IllegalArgumentException("backstop-owners must be a whole number from 1 to 9999, but is \"" + count + "\""); }
-return count; }
+        if (!count.matches("([1-9][0-9]{0,3})?")) {
+            throw new IllegalArgumentException(
+                    "backstop-owners must be a whole number from 1 to 9999, but is \"" + count + "\"");
+        }
+        return count;
+    }
 
-/** @throws RuntimeException that names the invalid setting */
+    /** @throws RuntimeException that names the invalid setting */
     public static CellConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("cell", file, settings);
         return new CellConfig(
@@ -163,7 +172,8 @@ return count; }
                 config.getConfigList("strategies").stream()
                         .map(CellConfig::strategy)
                         .toList(),
-                backstop(config.getString("backstop").strip()), backstopOwners(config.getString("backstop-owners").strip()));
+                backstop(config.getString("backstop").strip()),
+                backstopOwners(config.getString("backstop-owners").strip()));
     }
 
     /** Reads only the instruments, for a feed, which rereads the file while it runs. */

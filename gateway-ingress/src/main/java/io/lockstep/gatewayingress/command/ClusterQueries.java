@@ -267,9 +267,12 @@ final class ClusterQueries implements CellQueries {
         return positions().stream().anyMatch(each -> each.shardId() == shard.id() && each.hasStalePrices());
     }
 
-    @Override public List<OwnedPosition> positions(Directory.Shard shard) { return positions().stream().filter(each -> each.shardId() == shard.id()).toList(); }
+    @Override
+    public List<OwnedPosition> positions(Directory.Shard shard) {
+        return positions().stream().filter(each -> each.shardId() == shard.id()).toList();
+    }
 
-@Override
+    @Override
     public boolean hasKillFile(Directory.Shard shard) {
         final long deadlineNs = System.nanoTime() + KILL_FILE_REPORT_NS;
         while (positions().stream().anyMatch(each -> each.shardId() == shard.id() && each.hasKillFile())) {

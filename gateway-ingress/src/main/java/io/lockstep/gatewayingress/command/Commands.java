@@ -1,10 +1,8 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import org.agrona.sbe.MessageEncoderFlyweight;
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.commands.CancelAll;
-import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.DefineShard;
@@ -12,7 +10,6 @@ import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
-import io.lockstep.commands.PlaceOrder;
 import io.lockstep.commands.RaiseLevel;
 import io.lockstep.commands.RequestCheckpoint;
 import io.lockstep.commands.ScopedCommand;
@@ -38,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,17 +133,21 @@ public final class Commands {
         if (command instanceof DefineShard || command instanceof DefineStrategy || command instanceof RaiseLevel) {
             queries.forgetDirectory();
         }
-        
+
         final List<String> orders = new ArrayList<>();
         for (final LogInput input : valid.inputs()) {
-            final MessageEncoderFlyweight message = input.encode(desk); final RejectReason reason = RejectReason.valueOf(desk.carryOut(message).name());
+            final MessageEncoderFlyweight message = input.encode(desk);
+            final RejectReason reason =
+                    RejectReason.valueOf(desk.carryOut(message).name());
             if (reason != RejectReason.NONE) {
                 throw new RejectedCommandException(
                         reason,
                         valid.subject(),
                         rejection(valid, reason) + (orders.isEmpty() ? "" : " " + valid.partial(orders.size())));
             }
-            if (message instanceof SubmitOrdersEncoder) { orders.add(Objects.toString(desk.latestOrder(), "(ID unknown)")); }
+            if (message instanceof SubmitOrdersEncoder) {
+                orders.add(Objects.toString(desk.latestOrder(), "(ID unknown)"));
+            }
         }
         return !orders.isEmpty()
                 ? (orders.size() == 1 ? "order " : "orders ") + String.join(", ", orders) + " submitted: "

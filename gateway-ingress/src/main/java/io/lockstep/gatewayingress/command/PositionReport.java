@@ -1,9 +1,9 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.commands.ScopedCommand;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.StopState;
@@ -26,7 +26,9 @@ final class PositionReport {
                     case ACCOUNT, SHARD -> isOnShardOf(cell, target, each);
                     case STRATEGY ->
                         each.strategyId() == target.id()
-                                || (each.strategyId() == SyntheticOrder.NO_STRATEGY && cell.directory().level() < Behaviour.OWNED_POSITIONS.level() && isOnShardOf(cell, target, each));
+                                || (each.strategyId() == SyntheticOrder.NO_STRATEGY
+                                        && cell.directory().level() < Behaviour.OWNED_POSITIONS.level()
+                                        && isOnShardOf(cell, target, each));
                 })
                 .toList();
     }
@@ -97,7 +99,10 @@ final class PositionReport {
                         + (each.hasKillFile()
                                 ? ". A gateway's kill file blocks its orders: see ./lockstep status"
                                 : ". This strategy only stops. To close it: ./lockstep close --shard " + each.shardId()
-                                        + " --owner " + (each.strategyId() == before.id() ? before.name() : OwnedPosition.UNASSIGNED)))
+                                        + " --owner "
+                                        + (each.strategyId() == before.id()
+                                                ? before.name()
+                                                : OwnedPosition.UNASSIGNED)))
                 .toList();
     }
 

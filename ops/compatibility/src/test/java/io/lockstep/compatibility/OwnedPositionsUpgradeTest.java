@@ -1,31 +1,31 @@
 package io.lockstep.compatibility;
 
-import io.lockstep.strategies.KeptStrategies;
-import io.lockstep.codecs.log.LevelRaisedEncoder;
-import io.lockstep.codecs.log.SourceHelloEncoder;
-import io.lockstep.codecs.log.MessageHeaderEncoder;
-import io.lockstep.backtest.run.Backtest;
-import io.lockstep.backtest.cell.Cell;
-import io.lockstep.backtest.cell.PaperCell;
-import io.lockstep.backtest.result.Result;
-import io.lockstep.venue.exchange.request.Latency;
-import io.lockstep.venue.exchange.order.Fees;
-import io.lockstep.backtest.run.PlainCell;
-import io.lockstep.backtest.run.Plan;
-import io.lockstep.strategies.StrategyJars;
-import io.lockstep.backtest.data.Sources;
-import io.lockstep.backtest.data.PastMarket;
-import io.lockstep.statemachine.engine.protection.Protection;
-import io.lockstep.statemachine.engine.protection.BackstopState;
-import io.lockstep.statemachine.engine.protection.StopState;
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.archivetools.log.LogFrames;
-import io.lockstep.archivetools.log.LogReader;
-import io.lockstep.archivetools.history.Replay;
-import io.lockstep.statemachine.engine.Behaviour;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.archivetools.history.Replay;
+import io.lockstep.archivetools.log.LogFrames;
+import io.lockstep.archivetools.log.LogReader;
+import io.lockstep.backtest.cell.Cell;
+import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.data.Sources;
+import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.run.Backtest;
+import io.lockstep.backtest.run.PlainCell;
+import io.lockstep.backtest.run.Plan;
+import io.lockstep.codecs.log.LevelRaisedEncoder;
+import io.lockstep.codecs.log.MessageHeaderEncoder;
+import io.lockstep.codecs.log.SourceHelloEncoder;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.protection.BackstopState;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.strategies.KeptStrategies;
+import io.lockstep.strategies.StrategyJars;
+import io.lockstep.venue.exchange.order.Fees;
+import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,77 +45,137 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Behaviour level 9 keeps the stops of a released cell, and the decisions of released tick strategies. */
 final class OwnedPositionsUpgradeTest {
-private static final int LEVEL = Behaviour.OWNED_POSITIONS.level();
-private static final int OPERATOR = 60_000;
+    private static final int LEVEL = Behaviour.OWNED_POSITIONS.level();
+    private static final int OPERATOR = 60_000;
 
-@TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
-@Test void shouldKeepEveryStopAndBackstop() throws IOException, InterruptedException {
-StoredFolder.extract(StoredFolder.file("32803a2b/cell.tgz"), directory);
-final Map<String, String> released = JsonFields.of(Files.readString(StoredFolder.file("32803a2b/verify.json"))).values();
-final Path archive = directory.resolve("node-0/archive");
-final Replay replay = new Replay(KeptStrategies.besideArchive(archive), (_, _, _, _) -> {}, (_, _, _) -> {});
-new LogReader(archive, true).read(Long.MAX_VALUE, new LogFrames(replay));
-final EngineHost host = replay.host();
-assertThat("%016x".formatted(host.hash())).isEqualTo(released.get("members[0].stateHash"));
-final List<OwnedPosition> before = positions(host);
-assertThat(before).hasSize(7).allMatch(each -> each.state() == StopState.ARMED && each.backstop().state() == BackstopState.CONFIRMED);
-final List<Long> requests = outboxSequences(host);
+    @Test
+    void shouldKeepEveryStopAndBackstop() throws IOException, InterruptedException {
+        StoredFolder.extract(StoredFolder.file("32803a2b/cell.tgz"), directory);
+        final Map<String, String> released = JsonFields.of(Files.readString(StoredFolder.file("32803a2b/verify.json")))
+                .values();
+        final Path archive = directory.resolve("node-0/archive");
+        final Replay replay = new Replay(KeptStrategies.besideArchive(archive), (_, _, _, _) -> {}, (_, _, _) -> {});
+        new LogReader(archive, true).read(Long.MAX_VALUE, new LogFrames(replay));
+        final EngineHost host = replay.host();
+        assertThat("%016x".formatted(host.hash())).isEqualTo(released.get("members[0].stateHash"));
+        final List<OwnedPosition> before = positions(host);
+        assertThat(before)
+                .hasSize(7)
+                .allMatch(each ->
+                        each.state() == StopState.ARMED && each.backstop().state() == BackstopState.CONFIRMED);
+        final List<Long> requests = outboxSequences(host);
 
-raiseLevel(host);
-assertThat(host.state().levels().current()).isEqualTo(LEVEL);
-for (final EngineHost each : List.of(host, replay.copy(null, (_, _, _, _) -> {}).host())) {
-each.onTimer(each.position() + 1, each.state().clock().nowNs() + 2_000_000_000L);
-assertThat(positions(each)).isEqualTo(before);
-assertThat(outboxSequences(each)).as("nothing is placed or cancelled").isEqualTo(requests);
-} }
+        raiseLevel(host);
+        assertThat(host.state().levels().current()).isEqualTo(LEVEL);
+        for (final EngineHost each :
+                List.of(host, replay.copy(null, (_, _, _, _) -> {}).host())) {
+            each.onTimer(each.position() + 1, each.state().clock().nowNs() + 2_000_000_000L);
+            assertThat(positions(each)).isEqualTo(before);
+            assertThat(outboxSequences(each))
+                    .as("nothing is placed or cancelled")
+                    .isEqualTo(requests);
+        }
+    }
 
-private static List<OwnedPosition> positions(EngineHost host) { return List.of(new Protection(host.state()).positions()); }
+    private static List<OwnedPosition> positions(EngineHost host) {
+        return List.of(new Protection(host.state()).positions());
+    }
 
-private static List<Long> outboxSequences(EngineHost host) { return List.of(host.state().accounts().get(0).lastSequence(), host.state().accounts().get(1).lastSequence()); }
+    private static List<Long> outboxSequences(EngineHost host) {
+        return List.of(
+                host.state().accounts().get(0).lastSequence(),
+                host.state().accounts().get(1).lastSequence());
+    }
 
-private static void raiseLevel(EngineHost host) {
-for (int member = 0; member < 3; member++) { host.onNewTerm(member, LEVEL); }
-host.onSessionOpened(host.position() + 1, 0, OPERATOR, "OPERATOR:alice".getBytes(StandardCharsets.US_ASCII));
-final MessageHeaderEncoder header = new MessageHeaderEncoder();
-send(host, new SourceHelloEncoder().wrapAndApplyHeader(new UnsafeBuffer(new byte[64]), 0, header).sourceId(OPERATOR).writerId(1));
-final LevelRaisedEncoder raise = new LevelRaisedEncoder().wrapAndApplyHeader(new UnsafeBuffer(new byte[64]), 0, header).level(LEVEL);
-raise.origin().sourceId(OPERATOR).sequence(1);
-send(host, raise); }
+    private static void raiseLevel(EngineHost host) {
+        for (int member = 0; member < 3; member++) {
+            host.onNewTerm(member, LEVEL);
+        }
+        host.onSessionOpened(host.position() + 1, 0, OPERATOR, "OPERATOR:alice".getBytes(StandardCharsets.US_ASCII));
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        send(
+                host,
+                new SourceHelloEncoder()
+                        .wrapAndApplyHeader(new UnsafeBuffer(new byte[64]), 0, header)
+                        .sourceId(OPERATOR)
+                        .writerId(1));
+        final LevelRaisedEncoder raise = new LevelRaisedEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(new byte[64]), 0, header)
+                .level(LEVEL);
+        raise.origin().sourceId(OPERATOR).sequence(1);
+        send(host, raise);
+    }
 
-private static void send(EngineHost host, MessageEncoderFlyweight input) {
-host.onMessage(host.position() + 1, 0, OPERATOR, input.buffer(), 0, MessageHeaderEncoder.ENCODED_LENGTH + input.encodedLength()); }
+    private static void send(EngineHost host, MessageEncoderFlyweight input) {
+        host.onMessage(
+                host.position() + 1,
+                0,
+                OPERATOR,
+                input.buffer(),
+                0,
+                MessageHeaderEncoder.ENCODED_LENGTH + input.encodedLength());
+    }
 
-@ParameterizedTest @ValueSource(strings = {"ema-rsi", "grid-dca", "pair-z"})
-void shouldMakeTheSameFillsAloneOnAShard(String name) throws IOException {
-final boolean isPair = name.equals("pair-z");
-final PastMarket market = Sources.open(isPair ? List.of(perpetual("BTCUSDT"), perpetual("ETHUSDT")) : List.of(StoredFolder.file("7392738b/files/BTCUSDT-1h.converted").toString()), List.of());
-final StrategyJars jars = StrategyJars.of(StoredFolder.file("7392738b/strategies/" + name + ".jar"));
-final Plan plan = new Plan(PlainCell.of(market.instruments(), jars.resolve(name), name, isPair, market.pauseNs()), Map.of(), jars,
-new Fees(1_000, 1_000, 200, 500), new Latency.Bounds(3_000_000, 0, 3_000_000, 0), Map.of("USDT", 10_000_000_000_000L));
+    @ParameterizedTest
+    @ValueSource(strings = {"ema-rsi", "grid-dca", "pair-z"})
+    void shouldMakeTheSameFillsAloneOnAShard(String name) throws IOException {
+        final boolean isPair = name.equals("pair-z");
+        final PastMarket market = Sources.open(
+                isPair
+                        ? List.of(perpetual("BTCUSDT"), perpetual("ETHUSDT"))
+                        : List.of(StoredFolder.file("7392738b/files/BTCUSDT-1h.converted")
+                                .toString()),
+                List.of());
+        final StrategyJars jars = StrategyJars.of(StoredFolder.file("7392738b/strategies/" + name + ".jar"));
+        final Plan plan = new Plan(
+                PlainCell.of(market.instruments(), jars.resolve(name), name, isPair, market.pauseNs()),
+                Map.of(),
+                jars,
+                new Fees(1_000, 1_000, 200, 500),
+                new Latency.Bounds(3_000_000, 0, 3_000_000, 0),
+                Map.of("USDT", 10_000_000_000_000L));
 
-final Result released = play(market, plan, LEVEL - 1);
-final Result current = play(market, plan, LEVEL);
-assertThat(current.dealing().fillList()).hasSizeGreaterThan(10).isEqualTo(released.dealing().fillList());
-assertThat(current.money()).isEqualTo(released.money()); }
+        final Result released = play(market, plan, LEVEL - 1);
+        final Result current = play(market, plan, LEVEL);
+        assertThat(current.dealing().fillList())
+                .hasSizeGreaterThan(10)
+                .isEqualTo(released.dealing().fillList());
+        assertThat(current.money()).isEqualTo(released.money());
+    }
 
-private static Result play(PastMarket market, Plan plan, int level) throws IOException {
-final Cell.Opener opener = (startNs, settings, strategies) -> {
-final PaperCell cell = new PaperCell(startNs, settings, strategies);
-cell.engine().levels().restore(level);
-return cell; };
-return Backtest.play(market, opener, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {}).getFirst(); }
+    private static Result play(PastMarket market, Plan plan, int level) throws IOException {
+        final Cell.Opener opener = (startNs, settings, strategies) -> {
+            final PaperCell cell = new PaperCell(startNs, settings, strategies);
+            cell.engine().levels().restore(level);
+            return cell;
+        };
+        return Backtest.play(market, opener, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
+                .getFirst();
+    }
 
-/** Writes hourly candles: a trend that all symbols share, with noise of their own. */
-private String perpetual(String symbol) throws IOException {
-final Random trend = new Random(1);
-final Random noise = new Random(symbol.hashCode());
-final List<String> rows = new ArrayList<>(List.of("time,open,high,low,close,volume"));
-int common = 3_000; int open = common;
-for (int hour = 0; hour < 1_000; hour++) {
-common += trend.nextInt(-20, 21);
-final int close = common + noise.nextInt(-15, 16);
-rows.add(String.format(Locale.ROOT, "%s,%d,%d,%d,%d,10000", Instant.ofEpochSecond(1_704_067_200L + 3_600L * hour), open, Math.max(open, close), Math.min(open, close), close));
-open = close; }
-return Files.write(directory.resolve(symbol + "-1h-futures.csv"), rows).toString(); }
+    /** Writes hourly candles: a trend that all symbols share, with noise of their own. */
+    private String perpetual(String symbol) throws IOException {
+        final Random trend = new Random(1);
+        final Random noise = new Random(symbol.hashCode());
+        final List<String> rows = new ArrayList<>(List.of("time,open,high,low,close,volume"));
+        int common = 3_000;
+        int open = common;
+        for (int hour = 0; hour < 1_000; hour++) {
+            common += trend.nextInt(-20, 21);
+            final int close = common + noise.nextInt(-15, 16);
+            rows.add(String.format(
+                    Locale.ROOT,
+                    "%s,%d,%d,%d,%d,10000",
+                    Instant.ofEpochSecond(1_704_067_200L + 3_600L * hour),
+                    open,
+                    Math.max(open, close),
+                    Math.min(open, close),
+                    close));
+            open = close;
+        }
+        return Files.write(directory.resolve(symbol + "-1h-futures.csv"), rows).toString();
+    }
 }

@@ -28,6 +28,6 @@ public record PositionUpdated(
         BigDecimal funding,
         @Nullable List<Owner> owners)
         implements Event {
-    /** @param strategy a portfolio strategy or bot; null for the part of operators and tick strategies */
+    /** @param strategy null for the operator, and below behaviour level 9 for tick strategies */
     public record Owner(@Nullable StrategyRef strategy, BigDecimal quantity) {}
 }

@@ -53,7 +53,12 @@ final class GatewayHandler implements GatewayInputs {
 
     @Override
     public RejectReason onLeaseRequest(
-            long sessionId, int accountId, int gatewayId, VenueEnvironment environment, SendHistory history) {
+            long sessionId,
+            int accountId,
+            int gatewayId,
+            VenueEnvironment environment,
+            SendHistory history,
+            boolean supportsOwnerTags) {
         final Account account = accounts.find(accountId);
         if (account != null && history.journalSinceNs() > 0 && levels.has(Behaviour.SAFE_RECOVERY)) {
             recovery.review(gatewayId, history);
@@ -61,7 +66,21 @@ final class GatewayHandler implements GatewayInputs {
                 recovery.beforeGrant(sessionId, account);
             }
         }
-        return leases.request(sessionId, accountId, gatewayId, environment);
+        if (account != null && account.ownerTagsSinceEpoch() != 0 && !supportsOwnerTags) {
+            return RejectReason.LEVEL_UNKNOWN; // it would look attempts up under other ids
+        }
+        final long epochBefore = account == null ? 0 : account.epoch();
+        final RejectReason reason = leases.request(sessionId, accountId, gatewayId, environment);
+        if (account != null && account.epoch() != epochBefore) {
+            beginOwnerTags(account, supportsOwnerTags);
+        }
+        return reason;
+    }
+
+    private void beginOwnerTags(Account account, boolean isSupported) {
+        if (isSupported && account.ownerTagsSinceEpoch() == 0 && levels.has(Behaviour.OWNED_POSITIONS)) {
+            account.setOwnerTagsSinceEpoch(account.epoch());
+        }
     }
 
     @Override
@@ -71,13 +90,15 @@ final class GatewayHandler implements GatewayInputs {
             long epoch,
             long acknowledgedSequence,
             VenueEnvironment environment,
-            IntArrayList killFiles) {
+            IntArrayList killFiles,
+            boolean supportsOwnerTags) {
         final RejectReason reason = leases.renew(sessionId, accountId, epoch, acknowledgedSequence, environment);
         if (reason == RejectReason.NONE) {
             if (levels.has(Behaviour.PROTECTED_POSITIONS)) {
                 accounts.get(accountId).killFiles().clear();
                 accounts.get(accountId).killFiles().addAll(killFiles);
             }
+            beginOwnerTags(accounts.get(accountId), supportsOwnerTags);
             recovery.onRenewed(accounts.get(accountId));
         }
         return reason;
@@ -99,7 +120,10 @@ final class GatewayHandler implements GatewayInputs {
         if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
         }
-        if (report.kind().isClaim() && !leases.isHolder(shard.account(), sessionId, report.epoch())) {
+        // An older gateway that has not noticed the end of its lease takes ids with owners for foreign ones.
+        final long taggedEpoch = shard.account().ownerTagsSinceEpoch();
+        final boolean mayMisread = report.orderId() == 0 && taggedEpoch != 0 && report.epoch() < taggedEpoch;
+        if ((report.kind().isClaim() || mayMisread) && !leases.isHolder(shard.account(), sessionId, report.epoch())) {
             return RejectReason.NOT_LEASE_HOLDER;
         }
         final boolean isFill = report.kind() == ExecutionKind.FILL;

@@ -9,7 +9,12 @@ import org.agrona.collections.IntArrayList;
 /** What order gateways say. Amounts are signed: negative went out. */
 public interface GatewayInputs {
     RejectReason onLeaseRequest(
-            long sessionId, int accountId, int gatewayId, VenueEnvironment environment, SendHistory history);
+            long sessionId,
+            int accountId,
+            int gatewayId,
+            VenueEnvironment environment,
+            SendHistory history,
+            boolean supportsOwnerTags);
 
     RejectReason onLeaseRenew(
             long sessionId,
@@ -17,7 +22,8 @@ public interface GatewayInputs {
             long epoch,
             long acknowledgedSequence,
             VenueEnvironment environment,
-            IntArrayList killFiles);
+            IntArrayList killFiles,
+            boolean supportsOwnerTags);
 
     RejectReason onLeaseRelease(long sessionId, int accountId, long epoch);
 

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
@@ -24,6 +25,7 @@ final class ExecutionReportView implements ExecutionReport {
     private long epoch;
     private long orderId;
     private int attempt;
+    private int ownerId;
     private long venueOrderId;
     private long tradeId;
     private long priceTicks;
@@ -55,6 +57,7 @@ final class ExecutionReportView implements ExecutionReport {
         epoch = message.epoch();
         orderId = message.orderId();
         attempt = message.attempt();
+        ownerId = OwnerTags.ofReport(message);
         venueOrderId = message.venueOrderId();
         tradeId = message.tradeId();
         priceTicks = message.priceTicks();
@@ -86,6 +89,11 @@ final class ExecutionReportView implements ExecutionReport {
     @Override
     public int attempt() {
         return attempt;
+    }
+
+    @Override
+    public int ownerId() {
+        return ownerId;
     }
 
     @Override

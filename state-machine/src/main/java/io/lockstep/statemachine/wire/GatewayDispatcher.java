@@ -118,7 +118,14 @@ final class GatewayDispatcher {
         final VenueEnvironment environment = blockLength < LeaseRequestDecoder.journalSinceNsEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
-        return inputs.onLeaseRequest(sessionId, message.accountId(), message.gatewayId(), environment, sendHistory);
+        return inputs.onLeaseRequest(
+                sessionId,
+                message.accountId(),
+                message.gatewayId(),
+                environment,
+                sendHistory,
+                blockLength > LeaseRequestDecoder.supportsOwnerTagsEncodingOffset()
+                        && message.supportsOwnerTags() == 1);
     }
 
     private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message, int blockLength, int limit) {
@@ -138,7 +145,8 @@ final class GatewayDispatcher {
                 message.epoch(),
                 message.acknowledgedSequence(),
                 environment,
-                killFiles);
+                killFiles,
+                blockLength > LeaseRenewDecoder.supportsOwnerTagsEncodingOffset() && message.supportsOwnerTags() == 1);
     }
 
     private RejectReason onLeaseRelease(long sessionId, LeaseReleaseDecoder message) {

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.OutboxEnums.wire;
 import static io.lockstep.statemachine.wire.WireEnums.code;
 
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.outbox.CancelAttemptEncoder;
 import io.lockstep.codecs.outbox.DirectoryEndEncoder;
 import io.lockstep.codecs.outbox.InputAckEncoder;
@@ -250,7 +251,9 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .epoch(account.epoch())
                 .orderId(order.orderId())
                 .filledLots(order.attempt().filledLots());
-        say(account.holderSessionId(), leaseOrder.encodedLength());
+        say(
+                account.holderSessionId(),
+                OwnerTags.append(header, leaseOrder, order.attempt().ownerId()));
     }
 
     @Override
@@ -306,7 +309,9 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .postOnly(order.terms().isPostOnly() || order.isBackstop())
                 .reduceOnly(entry.isReduceOnly())
                 .offsetExit(entry.isOffsetExit());
-        say(account.holderSessionId(), placeOrder.encodedLength());
+        say(
+                account.holderSessionId(),
+                OwnerTags.append(header, placeOrder, order.attempt().ownerId()));
     }
 
     @Override
@@ -320,7 +325,9 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .previousSequence(previousSequence)
                 .epoch(account.epoch())
                 .orderId(entry.order().orderId());
-        say(account.holderSessionId(), cancelAttempt.encodedLength());
+        say(
+                account.holderSessionId(),
+                OwnerTags.append(header, cancelAttempt, entry.order().attempt().ownerId()));
     }
 
     @Override
@@ -338,7 +345,9 @@ public final class OutputEncoder extends ExternalEncoder implements Outputs {
                 .orderId(entry.order().orderId())
                 .committedTimeNs(entry.committedNs())
                 .deadlineNs(entry.deadlineNs());
-        say(account.holderSessionId(), resolveOrder.encodedLength());
+        say(
+                account.holderSessionId(),
+                OwnerTags.append(header, resolveOrder, entry.order().attempt().ownerId()));
     }
 
     @Override

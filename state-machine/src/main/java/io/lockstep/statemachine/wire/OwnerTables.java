@@ -1,14 +1,20 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.snapshot.AttemptOwnerRowDecoder;
+import io.lockstep.codecs.snapshot.AttemptOwnerRowEncoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowEncoder;
 import io.lockstep.codecs.snapshot.OwnerRowDecoder;
 import io.lockstep.codecs.snapshot.OwnerRowEncoder;
+import io.lockstep.codecs.snapshot.OwnerTagsRowDecoder;
+import io.lockstep.codecs.snapshot.OwnerTagsRowEncoder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import java.util.Arrays;
 
@@ -38,6 +44,11 @@ final class OwnerTables {
     }
 
     static void write(SnapshotRows rows, SyntheticOrder order) {
+        if (order.attempt().ownerId() != ExecutionReport.UNKNOWN_OWNER) {
+            rows.done(rows.begin(new AttemptOwnerRowEncoder())
+                    .orderId(order.orderId())
+                    .ownerId(order.attempt().ownerId()));
+        }
         final Purpose purpose = order.purpose();
         if (order.ownerId() != order.strategyId()
                 || purpose.extraLots() != 0
@@ -50,6 +61,26 @@ final class OwnerTables {
                     .hasPosition(SnapshotRows.flag(purpose.hasPosition()))
                     .failures((short) purpose.failures()));
         }
+    }
+
+    static void writeAccounts(SnapshotRows rows, Slots<Account> accounts) {
+        for (int id = 0; id < accounts.end(); id++) {
+            final Account account = accounts.find(id);
+            if (account != null && account.ownerTagsSinceEpoch() != 0) {
+                rows.done(
+                        rows.begin(new OwnerTagsRowEncoder()).accountId(id).sinceEpoch(account.ownerTagsSinceEpoch()));
+            }
+        }
+    }
+
+    static int read(OwnerTagsRowDecoder row, EngineState state) {
+        state.accounts().get(row.accountId()).setOwnerTagsSinceEpoch(row.sinceEpoch());
+        return row.encodedLength();
+    }
+
+    static int read(AttemptOwnerRowDecoder row, EngineState state) {
+        SnapshotReader.latest(state.orders().find(row.orderId())).attempt().setOwnerId(row.ownerId());
+        return row.encodedLength();
     }
 
     static int read(OwnerRowDecoder row, EngineState state) {

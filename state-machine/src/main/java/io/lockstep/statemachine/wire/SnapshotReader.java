@@ -5,6 +5,7 @@ import static io.lockstep.statemachine.wire.WireEnums.require;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.snapshot.AccountRowDecoder;
 import io.lockstep.codecs.snapshot.AssetRowDecoder;
+import io.lockstep.codecs.snapshot.AttemptOwnerRowDecoder;
 import io.lockstep.codecs.snapshot.BackstopRowDecoder;
 import io.lockstep.codecs.snapshot.BookingRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
@@ -32,6 +33,7 @@ import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
 import io.lockstep.codecs.snapshot.OwnerRowDecoder;
+import io.lockstep.codecs.snapshot.OwnerTagsRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioStateRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
@@ -249,6 +251,10 @@ public final class SnapshotReader {
             case LostStopRowDecoder.TEMPLATE_ID ->
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
             case OwnerRowDecoder.TEMPLATE_ID -> OwnerTables.read(wrap(new OwnerRowDecoder(), buffer, at), state);
+            case OwnerTagsRowDecoder.TEMPLATE_ID ->
+                OwnerTables.read(wrap(new OwnerTagsRowDecoder(), buffer, at), state);
+            case AttemptOwnerRowDecoder.TEMPLATE_ID ->
+                OwnerTables.read(wrap(new AttemptOwnerRowDecoder(), buffer, at), state);
             case OrderPurposeRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OrderPurposeRowDecoder(), buffer, at), state);
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));

@@ -71,6 +71,7 @@ final class StoryLevels {
         log.send(
                 world.as(StoryWorld.GATEWAY),
                 log.begin(log.leaseRequest)
+                        .supportsOwnerTags((short) StoryWords.option(w, "tags", 0))
                         .accountId(Integer.parseInt(w[1]))
                         .gatewayId(Integer.parseInt(w[2]))
                         .journalSinceNs(StoryWords.option(w, "journal", 1))

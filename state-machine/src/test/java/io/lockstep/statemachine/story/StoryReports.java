@@ -7,6 +7,7 @@ import static io.lockstep.statemachine.story.StoryWords.ticks;
 import static io.lockstep.statemachine.story.StoryWords.units;
 import static io.lockstep.statemachine.story.StoryWords.word;
 
+import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FillOrigin;
@@ -36,6 +37,7 @@ final class StoryReports {
                 .orderId(Long.parseLong(parts[0]))
                 .attempt(Integer.parseInt(parts[1]))
                 .kind(kind)
+                .ownerTag(OwnerTags.forReport((int) option(w, "owner", -1)))
                 .side(Side.BUY)
                 .liquidity(Liquidity.MAKER)
                 .epoch(epoch)
@@ -70,6 +72,7 @@ final class StoryReports {
                         .quantityLots(lots(w[2]))
                         .priceTicks(ticks(w[2]))
                         .tradeId(option(w, "trade", 0))
+                        .epoch(option(w, "epoch", world.epoch((int) option(w, "shard", 0))))
                         .feeUnits(units(w, "fee"))
                         .feeAsset(text(w, "feeAsset"))
                         .fillOrigin(word(w, FillOrigin.values(), FillOrigin.ORDER))
@@ -80,6 +83,7 @@ final class StoryReports {
     static LeaseRenewEncoder renewal(LogEncoder log, String[] w) {
         final int shardId = (int) option(w, "killFile", -1);
         final LeaseRenewEncoder renewal = log.begin(log.leaseRenew)
+                .supportsOwnerTags((short) option(w, "tags", 0))
                 .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN))
                 .accountId(Integer.parseInt(w[1]))
                 .epoch(Long.parseLong(w[2]))

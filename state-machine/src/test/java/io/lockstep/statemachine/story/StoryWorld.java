@@ -232,6 +232,7 @@ public final class StoryWorld {
                 log.send(
                         as(GATEWAY),
                         log.begin(log.leaseRequest)
+                                .supportsOwnerTags((short) option(w, "tags", 0))
                                 .accountId(Integer.parseInt(w[1]))
                                 .gatewayId(Integer.parseInt(w[2]))
                                 .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN)));

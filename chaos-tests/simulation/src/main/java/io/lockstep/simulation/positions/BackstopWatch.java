@@ -142,7 +142,8 @@ final class BackstopWatch {
                         ModelledGateway.CELL,
                         backstop.shard().shardId(),
                         backstop.orderId(),
-                        ClientOrderId.STOP_ATTEMPT)
+                        ClientOrderId.STOP_ATTEMPT,
+                        backstop.attempt().ownerId())
                 .text();
     }
 }

@@ -111,7 +111,12 @@ final class LostBackstopWatch {
                 each != null;
                 each = world.engine().orders().after(each)) {
             all.put(
-                    new ClientOrderId(ModelledGateway.CELL, shard.shardId(), each.orderId(), ClientOrderId.STOP_ATTEMPT)
+                    new ClientOrderId(
+                                    ModelledGateway.CELL,
+                                    shard.shardId(),
+                                    each.orderId(),
+                                    ClientOrderId.STOP_ATTEMPT,
+                                    each.attempt().ownerId())
                             .text(),
                     each);
         }

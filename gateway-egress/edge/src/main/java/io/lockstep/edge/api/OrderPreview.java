@@ -8,10 +8,12 @@ import io.lockstep.edge.model.OrderCheck;
 import io.lockstep.edge.view.FeeRates;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.Liquidity;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -22,6 +24,8 @@ import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
@@ -60,11 +64,21 @@ final class OrderPreview {
                         passed));
             }
         });
-        final RejectReason reason = risk.checkOrder(
-                shard, SyntheticOrder.NO_STRATEGY, order.terms(), order.terms().quantityLots());
+        final Proposals scratch = new Proposals(new Limits(), host.state().orders());
+        final Proposal[] legs = order.legs().stream()
+                .map(terms -> scratch.submit(SyntheticOrder.NO_STRATEGY, SyntheticOrder.NONE, shard, terms))
+                .toArray(Proposal[]::new);
+        final ExitPolicy.Admission admission = host.state().exits().current().admission();
+        RejectReason reason = admission.admit(order.kind(), legs, legs.length, false);
+        if (reason == RejectReason.NONE) {
+            reason = risk.checkOrder(shard, SyntheticOrder.NO_STRATEGY, legs[0].terms(), legs[0].quantityLots());
+        }
+        if (reason == RejectReason.NONE) {
+            reason = admission.checkRoom(order.kind(), legs);
+        }
         if ((reason == RejectReason.REDUCE_ONLY || reason == RejectReason.BALANCE)
                 && risk.exitRules().apply()
-                && displacesOrders(risk, shard, order.terms())) {
+                && displacesOrders(risk, shard, legs[0].terms())) {
             seen.removeIf(step -> !step.passed());
             return RejectReason.NONE;
         }

@@ -12,7 +12,7 @@ public record OpenTrade(
         String shard,
         int instrument,
 
-        @Doc("A portfolio strategy or bot; unassigned for manual orders and tick strategies")
+        @Doc("A strategy or bot; unassigned for the operator")
         String owner,
 
         @Doc("Whether it was recovered from the venue, and must be assigned or closed")

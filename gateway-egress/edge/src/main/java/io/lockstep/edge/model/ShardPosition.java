@@ -36,7 +36,7 @@ public record ShardPosition(
     @JsonTypeName("PositionOwner")
     @Doc("One owner's part of a position, and its stop")
     public record Owner(
-            @Doc("A portfolio strategy or bot; unassigned for manual orders and tick strategies")
+            @Doc("A strategy or bot; unassigned for the operator")
             String owner,
 
             Decimal quantity,

@@ -1,6 +1,5 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.edge.model.ExitReason;
 import io.lockstep.edge.view.TradeRecord.Execution;
 import io.lockstep.events.Fill;
@@ -14,6 +13,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.ExitRules;
@@ -57,7 +57,9 @@ final class ShardTrades {
                         ownerId,
                         OwnedPosition.UNASSIGNED,
                         new Execution(leg == null ? 0 : leg.trade().entryNs(), 0, 0, ExitReason.ADJUSTMENT));
-                final OwnPosition own = shard.owners().get(ownerId).position(); trade.increase(units, own.costUnits() + shard.instrument().valueUnits(averageTicks(), units - own.units()));
+                final OwnPosition own = shard.owners().get(ownerId).position();
+                trade.increase(
+                        units, own.costUnits() + shard.instrument().valueUnits(averageTicks(), units - own.units()));
             }
         });
     }
@@ -75,11 +77,15 @@ final class ShardTrades {
     private Map<Integer, Long> holdings() {
         final Map<Integer, Long> holdings = new TreeMap<>();
         open.keySet().forEach(ownerId -> holdings.put(ownerId, 0L));
-for (final int id : booked.holders()) {
-final PortfolioLeg leg = shard.owners().find(id);
-final long units = booked.units(id);
-final boolean isFlat = leg == null ? Math.abs(units) / shard.instrument().unitsPerLot() < shard.instrument().quantityStepLots() : leg.lots() == 0;
-holdings.put(id, isFlat ? 0 : units); }
+        for (final int id : booked.holders()) {
+            final PortfolioLeg leg = shard.owners().find(id);
+            final long units = booked.units(id);
+            final boolean isFlat = leg == null
+                    ? Math.abs(units) / shard.instrument().unitsPerLot()
+                            < shard.instrument().quantityStepLots()
+                    : leg.lots() == 0;
+            holdings.put(id, isFlat ? 0 : units);
+        }
         return holdings;
     }
 
@@ -99,9 +105,10 @@ holdings.put(id, isFlat ? 0 : units); }
         changes.values().removeIf(units -> units == 0);
 
         final Execution execution = fill == null ? adjustment(before, changes) : execution(fill);
-        final String trader = fill == null || fill.strategy() == null || shard.owners().areSeparate()
-                ? PnlKey.MANUAL
-                : fill.strategy().name();
+        final String trader =
+                fill == null || fill.strategy() == null || shard.owners().areSeparate()
+                        ? PnlKey.MANUAL
+                        : fill.strategy().name();
         changes.forEach((ownerId, units) ->
                 change(ownerId, units, settled.getOrDefault(ownerId, Pnl.ZERO).feesUnits(), trader, execution));
     }

@@ -41,8 +41,8 @@ public final class Trades {
             fill = next;
         } else if (event instanceof PositionUpdated updated) {
             position = event.position();
-            of(state, updated.shard().id()).onBooking(fill != null && fill.position() == position ? fill : null); fill = null; // a write-off can follow in the same entry
-
+            of(state, updated.shard().id()).onBooking(fill != null && fill.position() == position ? fill : null);
+            fill = null; // a write-off can follow in the same entry
         }
     }
 

@@ -1,8 +1,8 @@
 package io.lockstep.commands.cell;
 
 import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.List;
 import java.util.Map;
@@ -66,19 +66,27 @@ public interface CellQueries {
     Optional<ShardStatus> status(Directory.Shard shard);
 
     /** Whether owners hold opposite positions on a shard, and the cell can cross them. */
-default boolean hasOffsettingOwners(Directory.Shard shard) {
-if (directory().level() < Behaviour.OWNED_POSITIONS.level()) { return false; }
-final List<OwnedPosition> owners = positions(shard);
-return owners.stream().anyMatch(each -> each.lots() > 0) && owners.stream().anyMatch(each -> each.lots() < 0); }
+    default boolean hasOffsettingOwners(Directory.Shard shard) {
+        if (directory().level() < Behaviour.OWNED_POSITIONS.level()) {
+            return false;
+        }
+        final List<OwnedPosition> owners = positions(shard);
+        return owners.stream().anyMatch(each -> each.lots() > 0)
+                && owners.stream().anyMatch(each -> each.lots() < 0);
+    }
 
-/** Whether {@code close} has nothing to do on a shard; false if the cell is too old to report that. */
-default boolean isFlat(Directory.Shard shard) {
-return status(shard).filter(status -> Math.abs(status.positionLots()) < status.stepLots()).isPresent() && !hasOffsettingOwners(shard); }
+    /** Whether {@code close} has nothing to do on a shard; false if the cell is too old to report that. */
+    default boolean isFlat(Directory.Shard shard) {
+        return status(shard)
+                        .filter(status -> Math.abs(status.positionLots()) < status.stepLots())
+                        .isPresent()
+                && !hasOffsettingOwners(shard);
+    }
 
-/** The owners' open positions. */
-List<OwnedPosition> positions(Directory.Shard shard);
+    /** The owners' open positions. */
+    List<OwnedPosition> positions(Directory.Shard shard);
 
-/** Empty if none is set. */
+    /** Empty if none is set. */
     Optional<String> reportingAsset();
 
     /** Empty if the order has ended, or if this source cannot look up orders. */

@@ -1,6 +1,5 @@
 package io.lockstep.commands.cell;
 
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.PositionSide;
@@ -13,6 +12,7 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.OrderFilters;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -183,5 +183,9 @@ public final class EngineQueries implements CellQueries {
         return read(state -> state.shards().get(shard.id()).account().hasKillFile(shard.id()));
     }
 
-@Override public List<OwnedPosition> positions(Directory.Shard shard) { return read(state -> List.of(new Protection(state).positions(state.shards().get(shard.id())))); }
+    @Override
+    public List<OwnedPosition> positions(Directory.Shard shard) {
+        return read(
+                state -> List.of(new Protection(state).positions(state.shards().get(shard.id()))));
+    }
 }

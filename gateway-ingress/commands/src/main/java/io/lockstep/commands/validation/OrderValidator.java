@@ -137,7 +137,9 @@ final class OrderValidator {
         final CellQueries.ShardStatus status = status(shard);
         final List<ValidOrder> orders = closingOrders(shard, status);
         final long positionLots = Math.abs(status.positionLots());
-        if (orders.isEmpty() && cell.hasOffsettingOwners(shard)) { return TradeValidator.cross(shard); } else if (orders.isEmpty()) {
+        if (orders.isEmpty() && cell.hasOffsettingOwners(shard)) {
+            return TradeValidator.cross(shard);
+        } else if (orders.isEmpty()) {
             throw InvalidCommandException.rejected(
                     RejectReason.REDUCE_ONLY,
                     "the position on " + shard.name() + " is "

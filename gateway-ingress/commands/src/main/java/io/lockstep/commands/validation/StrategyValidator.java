@@ -124,8 +124,9 @@ final class StrategyValidator {
                 .withRemedy(
                         RejectReason.WRONG_STATE,
                         "Check the strategy's current state."
-                                + (control.action() == StrategyAction.FORCE_EXIT
-                                                || control.action() == StrategyAction.GRACEFUL_EXIT
+                                + (cell.directory().level() < Behaviour.OWNED_POSITIONS.level()
+                                                && (control.action() == StrategyAction.FORCE_EXIT
+                                                        || control.action() == StrategyAction.GRACEFUL_EXIT)
                                         ? " If another tick strategy trades its shard, stop that one first, or close the shard."
                                         : ""));
     }
@@ -148,7 +149,8 @@ final class StrategyValidator {
                         "assigning " + what,
                         what + " now belongs to " + assign.to())
                 .withRemedy(
-                        RejectReason.UNKNOWN_STRATEGY, "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
+                        RejectReason.UNKNOWN_STRATEGY,
+                        "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
                 .withRemedy(RejectReason.INVALID_VALUE, "The quantity must not exceed the holder's position.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,

@@ -1,6 +1,5 @@
 package io.lockstep.commands.validation;
 
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.TradeCloseRequestedEncoder;
 import io.lockstep.codecs.log.TradeStopSetEncoder;
@@ -12,6 +11,7 @@ import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -71,12 +71,19 @@ final class TradeValidator {
     }
 
     /** Closes the owners of a flat net position against each other. */
-static ValidCommand cross(Directory.Shard shard) {
-return ValidCommand.of(writer -> writer.begin(new TradeCloseRequestedEncoder()).shardId(shard.id()).strategyId(Owner.ANY).fractionPpm(Money.PPM).target(shard.digest()),
-"closing " + shard.name(), shard.name() + ": the owners' positions offset each other, and were closed without an order")
-.withRemedy(RejectReason.REDUCE_ONLY, "The position has changed. Close it again."); }
+    static ValidCommand cross(Directory.Shard shard) {
+        return ValidCommand.of(
+                        writer -> writer.begin(new TradeCloseRequestedEncoder())
+                                .shardId(shard.id())
+                                .strategyId(Owner.ANY)
+                                .fractionPpm(Money.PPM)
+                                .target(shard.digest()),
+                        "closing " + shard.name(),
+                        shard.name() + ": the owners' positions offset each other, and were closed without an order")
+                .withRemedy(RejectReason.REDUCE_ONLY, "The position has changed. Close it again.");
+    }
 
-private Directory.Shard shard(String name) {
+    private Directory.Shard shard(String name) {
         if (directory.level() < Behaviour.TRADE_MANAGEMENT.level()) {
             throw Arguments.needsLevel("managing a trade", Behaviour.TRADE_MANAGEMENT.level(), directory);
         }
@@ -91,7 +98,8 @@ private Directory.Shard shard(String name) {
     private static ValidCommand command(LogInput input, String subject, String summary) {
         return ValidCommand.of(input, subject, summary)
                 .withRemedy(
-                        RejectReason.UNKNOWN_STRATEGY, "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
+                        RejectReason.UNKNOWN_STRATEGY,
+                        "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
                 .withRemedy(RejectReason.REDUCE_ONLY, "This owner has no position on the shard. Check the owner.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,

@@ -85,7 +85,7 @@ public final class ForkedCell {
                 nowNs, new PaperCell.Settings(rules, config, fees, latency, Map.of()), version.strategies, opening);
         simulated = LiveStrategy.require(cell.engine(), live.slot().name());
         latency.suspend(true);
-        opening.trade(cell);
+        opening.trade(cell, live.slot().name());
         latency.suspend(false);
         feed = new LoggedFeed(live.state(), instrumentIds, 0, cell.market());
         shards.forEach(this::copyMarket);

@@ -116,7 +116,10 @@ public record LiveStrategy(EngineState state, StrategySlot slot) {
             final PortfolioLeg leg = shard.owners().find(slot.strategyId());
             return leg == null ? 0 : part.applyAsLong(leg.position());
         }
-        if (shard.owners().areSeparate()) { return part.applyAsLong(shard.owners().get(slot.strategyId()).position()); } long rest = whole;
+        if (shard.owners().areSeparate()) {
+            return part.applyAsLong(shard.owners().get(slot.strategyId()).position());
+        }
+        long rest = whole;
         for (int id = 0; id < shard.owners().end(); id++) {
             final PortfolioLeg leg = shard.owners().find(id);
             rest -= leg == null ? 0 : part.applyAsLong(leg.position());

@@ -2,6 +2,7 @@ package io.lockstep.backtest.fork;
 
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.codecs.log.FeedState;
+import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.PlaceOrder;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.Shard;
@@ -92,8 +93,8 @@ final class OpeningPositions implements PaperCell.Opening {
         }
     }
 
-    /** Trades the positions. The venue's latency must be suspended. */
-    void trade(PaperCell cell) throws IOException {
+    /** Trades the positions, and assigns them to the strategy. The venue's latency must be suspended. */
+    void trade(PaperCell cell, String strategy) throws IOException {
         for (final Entry entry : entries) {
             final Shard shard = cell.engine().shards().get(entry.shard.shardId());
             final long step = shard.instrument().quantityStepLots();
@@ -106,6 +107,10 @@ final class OpeningPositions implements PaperCell.Opening {
                 throw new IOException("the paper venue rejects the live position in "
                         + shard.instrument().symbol()
                         + ", for example because its leverage is above 20: start at a time without it");
+            }
+            if (entry.lots != 0) {
+                cell.commands()
+                        .execute(new AssignPosition(String.valueOf(shard.shardId()), strategy, null, null, null));
             }
         }
     }

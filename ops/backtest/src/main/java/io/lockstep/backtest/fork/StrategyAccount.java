@@ -192,7 +192,8 @@ public final class StrategyAccount implements EventListener {
         final boolean isOtherTickStrategy = fill != null
                 && fill.strategy() != null
                 && !isOwn(fill.strategy())
-                && strategy.slot().portfolio() == null && !shard.owners().areSeparate();
+                && strategy.slot().portfolio() == null
+                && !shard.owners().areSeparate();
         if (units == 0 || isOtherTickStrategy) {
             return;
         }

@@ -49,7 +49,8 @@ public final class AlertMonitor implements EventListener {
             EventContext context,
             RiskConditions risks,
             OutageConditions outages,
-            EventAlerts events, BackstopAlerts backstops,
+            EventAlerts events,
+            BackstopAlerts backstops,
             DailySummary summary) {}
 
     private final Thresholds thresholds;
@@ -107,7 +108,8 @@ public final class AlertMonitor implements EventListener {
                 context,
                 new RiskConditions(context, thresholds.lossLimitPercent()),
                 new OutageConditions(context),
-                new EventAlerts(context), new BackstopAlerts(context),
+                new EventAlerts(context),
+                new BackstopAlerts(context),
                 new DailySummary(context, isAtCursor ? restoredDay : null));
     }
 
@@ -144,10 +146,16 @@ public final class AlertMonitor implements EventListener {
         if (timeNs < notBeforeNs) {
             return;
         }
-        final long uncheckedNs = checkedSecond < 0 ? timeNs : checkedSecond * SECOND_NS; checkedSecond = timeNs / SECOND_NS;
+        final long uncheckedNs = checkedSecond < 0 ? timeNs : checkedSecond * SECOND_NS;
+        checkedSecond = timeNs / SECOND_NS;
         final Instant now = EpochNanos.toInstant(timeNs);
         final List<Notification> notifications = new ArrayList<>();
-        addEvents(now, notifications); if (isNewSecond) { rules().backstops().cancelled(uncheckedNs, checkedSecond * SECOND_NS).forEach(alert -> tracker.onRepeatableEvent(now, alert, notifications)); }
+        addEvents(now, notifications);
+        if (isNewSecond) {
+            rules().backstops()
+                    .cancelled(uncheckedNs, checkedSecond * SECOND_NS)
+                    .forEach(alert -> tracker.onRepeatableEvent(now, alert, notifications));
+        }
         if (isNewSecond || entryEvents.stream().anyMatch(Notice.class::isInstance)) {
             tracker.update(now, conditions(), outcomes(), notifications);
             openPositions =

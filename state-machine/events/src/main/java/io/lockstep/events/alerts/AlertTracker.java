@@ -18,9 +18,9 @@ final class AlertTracker {
     private static final Duration BOT_DELAY = Duration.ofSeconds(30);
 
     /** Allows for a backstop's replacement, also during a failover. */
-private static final Duration BACKSTOP_DELAY = Duration.ofSeconds(30);
+    private static final Duration BACKSTOP_DELAY = Duration.ofSeconds(30);
 
-private final Duration delay;
+    private final Duration delay;
     private final Map<String, MonitorState.Condition> conditions = new TreeMap<>();
     private final Map<String, Instant> recentEvents;
 
@@ -82,7 +82,9 @@ private final Duration delay;
             return !now.isBefore(since.plusNanos(StopState.ALERT_DELAY_NS));
         } else if (alert.topic() == Topic.BOT_DOWN) {
             return !now.isBefore(since.plus(BOT_DELAY));
-        } else if (alert.topic() == Topic.BACKSTOP) { return !now.isBefore(since.plus(BACKSTOP_DELAY)); }
+        } else if (alert.topic() == Topic.BACKSTOP) {
+            return !now.isBefore(since.plus(BACKSTOP_DELAY));
+        }
         return !alert.topic().isDebounced() || !now.isBefore(since.plus(delay));
     }
 

@@ -39,7 +39,8 @@ final class RiskConditions {
     private final EngineState state;
     private final Names names;
     private final ScopeLabels labels;
-    private final LimitUse use; private final BackstopAlerts backstops;
+    private final LimitUse use;
+    private final BackstopAlerts backstops;
     private final int lossLimitPercent;
 
     RiskConditions(EventContext context, int lossLimitPercent) {
@@ -47,7 +48,8 @@ final class RiskConditions {
         state = context.state();
         names = context.names();
         labels = new ScopeLabels(context);
-        use = new LimitUse(state); backstops = new BackstopAlerts(context);
+        use = new LimitUse(state);
+        backstops = new BackstopAlerts(context);
     }
 
     void addTo(List<Alert> alerts, AlertTracker tracker) {
@@ -70,7 +72,10 @@ final class RiskConditions {
         for (final OwnedPosition position : new Protection(state).positions()) {
             if (position.state().isUnprotected() || position.backstop().state() == BackstopState.FAILING) {
                 alerts.add(unprotected(position));
-            } else if (position.backstop().state() == BackstopState.MISSING || position.backstop().state() == BackstopState.PARTIAL) { alerts.add(backstops.incomplete(position)); }
+            } else if (position.backstop().state() == BackstopState.MISSING
+                    || position.backstop().state() == BackstopState.PARTIAL) {
+                alerts.add(backstops.incomplete(position));
+            }
         }
         final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
@@ -117,7 +122,8 @@ final class RiskConditions {
                 .flatMap(shard -> Stream.of(protection.positions(shard)))
                 .filter(each -> scope.kind() != Scope.STRATEGY
                         || each.strategyId() == scope.id()
-                        || (each.strategyId() == SyntheticOrder.NO_STRATEGY && !state.levels().has(Behaviour.OWNED_POSITIONS)))
+                        || (each.strategyId() == SyntheticOrder.NO_STRATEGY
+                                && !state.levels().has(Behaviour.OWNED_POSITIONS)))
                 .toList();
         final String end = open.size() > MAX_LISTED ? "; and " + (open.size() - MAX_LISTED) + " more." : ".";
         return open.isEmpty()

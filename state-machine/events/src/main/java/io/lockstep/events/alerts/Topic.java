@@ -23,7 +23,8 @@ public enum Topic {
     ANOMALY,
     UNPROTECTED_POSITION,
     BOT_DOWN,
-    CONNECTOR_DOWN, BACKSTOP,
+    CONNECTOR_DOWN,
+    BACKSTOP,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -1,8 +1,5 @@
 package io.lockstep.events.decode;
 
-import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.events.StrategyRef;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
@@ -16,6 +13,7 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.Fill;
 import io.lockstep.events.PositionUpdated;
 import io.lockstep.events.Posting;
+import io.lockstep.events.StrategyRef;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -24,7 +22,8 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.ledger.PostingReason;
 import io.lockstep.statemachine.engine.market.Instrument;
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -103,7 +102,9 @@ final class LedgerEvents {
         }
         fill.wrapAndApplyHeader(buffer, offset, header);
         final Instrument instrument = directory.instrumentOf(fill.shardId());
-        final boolean isReport = input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.ownerTagEncodingOffset()); final long venueNs = isReport ? input.decode(report).venueTimeNs() : 0;
+        final boolean isReport =
+                input.is(ExecutionReportDecoder.TEMPLATE_ID, ExecutionReportDecoder.ownerTagEncodingOffset());
+        final long venueNs = isReport ? input.decode(report).venueTimeNs() : 0;
         out.emit(new Fill(
                 out.header(index),
                 fill.orderId(),
@@ -124,12 +125,18 @@ final class LedgerEvents {
     }
 
     /** If the log has lost the order, its client order id names the strategy. */
-private @Nullable StrategyRef strategyOfFill(int ownerId) {
-final SyntheticOrder order = state.orders().find(fill.orderId());
-if (ownerId == ClientOrderId.NO_OWNER || (order != null && (order.orderId() >= state.orders().firstSafeId() || order.attempt().ownerId() == ownerId))) { return directory.strategyOfOrder(fill.orderId()); }
-return state.strategies().find(ownerId) == null ? null : directory.strategy(ownerId); }
+    private @Nullable StrategyRef strategyOfFill(int ownerId) {
+        final SyntheticOrder order = state.orders().find(fill.orderId());
+        if (ownerId == ClientOrderId.NO_OWNER
+                || (order != null
+                        && (order.orderId() >= state.orders().firstSafeId()
+                                || order.attempt().ownerId() == ownerId))) {
+            return directory.strategyOfOrder(fill.orderId());
+        }
+        return state.strategies().find(ownerId) == null ? null : directory.strategy(ownerId);
+    }
 
-void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {
+    void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder header) {
         if (out.wants(EventKind.POSITION_UPDATED)) {
             position.wrapAndApplyHeader(buffer, offset, header);
             out.emit(position(index, state.shards().get(position.shardId())));
@@ -152,14 +159,20 @@ void onPosition(int index, DirectBuffer buffer, int offset, MessageHeaderDecoder
     }
 
     private List<PositionUpdated.Owner> owners(Shard shard) {
-final List<PositionUpdated.Owner> owners = new ArrayList<>();
-for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) { addOwner(owners, shard, owner.id()); }
-addOwner(owners, shard, Owner.OPERATOR);
-return owners; }
+        final List<PositionUpdated.Owner> owners = new ArrayList<>();
+        for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+            addOwner(owners, shard, owner.id());
+        }
+        addOwner(owners, shard, Owner.OPERATOR);
+        return owners;
+    }
 
-private void addOwner(List<PositionUpdated.Owner> owners, Shard shard, int ownerId) {
-final long units = shard.owners().units(ownerId);
-if (units != 0) { owners.add(new PositionUpdated.Owner(directory.optionalStrategy(ownerId), EngineUnits.position(shard.instrument(), units))); }
+    private void addOwner(List<PositionUpdated.Owner> owners, Shard shard, int ownerId) {
+        final long units = shard.owners().units(ownerId);
+        if (units != 0) {
+            owners.add(new PositionUpdated.Owner(
+                    directory.optionalStrategy(ownerId), EngineUnits.position(shard.instrument(), units)));
+        }
     }
 
     BalanceUpdated balance(int index, LedgerAccount wallet) {

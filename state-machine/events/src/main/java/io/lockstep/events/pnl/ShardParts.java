@@ -1,12 +1,11 @@
 package io.lockstep.events.pnl;
 
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.OwnPosition;
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +28,8 @@ public final class ShardParts {
     }
 
     private final Shard shard;
-    private final boolean areSeparate; private final Pnl ledger;
+    private final boolean areSeparate;
+    private final Pnl ledger;
     private final long units;
     private final long costUnits;
     private final Map<Integer, Part> strategies = new TreeMap<>();
@@ -39,7 +39,8 @@ public final class ShardParts {
 
     private ShardParts(Shard shard, Pnl ledger, long units, long costUnits) {
         this.shard = shard;
-        areSeparate = shard.owners().areSeparate(); this.ledger = ledger;
+        areSeparate = shard.owners().areSeparate();
+        this.ledger = ledger;
         this.units = units;
         this.costUnits = costUnits;
     }
@@ -56,7 +57,12 @@ public final class ShardParts {
                 new Pnl(whole.realisedUnits(), 0, whole.feesUnits(), whole.fundingUnits()),
                 whole.units(),
                 whole.costUnits());
-        for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) { final OwnPosition own = ownPosition(shard, owner.id()); if (own != null) { parts.strategies.put(owner.id(), new Part(own, own.units(), own.costUnits(), own.realisedUnits(), own.bookedFeesUnits()));
+        for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+            final OwnPosition own = ownPosition(shard, owner.id());
+            if (own != null) {
+                parts.strategies.put(
+                        owner.id(),
+                        new Part(own, own.units(), own.costUnits(), own.realisedUnits(), own.bookedFeesUnits()));
             }
         }
         Stream.concat(parts.strategies.keySet().stream(), Stream.of(SHARED))
@@ -66,13 +72,18 @@ public final class ShardParts {
     }
 
     /** A strategy's position; null if it trades the shared part instead. */
-public static @Nullable OwnPosition ownPosition(Shard shard, int strategyId) {
-return shard.owners().areSeparate() || shard.owners().find(strategyId) != null ? shard.owners().get(strategyId).position() : null; }
+    public static @Nullable OwnPosition ownPosition(Shard shard, int strategyId) {
+        return shard.owners().areSeparate() || shard.owners().find(strategyId) != null
+                ? shard.owners().get(strategyId).position()
+                : null;
+    }
 
-/** The ids of the owners with a position; {@link #SHARED} is last. */
-public List<Integer> holders() { return List.copyOf(holders); }
+    /** The ids of the owners with a position; {@link #SHARED} is last. */
+    public List<Integer> holders() {
+        return List.copyOf(holders);
+    }
 
-/** The shard's realised PnL, fees and funding. */
+    /** The shard's realised PnL, fees and funding. */
     public Pnl ledger() {
         return ledger;
     }
@@ -155,8 +166,9 @@ public List<Integer> holders() { return List.copyOf(holders); }
     /** The value at which a booking has changed an owner's position; 0 if it is unknown. */
     public long tradedValueUnits(ShardParts before, int ownerId) {
         if (ownerId == SHARED && areSeparate && units(SHARED) - before.units(SHARED) == units - before.units) {
-return costUnits - before.costUnits - ledger.minus(before.ledger).realisedUnits(); }
-return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
+            return costUnits - before.costUnits - ledger.minus(before.ledger).realisedUnits();
+        }
+        return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
     }
 
     /** The PnL that a booking has realised for a strategy at its own cost, or its funding. */
@@ -181,9 +193,9 @@ return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(bef
         if (units(SHARED) == before.units(SHARED)) {
             return null;
         } else if (areSeparate) {
-// Raising the level divides the part at its cost, which realises nothing.
-return before.areSeparate || units != before.units ? PnlKey.MANUAL : null;
-} else if (order == null) {
+            // Raising the level divides the part at its cost, which realises nothing.
+            return before.areSeparate || units != before.units ? PnlKey.MANUAL : null;
+        } else if (order == null) {
             return shard.owners().unowned().exists() && before.units(SHARED) == 0 ? PnlKey.MANUAL : null;
         } else if (order.strategyId() == SyntheticOrder.NO_STRATEGY) {
             return PnlKey.MANUAL;

@@ -118,7 +118,11 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     @Override
     public void onUnknownOrder(Shard shard, ExecutionReport report) {
         final SyntheticOrder known = orders.find(report.orderId());
-        final boolean isAdopted = known != null && known.isBackstop() && !known.isEnded() && known.shard() == shard;
+        final boolean isAdopted = known != null
+                && known.isBackstop()
+                && !known.isEnded()
+                && known.shard() == shard
+                && known.attempt().ownerId() == shard.account().ownerTag(report.ownerId());
         if (isAdopted
                 || report.priceTicks() <= 0
                 || report.quantityLots() <= 0

@@ -18,6 +18,7 @@ public final class Attempt {
     long venueOrderId;
     int venueCode;
     private boolean isReduceOnly;
+    private int ownerId = ExecutionReport.UNKNOWN_OWNER;
     RequestState placeRequest = RequestState.NONE;
     RequestState cancelRequest = RequestState.NONE;
 
@@ -47,6 +48,7 @@ public final class Attempt {
         venueOrderId = 0;
         venueCode = 0;
         isReduceOnly = false;
+        ownerId = ExecutionReport.UNKNOWN_OWNER;
         placeEntry = null;
         cancelEntry = null;
     }
@@ -54,6 +56,15 @@ public final class Attempt {
     /** EA-1 is 1; 0 is none yet. */
     public int number() {
         return number;
+    }
+
+    /** The owner in its client order id, or {@link ExecutionReport#UNKNOWN_OWNER}. It stays if the order's owner changes. */
+    public int ownerId() {
+        return ownerId;
+    }
+
+    public void setOwnerId(int value) {
+        ownerId = value;
     }
 
     public OrderState state() {

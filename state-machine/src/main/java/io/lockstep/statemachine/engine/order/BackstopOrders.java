@@ -41,6 +41,7 @@ public final class BackstopOrders {
 
     void place(Shard shard, int ownerId, Side side, long lots, long triggerTicks) {
         final SyntheticOrder backstop = open(orders.newOrderId(), shard, ownerId, side, lots, triggerTicks);
+        backstop.attempt.setOwnerId(shard.account().ownerTag(ownerId));
         backstop.attempt.placeEntry = outbox.place(backstop, shard.limit(RiskLimit.PLACE_WITHIN_NS));
         out.orderChanged(backstop);
     }
@@ -51,6 +52,7 @@ public final class BackstopOrders {
                 open(report.orderId(), shard, ownerId, report.side(), report.quantityLots(), report.priceTicks());
         backstop.state = OrderState.IN_DOUBT;
         backstop.attempt.state = OrderState.IN_DOUBT;
+        backstop.attempt.setOwnerId(shard.account().ownerTag(report.ownerId()));
         backstop.attempt.placeEntry = outbox.resolve(backstop);
         shard.changeInDoubt(1);
         out.orderChanged(backstop);

@@ -75,7 +75,7 @@ public final class Executions implements Leases.Listener {
             }
             return RejectReason.NONE;
         }
-        if (order == null || report.attempt() == 0) {
+        if (order == null || report.attempt() == 0 || isOfLostOrder(order, report)) {
             return RejectReason.UNKNOWN_ORDER;
         }
         final Attempt attempt = order.attempt;
@@ -187,6 +187,7 @@ public final class Executions implements Leases.Listener {
                 && order.orderId < orders.firstSafeId()
                 && order.shard() == shard
                 && order.attempt.number == lostFill.attempt()
+                && !isOfLostOrder(order, lostFill)
                 && !order.attempt.state.isFinal()) {
             enter(order, OrderState.EXPIRED, ExecutionKind.EXPIRED);
         }
@@ -253,7 +254,9 @@ public final class Executions implements Leases.Listener {
 
     private @Nullable SyntheticOrder ours(Shard shard, ExecutionReport fill) {
         final SyntheticOrder order = orders.find(fill.orderId());
-        if (order != null && order.orderId < orders.firstSafeId() && order.terms.side != fill.side()) {
+        if (order != null
+                && (isOfLostOrder(order, fill)
+                        || (order.orderId < orders.firstSafeId() && order.terms.side != fill.side()))) {
             return null; // an order in the lost part of the log had the same id
         }
         return order != null
@@ -262,6 +265,14 @@ public final class Executions implements Leases.Listener {
                         && fill.attempt() <= order.attempt.number
                 ? order
                 : null;
+    }
+
+    /** Whether the report's owner shows that a lost order had the same id. An earlier attempt may also have had another owner, or none. */
+    private boolean isOfLostOrder(SyntheticOrder order, ExecutionReport report) {
+        return report.ownerId() != order.attempt.ownerId()
+                && levels.has(Behaviour.OWNED_POSITIONS)
+                && (report.attempt() == order.attempt.number
+                        || (order.orderId < orders.firstSafeId() && report.ownerId() != ExecutionReport.UNKNOWN_OWNER));
     }
 
     private void count(SyntheticOrder order, ExecutionReport fill) {

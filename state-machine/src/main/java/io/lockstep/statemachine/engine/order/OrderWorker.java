@@ -318,6 +318,7 @@ public final class OrderWorker {
         final long sentLots = rules().prepare(order, lots);
         unsent.beforeAttempt(order);
         order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, sentLots);
+        order.attempt.setOwnerId(shard.account().ownerTag(order.ownerId()));
         order.state = OrderState.PENDING;
         order.reserve(order.role().isExit() ? sentLots : order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());

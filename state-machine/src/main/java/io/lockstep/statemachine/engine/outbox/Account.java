@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.outbox;
 
 import io.lockstep.statemachine.engine.SeenIds;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class Account {
     int holderGatewayId = NO_GATEWAY;
     long expiresNs;
     private long firstUnconfirmedOrderId;
+    private long ownerTagsSinceEpoch;
     private final IntArrayList killFiles = new IntArrayList();
     long expiryTimerId = Timers.NONE;
 
@@ -102,6 +104,20 @@ public final class Account {
 
     public boolean hasKillFile(int shardId) {
         return killFiles.containsInt(Shard.NONE) || killFiles.containsInt(shardId);
+    }
+
+    /** The first lease whose client order ids name their owners, as all later ones do; 0 if there has been none. */
+    public long ownerTagsSinceEpoch() {
+        return ownerTagsSinceEpoch;
+    }
+
+    public void setOwnerTagsSinceEpoch(long firstEpoch) {
+        ownerTagsSinceEpoch = firstEpoch;
+    }
+
+    /** What the client order id of this owner's new attempt names. */
+    public int ownerTag(int ownerId) {
+        return ownerTagsSinceEpoch == 0 ? ExecutionReport.UNKNOWN_OWNER : ownerId;
     }
 
     public long expiresNs() {
