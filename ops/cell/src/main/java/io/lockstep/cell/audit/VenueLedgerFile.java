@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class VenueLedgerFile {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}|[1-8][0-9]{18}");
-    private static final Pattern ALPHANUMERIC_ID = Pattern.compile("L(X[0-9a-z]+){4}");
+    private static final Pattern ALPHANUMERIC_ID = Pattern.compile("L(X[0-9a-z]+){4,5}");
     private static final Set<String> ENDS = Set.of("rejected", "cancelled", "expired");
     /** No venue has more decimals. */
     private static final int FINEST = -8;
