@@ -133,7 +133,16 @@ final class Positions {
         owner.exits.add(stop);
     }
 
-    private void link(Owner owner, Exit stop, long firstOrderId) {
+    /** The orders that {@code set-stop} and {@code close --quantity} open are reported as the operator's, whoever holds the position. */
+void onTradeCommand(Exit exit, Iterable<Responses.Output> response) {
+ final Owner owner = manualOwner();
+ owner.exits.add(exit);
+ for (Responses.Output output : response) {
+  if (output instanceof Responses.OrderStatus status && !status.isOfStrategy() && orderOwners.putIfAbsent(status.orderId(), owner) == null) { exit.orderIds.add(status.orderId()); }
+ }
+}
+
+private void link(Owner owner, Exit stop, long firstOrderId) {
         for (long id = firstOrderId; id <= firstOrderId + (stop.hasTarget ? 1 : 0); id++) {
             stop.orderIds.add(id);
             orderOwners.put(id, owner);

@@ -103,9 +103,9 @@ final class Traders {
             case SET_STOP -> {
                 final Exit stop = Exit.stop(1, manual.lots() - manual.covered(1, exit -> exit.minLots));
                 stop.maxLots = Exit.WHOLE_POSITION;
-                manual.exits.add(stop);
+                positions.onTradeCommand(stop, cell.responses.outputs);
             }
-            case CLOSE_PART -> manual.exits.add(Exit.close(Long.signum(manual.lots()), 1));
+            case CLOSE_PART -> positions.onTradeCommand(Exit.close(Long.signum(manual.lots()), 1), cell.responses.outputs);
             case CLOSE_SHARD -> positions.onShardClose(orderId);
             default -> throw new IllegalArgumentException(request + " is not a command");
         }
