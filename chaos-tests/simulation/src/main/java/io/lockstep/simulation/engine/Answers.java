@@ -21,7 +21,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Map;import io.lockstep.codecs.outbox.LedgerKind;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,10 @@ final class Answers implements OutputSink {
     private final Coverage coverage;
     private final Map<Long, OrderState> attempts = new HashMap<>();
     private final Map<Long, OrderState> orders = new HashMap<>();
-    private final Map<Integer, Map<Integer, BigInteger>> feesByShard = new TreeMap<>();
-    private final PostedDecoder posted = new PostedDecoder();
+    private final Map<Integer, Map<Integer, BigInteger>> deductionsByShard = new TreeMap<>();
+    /** What the latest posting group moved to capital accounts, by asset. */
+private final Map<Integer, Long> capital = new TreeMap<>();
+private final PostedDecoder posted = new PostedDecoder();
     private final Map<Long, Fill> corrections = new TreeMap<>();
     private final Map<Integer, BigInteger> lotsByShard = new TreeMap<>();
 
@@ -93,9 +95,9 @@ final class Answers implements OutputSink {
         return lotsByShard.getOrDefault(shard, BigInteger.ZERO);
     }
 
-    /** All fees of a shard in an asset. */
-    BigInteger fees(int shard, int asset) {
-        return feesByShard.getOrDefault(shard, Map.of()).getOrDefault(asset, BigInteger.ZERO);
+    /** All fees and write-offs of a shard in an asset, less what its sales took from unowned coins. */
+    BigInteger deductions(int shard, int asset) {
+        return deductionsByShard.getOrDefault(shard, Map.of()).getOrDefault(asset, BigInteger.ZERO);
     }
 
     @Override
@@ -156,6 +158,13 @@ final class Answers implements OutputSink {
 
     /** A correction of a position counts as a trade. */
     private void onPosted(PostedDecoder message) {
+capital.clear();
+int shard = -1;
+for (PostedDecoder.PostingsDecoder posting : message.postings()) {
+ if (posting.kind() == LedgerKind.CAPITAL) { capital.put(posting.assetId(), posting.amountUnits()); }
+ else if (posting.kind() == LedgerKind.EXCHANGE) { shard = posting.ownerId(); }
+}
+if (message.reason() == PostingReason.ADJUSTMENT && shard >= 0) { countCapital(shard); }
         final Fill correction =
                 message.reason() == PostingReason.ADJUSTMENT ? corrections.remove(message.reference()) : null;
         if (correction != null) {
@@ -163,11 +172,15 @@ final class Answers implements OutputSink {
         }
     }
 
-    private void onFill(FillAppliedDecoder message) {
+    private void countCapital(int shard) {
+ capital.forEach((asset, units) -> deductionsByShard.computeIfAbsent(shard, _ -> new TreeMap<>()).merge(asset, BigInteger.valueOf(units).negate(), BigInteger::add));
+}
+
+private void onFill(FillAppliedDecoder message) {countCapital(message.shardId());
         final long signed = message.side() == Side.BUY ? message.quantityLots() : -message.quantityLots();
         fill = new Fill(message.shardId(), message.feeAssetId(), signed, message.feeUnits());
         lotsByShard.merge(message.shardId(), BigInteger.valueOf(signed), BigInteger::add);
-        feesByShard
+        deductionsByShard
                 .computeIfAbsent(message.shardId(), shard -> new TreeMap<>())
                 .merge(message.feeAssetId(), BigInteger.valueOf(message.feeUnits()), BigInteger::add);
     }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** How often the engine gave each answer, refused by each check, told each anomaly, made each step of an order's life. */
 final class Coverage implements RiskTrace {
-    /** The model has no budgets and no portfolios. */
+    /** The model has no budgets, portfolios or backstops. */
     private static final Set<RejectReason> NOT_EXPECTED = Set.of(
             RejectReason.NONE,
             RejectReason.NO_BUDGET,
             RejectReason.FIRM_EXPOSURE,
             RejectReason.FIRM_LOSS,
-            RejectReason.OPPOSITE_POSITION,
+            RejectReason.OPPOSITE_POSITION,RejectReason.SHARED_BACKSTOP,
             RejectReason.SIGNAL_DUPLICATE,
             RejectReason.SIGNAL_REORDERED,
             RejectReason.SIGNAL_LATE,

@@ -2,7 +2,7 @@ package io.lockstep.simulation.engine;
 
 import io.lockstep.simulation.model.Event;
 import io.lockstep.simulation.model.Input;
-import io.lockstep.simulation.model.Model;
+import io.lockstep.simulation.model.Model;import io.lockstep.simulation.model.ModelDomain;
 import io.lockstep.simulation.model.ModelAccount;
 import io.lockstep.simulation.model.ModelInstrument;
 import io.lockstep.statemachine.engine.market.FeedState;
@@ -26,7 +26,8 @@ final class Generator {
 
     private final Chance chance;
     private final Model model;
-    private final OrderMaker orders;
+    private final ModelDomain domain;
+private final OrderMaker orders;
     private final ReportMaker reports;
     private final ChangeMaker changes;
     private final LedgerMaker ledger;
@@ -44,7 +45,7 @@ final class Generator {
     Generator(long seed, Model model, boolean isLong) {
         longOrder = isLong ? new LongOrder(model) : null;
         chance = new Chance(seed);
-        this.model = model;
+        this.model = model;domain = new ModelDomain(model.world(), SmallWorld.STRATEGY_SHARD);
         orders = new OrderMaker(chance, model);
         reports = new ReportMaker(chance, model);
         ledger = new LedgerMaker(chance, model);
@@ -94,7 +95,12 @@ final class Generator {
     }
 
     private Input input() {
-        return switch (chance.weighted(200, 200, 330, 40, 12, 40, 30, 6, 60, 30, 90, 15)) {
+Input input = anyInput();
+while (!domain.includes(input)) { input = anyInput(); }
+return input; }
+
+private Input anyInput() {
+        return switch (chance.weighted(200, 330, 350, 40, 12, 40, 30, 6, 60, 30, 90, 15)) {
             case 0 -> market();
             case 1 -> orders.submit();
             case 2 -> orElseMarket(reports.ofLive());

@@ -139,7 +139,7 @@ final class Invariants {
                 final BigInteger exchanged =
                         engine.answers().lots(id).multiply(BigInteger.valueOf(instrument.unitsPerLot()));
                 final BigInteger paid = instrument.kind().isSpot()
-                        ? engine.answers().fees(id, instrument.quantityAssetId())
+                        ? engine.answers().deductions(id, instrument.quantityAssetId())
                         : BigInteger.ZERO;
                 differences.equal(
                         "position by its fills", "shard " + id, shard.position().units(), exchanged.subtract(paid));

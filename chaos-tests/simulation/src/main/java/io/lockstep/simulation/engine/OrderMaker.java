@@ -39,13 +39,13 @@ final class OrderMaker {
     }
 
     private Input another() {
-        final ListKind kind = ListKind.values()[chance.weighted(60, 14, 12, 14)];
+        final ListKind kind = ListKind.values()[chance.weighted(56, 26, 16, 2)];
         final List<Input.Leg> legs = new ArrayList<>();
         final int shard = shard();
         final Side side = side(shard);
         final long quantity = quantity();
         for (int leg = 0; leg < kind.legs(); leg++) {
-            final boolean isExit = leg > 0 && (kind == ListKind.BRACKET || kind == ListKind.OTO);
+            final boolean isExit = leg > 0 && (kind == ListKind.BRACKET || (kind == ListKind.OTO && !chance.oneIn(3)));
             final boolean mustTrigger = (kind == ListKind.OCO && leg == 1) || (kind == ListKind.BRACKET && leg == 2);
             legs.add(leg(
                     chance.oneIn(100) ? shard() : shard,

@@ -17,7 +17,7 @@ import io.lockstep.statemachine.engine.session.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Three accounts, eight shards, six instruments of each kind, and limits so tight that every one is met. */
+/** Three accounts, nine shards, six instruments of each kind, and limits so tight that every one is met. */
 final class SmallWorld {
     static final int FEED = 1;
     static final int GATEWAY = 2;
@@ -27,7 +27,7 @@ final class SmallWorld {
     static final int MEMBER = 6;
     static final int ACCOUNTS = 3;
     static final int INSTRUMENTS = 6;
-    static final int SHARDS = 8;
+    static final int SHARDS = 9;
     static final int STRATEGY = 1;
     static final int STRATEGY_SHARD = 2;
     static final String[] ASSETS = {"USDT", "BTC", "ETH", "USD", "BNB"};
@@ -41,8 +41,8 @@ final class SmallWorld {
     /** By instrument, in ticks, where the market begins. */
     static final long[] MIDDLES = {10_000, 50_000, 10_000, 10_000, 2_000, 10_000};
 
-    private static final int[] ACCOUNT_OF = {0, 0, 1, 1, 1, 1, 2, 2};
-    private static final int[] INSTRUMENT_OF = {0, 1, 2, 4, 4, 3, 0, 5};
+    private static final int[] ACCOUNT_OF = {0, 0, 1, 1, 1, 1, 2, 2, 2};
+    private static final int[] INSTRUMENT_OF = {0, 1, 2, 4, 4, 3, 0, 5, 2};
 
     private SmallWorld() {}
 

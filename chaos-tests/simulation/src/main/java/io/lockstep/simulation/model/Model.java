@@ -33,7 +33,7 @@ public final class Model {
     private final ModelMarkets markets = new ModelMarkets(world, orders, strategies);
     private final ModelReconciliation reconciliation = new ModelReconciliation(world, changes);
     private final ModelReports reports = new ModelReports(world, worker, changes, strategies, reconciliation);
-    private final ModelCorrections corrections = new ModelCorrections(world, changes, reports, reconciliation);
+    private final ModelCorrections corrections = new ModelCorrections(world, changes, reconciliation);
     private final ModelRecovery recovery = new ModelRecovery(world, changes);
     private final TreeMap<Integer, Session> sessions = new TreeMap<>();
     private final TreeMap<Integer, ModelSource> sources = new TreeMap<>();
@@ -79,14 +79,14 @@ public final class Model {
         }
         answeredChange = 0;
         final RejectReason reason = carryOut(event);
-        strategies.carryOutAll();
+        strategies.carryOutAll();world.trades.writeOffMissingCoins(); worker.trimReductions();
         return reason;
     }
 
     private void moveTimeTo(long timeNs) {
         world.nowNs = Math.max(world.nowNs, timeNs);
         while (!world.schedule.isEmpty() && world.schedule.first().atNs() <= world.nowNs) {
-            ring(world.schedule.removeFirst());
+            ring(world.schedule.removeFirst());worker.trimReductions();
         }
     }
 

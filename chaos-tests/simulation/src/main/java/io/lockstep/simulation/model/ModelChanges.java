@@ -119,7 +119,7 @@ final class ModelChanges {
         scope.isKilled = state == TradingState.HALTED;
         scope.unconfirmedAccounts.clear();
         if (scope.isKilled) {
-            orders.exits().halt(scope);
+            orders.halt(scope);
         }
         return RejectReason.NONE;
     }
@@ -129,7 +129,7 @@ final class ModelChanges {
         dropResumes(world.total, TradingState.HALTED);
         world.total.state = TradingState.HALTED;
         world.total.unconfirmedAccounts.addAll(world.accounts.keySet());
-        orders.exits().halt(world.total);
+        orders.halt(world.total);
     }
 
     /** The engine itself stops a shard. */
@@ -140,7 +140,7 @@ final class ModelChanges {
     void halt(ModelScope scope) {
         if (scope.state != TradingState.HALTED) {
             scope.state = TradingState.HALTED;
-            orders.exits().halt(scope);
+            orders.halt(scope);
         }
     }
 

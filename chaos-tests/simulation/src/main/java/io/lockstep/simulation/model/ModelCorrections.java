@@ -13,13 +13,13 @@ final class ModelCorrections {
 
     private final ModelWorld world;
     private final ModelChanges changes;
-    private final ModelReports reports;
+    
     private final ModelReconciliation reconciliation;
 
-    ModelCorrections(ModelWorld world, ModelChanges changes, ModelReports reports, ModelReconciliation reconciliation) {
+    ModelCorrections(ModelWorld world, ModelChanges changes,  ModelReconciliation reconciliation) {
         this.world = world;
         this.changes = changes;
-        this.reports = reports;
+        
         this.reconciliation = reconciliation;
     }
 
@@ -61,7 +61,7 @@ final class ModelCorrections {
             if (shard.scope.state != TradingState.HALTED) {
                 return RejectReason.WRONG_STATE;
             }
-            return reports.bookCorrection(shard, correct.amount(), correct.price())
+            return world.trades.bookCorrection(shard, correct.amount(), correct.price())
                     ? RejectReason.NONE
                     : RejectReason.CAPACITY;
         });

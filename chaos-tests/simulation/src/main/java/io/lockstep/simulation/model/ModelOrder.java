@@ -56,13 +56,13 @@ public final class ModelOrder {
     public boolean held;
     /** It waits for no price, or no longer. */
     public boolean triggered;
-    /** It is due, and others must leave the book first, or it is tried again. */
+    /** It is due, and its partner must leave the book first. */
     boolean waits;
     /** It was let through, so that its risk is reserved. */
     boolean started;
 
-    /** It is a close for which resting orders had to make room. */
-    boolean displaces;
+    /** It was accepted as an order that cannot exceed its position. */
+boolean isReduction;
 
     boolean expired;
 
@@ -145,7 +145,9 @@ public final class ModelOrder {
         return sum;
     }
 
-    boolean hasEnded() {
+    boolean reducesAnyOwner() { return strategy == ModelWorld.OPERATORS && (parent != null || (leg.reduceOnly() && ModelReductions.isUrgent(leg))); }
+
+boolean hasEnded() {
         return isFinal(state);
     }
 

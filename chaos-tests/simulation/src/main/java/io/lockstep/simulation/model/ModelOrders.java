@@ -1,5 +1,6 @@
 package io.lockstep.simulation.model;
 
+import java.util.function.Predicate;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ListKind;
@@ -29,9 +30,6 @@ final class ModelOrders {
         this.worker = worker;
     }
 
-    ModelExits exits() {
-        return worker.exits;
-    }
 
     RejectReason submit(Input.Submit submit) {
         final List<Input.Leg> legs = submit.legs();
@@ -49,36 +47,28 @@ final class ModelOrders {
     }
 
     /** Opens a list of orders, all or none; the shards are there. */
-    RejectReason open(int strategy, ListKind kind, List<Input.Leg> asked, List<Long> ids) {
-        final List<Input.Leg> legs = new ArrayList<>(asked);
+    RejectReason open(int strategy, ListKind kind, List<Input.Leg> legs, List<Long> ids) {
+        
         if (!canHang(kind, legs)) {
             return RejectReason.INVALID_LIST;
         }
-        if (kind == ListKind.BRACKET) {
-            legs.set(1, legs.get(1).withReduceOnly());
-            legs.set(2, legs.get(2).withReduceOnly());
-        }
+        
         for (int i = 0; i < legs.size(); i++) {
             final RejectReason reason = check(strategy, shard(legs.get(i)), legs.get(i), isHeld(kind, i));
-            if (kind == ListKind.SINGLE && exits().admits(shard(legs.get(i)), strategy, legs.get(i), reason)) {
-                final ModelOrder close = new ModelOrder(ids.get(i), shard(legs.get(i)), strategy, legs.get(i));
-                close.displaces = true;
-                world.open.put(close.id, close);
-                worker.begin(close, true);
-                worker.release(close);
-                return RejectReason.NONE;
-            }
+            
             if (reason != RejectReason.NONE) {
                 return reason;
             }
         }
         final Input.Leg first = legs.getFirst();
-        if (first.type() == OrderType.LIMIT && exits().awaitsRoom(shard(first), first.side())) {
-            return RejectReason.REDUCING;
-        }
+        if (ModelReductions.mustReduce(shard(first), first) && !worker.reductions.isReduction(shard(first), strategy, first)) {
+return first.reduceOnly() ? RejectReason.REDUCE_ONLY : RejectReason.POSITION_SIDE; }
         final List<ModelOrder> orders = new ArrayList<>();
         for (int i = 0; i < legs.size(); i++) {
-            orders.add(add(ids.get(i), shard(legs.get(i)), strategy, legs.get(i)));
+            final Input.Leg leg = legs.get(i);
+final ModelOrder order = add(ids.get(i), shard(leg), strategy, leg);
+order.isReduction = isHeld(kind, i) ? ModelReductions.mustReduce(order.shard, leg) : worker.reductions.isReduction(order.shard, strategy, leg);
+orders.add(order);
         }
         link(kind, orders);
         for (int i = 0; i < orders.size(); i++) {
@@ -107,10 +97,10 @@ final class ModelOrders {
     }
 
     private static boolean isHeld(ListKind kind, int leg) {
-        return leg > 0 && (kind == ListKind.OTO || kind == ListKind.BRACKET);
+        return leg > 0 && kind == ListKind.OTO;
     }
 
-    private static boolean canHang(ListKind kind, List<Input.Leg> legs) {
+    static boolean canHang(ListKind kind, List<Input.Leg> legs) {
         return switch (kind) {
             case SINGLE, OTO -> true;
             case OCO ->
@@ -133,12 +123,7 @@ final class ModelOrders {
         } else if (kind == ListKind.OTO) {
             orders.get(0).child = orders.get(1);
             orders.get(1).parent = orders.get(0);
-        } else if (kind == ListKind.BRACKET) {
-            pair(orders.get(1), orders.get(2));
-            orders.get(0).child = orders.get(1);
-            orders.get(1).parent = orders.get(0);
-            orders.get(2).parent = orders.get(0);
-        }
+        } 
     }
 
     private static void pair(ModelOrder one, ModelOrder other) {
@@ -154,11 +139,8 @@ final class ModelOrders {
         if (!held && !ModelOrder.waitsForPrice(leg.type())) {
             return risk.checkNew(shard, strategy, leg, leg.quantity());
         }
-        final boolean protects = !held
-                && ModelExitRules.isUrgent(leg)
-                && !exits().rules.isKilled(shard, strategy)
-                && leg.quantity() <= exits().rules.held(shard, leg.side());
-        if (world.narrowest(shard, strategy) == TradingState.HALTED && !protects) {
+        
+        if (world.narrowest(shard, strategy) == TradingState.HALTED ) {
             return RejectReason.HALTED;
         }
         final long price = shard.instrument.price(leg.triggerBy(), leg.side());
@@ -288,10 +270,17 @@ final class ModelOrders {
         return RejectReason.NONE;
     }
 
-    /** Nothing may come to life by it, so those that others would release go first. */
-    void cancelAll(ModelScope scope) {
+    void cancelAll(ModelScope scope) { cancelExcept(scope, _ -> false); }
+
+/** A market order that closes survives an automatic halt, and an operator's close also a kill. */
+void halt(ModelScope scope) {
+ cancelExcept(scope, order -> order.isReduction && !order.held && order.aim != ModelOrder.Aim.END && ModelReductions.isUrgent(order.leg) && (!scope.isKilled || ModelReductions.isClose(order.strategy, order.leg)));
+}
+
+/** Nothing may come to life by it, so those that others would release go first. */
+private void cancelExcept(ModelScope scope, Predicate<ModelOrder> isKept) {
         final List<ModelOrder> within = world.open.values().stream()
-                .filter(order -> world.isWithin(order, scope))
+                .filter(order -> world.isWithin(order, scope) && !isKept.test(order))
                 .toList();
         within.stream().filter(order -> order.held).forEach(order -> worker.end(order, RejectReason.NONE));
         within.forEach(order -> worker.end(order, RejectReason.NONE));

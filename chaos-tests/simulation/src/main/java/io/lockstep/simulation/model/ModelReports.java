@@ -96,26 +96,19 @@ final class ModelReports {
             return RejectReason.DUPLICATE_FILL;
         }
         final ModelOrder found = world.order(fill.order());
-        final ModelOrder order = found != null
-                        && found.shard == shard
-                        && fill.attempt() > 0
-                        && fill.attempt() <= found.attempt
-                        && (found.id > world.lostOrderIds || found.leg.side() == fill.side())
-                ? found
-                : null;
+        final ModelOrder order = orderOf(world, shard, fill);
         final Side side = order == null ? fill.side() : order.leg.side();
         final String feeAsset = fill.feeAsset().isEmpty() ? shard.instrument.settleAsset() : fill.feeAsset();
         world.values.assets.add(feeAsset);
-        final BigInteger lotsBefore = world.positionLots(shard);
+        
         final boolean isCountable =
                 order == null || Amounts.fits(whole(order.filled()).add(whole(fill.lots())));
-        if (!isCountable || !book(shard, side, fill, feeAsset)) {
+        if (!isCountable || !world.trades.book(shard, order, side, fill, feeAsset)) {
             changes.halt(shard);
             return RejectReason.CAPACITY;
         }
         rememberTrade(shard, fill.trade());
-        shard.isUnowned |= order == null && fill.order() != 0 && fill.origin() == FillOrigin.ORDER;
-        reviewOwner(shard);
+        
         reconciliation.onFill(shard, side, fill);
         if (order != null) {
             countExecution(order);
@@ -124,8 +117,7 @@ final class ModelReports {
         if (fill.origin() == FillOrigin.LIQUIDATION || fill.origin() == FillOrigin.DELEVERAGING) {
             changes.halt(shard);
         }
-        worker.exits.trimReduceOnly(shard);
-        worker.exits.traded(shard, lotsBefore);
+        
         if (order == null
                 && found != null
                 && found.id <= world.lostOrderIds
@@ -137,11 +129,14 @@ final class ModelReports {
         return RejectReason.NONE;
     }
 
-    private void reviewOwner(ModelShard shard) {
-        shard.isUnowned &= world.positionLots(shard).abs().compareTo(whole(ModelExitRules.step(shard))) >= 0;
-    }
 
-    private void countExecution(ModelOrder order) {
+    /** Null if the fill is of no attempt that the log knows. */
+static @Nullable ModelOrder orderOf(ModelWorld world, ModelShard shard, Input.Report fill) {
+ final ModelOrder found = world.order(fill.order());
+ return found != null && found.shard == shard && fill.attempt() > 0 && fill.attempt() <= found.attempt && (found.id > world.lostOrderIds || found.leg.side() == fill.side()) ? found : null;
+}
+
+private void countExecution(ModelOrder order) {
         final RiskLimit rate = RiskLimit.EXECUTIONS_PER_WINDOW;
         for (ModelScope scope : world.scopesOf(order.shard, order.strategy)) {
             if (!scope.permits(rate, world.nowNs) && scope.state != TradingState.HALTED) {
@@ -166,85 +161,6 @@ final class ModelReports {
             throw new IllegalStateException("the model's state table must allow a fill in every order state");
         }
         worker.enter(order, next, ExecutionKind.FILL);
-    }
-
-    /** A trade and its fee; a fee in the base asset of a spot trade is paid by selling so much at the same price. */
-    private boolean book(ModelShard shard, Side side, Input.Report fill, String feeAsset) {
-        if (fill.fee() == Long.MIN_VALUE) {
-            return false; // no amount has this value, so no fee can
-        }
-        final ModelInstrument instrument = shard.instrument;
-        final BigInteger bought = instrument.units(whole(fill.lots())).multiply(whole(side.sign()));
-        final BigInteger fee = whole(fill.fee());
-        final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, feeAsset);
-        final LedgerKey fees = new LedgerKey(LedgerKind.FEES, shard.id, feeAsset);
-        final boolean isFeeInBase = instrument.isSpot() && feeAsset.equals(instrument.quantityAsset());
-        final Holding before = new Holding(world.position(shard), world.cost(shard));
-        final Holding after = exchange(shard, before, bought, fill.price(), null);
-        if (isFeeInBase && fee.signum() != 0) {
-            exchange(
-                    shard,
-                    after,
-                    fee.negate(),
-                    fill.price(),
-                    new LedgerKey(LedgerKind.FEES, shard.id, instrument.settleAsset()));
-        } else {
-            world.ledger.move(wallet, fees, fee);
-        }
-        return world.ledger.post();
-    }
-
-    /** A trade that operators entered: it has no fee. */
-    boolean bookCorrection(ModelShard shard, long lots, long price) {
-        final Holding before = new Holding(world.position(shard), world.cost(shard));
-        final BigInteger lotsBefore = world.positionLots(shard);
-        exchange(shard, before, shard.instrument.units(whole(lots)), price, null);
-        if (!world.ledger.post()) {
-            return false;
-        }
-        reviewOwner(shard);
-        world.ledger.lastPosted().forEach(world.differences::corrected);
-        worker.exits.traded(shard, lotsBefore);
-        return true;
-    }
-
-    /** What is held, and what it cost. */
-    private record Holding(BigInteger units, BigInteger cost) {}
-
-    /** @param payer who gives or gets the value, where it is not who holds it otherwise */
-    private Holding exchange(
-            ModelShard shard, Holding before, BigInteger units, long price, @Nullable LedgerKey payer) {
-        final ModelInstrument instrument = shard.instrument;
-        final String quantity = instrument.quantityAsset();
-        final String settle = instrument.settleAsset();
-        final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, settle);
-        final LedgerKey exchangedValue = new LedgerKey(LedgerKind.EXCHANGE, shard.id, settle);
-        final LedgerKey heldQuantity = instrument.isSpot()
-                ? new LedgerKey(LedgerKind.WALLET, shard.account.id, quantity)
-                : new LedgerKey(LedgerKind.CONTRACTS, shard.id, quantity);
-        final LedgerKey heldValue =
-                instrument.isSpot() ? wallet : new LedgerKey(LedgerKind.UNSETTLED, shard.id, settle);
-        final BigInteger value = instrument.value(price, units);
-        final BigInteger realised = realised(instrument, before, units, price);
-        world.ledger
-                .move(new LedgerKey(LedgerKind.EXCHANGE, shard.id, quantity), heldQuantity, units)
-                .move(payer == null ? heldValue : payer, exchangedValue, value)
-                .move(new LedgerKey(LedgerKind.REALISED, shard.id, settle), exchangedValue, realised);
-        if (!instrument.isSpot()) {
-            world.ledger.move(heldValue, wallet, realised);
-        }
-        return new Holding(before.units.add(units), before.cost.add(value).add(realised));
-    }
-
-    /** What is closed is worth its value now less its share of the cost. */
-    private static BigInteger realised(ModelInstrument instrument, Holding before, BigInteger units, long price) {
-        if (before.units.signum() * units.signum() >= 0) {
-            return BigInteger.ZERO;
-        }
-        final BigInteger closed = before.units.abs().min(units.abs());
-        final BigInteger cost = before.cost.multiply(closed).divide(before.units.abs());
-        final BigInteger value = instrument.value(price, closed.multiply(whole(before.units.signum())));
-        return value.subtract(cost);
     }
 
     /** The engine may forget an unordered id only if no gateway reports it again, so the model keeps them all. */

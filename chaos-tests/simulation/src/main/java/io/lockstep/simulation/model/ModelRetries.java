@@ -34,7 +34,7 @@ final class ModelRetries {
         final boolean isClose = order.list == ListKind.SINGLE
                 && order.leg.type() == OrderType.MARKET
                 && order.leg.reduceOnly()
-                && ModelExitRules.isUrgent(order.leg);
+                && ModelReductions.isUrgent(order.leg);
         return (order.strategy != ModelWorld.OPERATORS || isClose)
                 && order.attemptState == OrderState.NOT_SENT
                 && order.attemptFilled == 0
@@ -69,7 +69,7 @@ final class ModelRetries {
             worker.ended(order, OrderState.NOT_SENT, cause(order));
             return;
         }
-        if (worker.exits.retires(order)) {
+        if (worker.retires(order)) {
             return;
         }
         final RejectReason reason = risk.checkRetry(order);

@@ -28,11 +28,11 @@ final class ModelRisk {
     private static final int MOST_ATTEMPTS = 65_534;
 
     private final ModelWorld world;
-    private final ModelExitRules exits;
+    private final ModelReductions reductions;
 
     ModelRisk(ModelWorld world) {
         this.world = world;
-        exits = new ModelExitRules(world);
+        reductions = new ModelReductions(world);
     }
 
     /**
@@ -105,11 +105,11 @@ final class ModelRisk {
     }
 
     private RejectReason check(Wish asked, long firstPart, boolean addsRisk) {
-        final boolean isExit = exits.isExit(asked);
-        final Wish wish = isExit ? exits.part(asked) : asked;
-        final long part = isExit ? wish.lots : firstPart;
+        final boolean closesAtMarket = reductions.closesAtMarket(asked);
+        final Wish wish = closesAtMarket ? reductions.part(asked) : asked;
+        final long part = closesAtMarket ? wish.lots : firstPart;
         RejectReason reason =
-                isExit && part == 0 ? RejectReason.REDUCE_ONLY : quantity(wish.shard, wish.leg, exits.sent(wish), part);
+                closesAtMarket && part == 0 ? RejectReason.REDUCE_ONLY : quantity(wish.shard, wish.leg, wish.lots, part);
         reason = reason == RejectReason.NONE ? attempt(wish, part) : reason;
         return reason == RejectReason.NONE && addsRisk ? position(wish) : reason;
     }
@@ -151,7 +151,7 @@ final class ModelRisk {
         final ModelShard shard = wish.shard;
         final var rules = shard.instrument.rules;
         final TradingState state = world.narrowest(shard, wish.strategy);
-        if (state == TradingState.HALTED && !exits.passesHalt(wish)) {
+        if (state == TradingState.HALTED && !reductions.passesHalt(wish)) {
             return RejectReason.HALTED;
         }
         if (!shard.account.isLeased()) {
@@ -160,7 +160,7 @@ final class ModelRisk {
         if (rules.status() != InstrumentStatus.TRADING || (rules.expiryNs() != 0 && world.nowNs >= rules.expiryNs())) {
             return RejectReason.INSTRUMENT_CLOSED;
         }
-        final boolean reduces = exits.reduces(wish);
+        final boolean reduces = reductions.reduces(wish);
         if (state != TradingState.ACTIVE && !reduces) {
             return RejectReason.REDUCING;
         }
@@ -169,11 +169,9 @@ final class ModelRisk {
                 && !reduces) {
             return RejectReason.PRICES_NOT_LIVE;
         }
-        if (shard.account.mayLackFills && exits.isTarget(wish)) {
-            return RejectReason.SHARD_IN_DOUBT;
-        }
-        final boolean mayOpen = wish.lots() > exits.held(shard, wish.side())
-                || (shard.account.mayLackFills && !ModelExitRules.isUrgent(wish.leg()));
+        
+        final boolean mayOpen = wish.lots() > world.closable(shard, wish.strategy, wish.side())
+                || (shard.account.mayLackFills && !ModelReductions.isUrgent(wish.leg()));
         if ((shard.isUnowned || shard.account.mayLackFills)
                 && wish.strategy() != SyntheticOrder.NO_STRATEGY
                 && mayOpen) {
@@ -182,10 +180,10 @@ final class ModelRisk {
         if (world.inDoubt(shard) > 0 && !reduces) {
             return RejectReason.SHARD_IN_DOUBT;
         }
-        RejectReason reason = exits.isForced(wish) ? RejectReason.NONE : price(wish);
-        final boolean isUnpriced = exits.isForced(wish) && wish.valuedAt() <= 0;
+        RejectReason reason = reductions.isForced(wish) ? RejectReason.NONE : price(wish);
+        final boolean isUnpriced = reductions.isForced(wish) && wish.valuedAt() <= 0;
         reason = reason == RejectReason.NONE && !isUnpriced ? notional(wish, part) : reason;
-        if (reason != RejectReason.NONE || exits.isExit(wish)) {
+        if (reason != RejectReason.NONE || reductions.closesAtMarket(wish)) {
             return reason;
         }
         if (world.open.values().stream().anyMatch(wish::hits)) {
@@ -245,13 +243,10 @@ final class ModelRisk {
                 && notional.compareTo(whole(rules.maxNotionalUnits())) > 0;
         final boolean isAboveOwn =
                 notional.compareTo(whole(wish.shard.scope.limit(RiskLimit.MAX_ORDER_NOTIONAL_UNITS))) > 0;
-        if (isAboveVenue || !fits(notional) || (isAboveOwn && !exits.reduces(wish))) {
+        if (isAboveVenue || !fits(notional) || (isAboveOwn && !reductions.reduces(wish))) {
             return RejectReason.NOTIONAL_ABOVE_MAXIMUM;
         }
-        final boolean isImmediate = wish.isAtMarket()
-                || wish.leg.timeInForce() == TimeInForce.IOC
-                || wish.leg.timeInForce() == TimeInForce.FOK;
-        final boolean closes = wish.leg.reduceOnly() || (isImmediate && exits.reduces(wish));
+        final boolean closes = reductions.closesAtVenue(wish);
         final boolean mayBeSmall =
                 (closes && !wish.shard.instrument.isSpot()) || (wish.isAtMarket() && !filters.marketHasMinNotional());
         final BigInteger smallest = wish.leg.algorithm() == Algorithm.ICEBERG
@@ -264,7 +259,7 @@ final class ModelRisk {
 
     private RejectReason position(Wish wish) {
         final ModelShard shard = wish.shard;
-        if (wish.leg.reduceOnly() && !exits.reduces(wish)) {
+        if (wish.leg.reduceOnly() && !reductions.reduces(wish)) {
             return RejectReason.REDUCE_ONLY;
         }
         final BigInteger sign = whole(wish.side().sign());
@@ -273,10 +268,10 @@ final class ModelRisk {
                 .add(whole(world.working(shard, wish.side())))
                 .add(whole(wish.additional()));
         final int direction = reached.multiply(sign).signum();
-        if ((shard.side == PositionSide.LONG && direction < 0) || (shard.side == PositionSide.SHORT && direction > 0)) {
+        if (!reductions.reducesOwner(wish) && ((shard.side == PositionSide.LONG && direction < 0) || (shard.side == PositionSide.SHORT && direction > 0))) {
             return RejectReason.POSITION_SIDE;
         }
-        if (exits.isExit(wish)) {
+        if (reductions.closesAtMarket(wish)) {
             return RejectReason.NONE;
         }
         if (reached.compareTo(whole(shard.scope.limit(RiskLimit.MAX_POSITION_LOTS))) > 0
@@ -286,7 +281,7 @@ final class ModelRisk {
         if (isDuplicate(wish)) {
             return RejectReason.DUPLICATE_ORDER;
         }
-        final boolean reduces = exits.reduces(wish);
+        final boolean reduces = reductions.reduces(wish);
         for (ModelScope scope : world.scopesOf(shard, wish.strategy)) {
             final RejectReason reason = scope(scope, wish, reduces);
             if (reason != RejectReason.NONE) {

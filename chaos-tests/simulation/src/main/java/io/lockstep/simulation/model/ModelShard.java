@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.risk.MarginMode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.Set;import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /** One account on one instrument. */
@@ -33,7 +33,12 @@ public final class ModelShard {
     /** Whether its position includes a fill of an unknown order of this cell. */
     boolean isUnowned;
 
-    final Set<Long> trades = new LinkedHashSet<>();
+    /** The part of the position that trades outside Lockstep opened. */
+BigInteger suspense = BigInteger.ZERO;
+
+long greatestTradeRank;
+
+final Set<Long> trades = new LinkedHashSet<>();
     final Deque<Opened> recent = new ArrayDeque<>();
 
     ModelShard(int id, ModelAccount account, ModelInstrument instrument, PositionSide side, ModelScope scope) {
@@ -43,4 +48,9 @@ public final class ModelShard {
         this.side = side;
         this.scope = scope;
     }
+
+/** Text ids have no order. */
+long rank(Input.Report fill) { return instrument.rules.venue().hasTextIds() ? fill.venueNs() : fill.trade(); }
+
+boolean isLate(Input.Report fill) { return rank(fill) < greatestTradeRank; }
 }

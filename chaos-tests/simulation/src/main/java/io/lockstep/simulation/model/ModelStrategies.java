@@ -102,7 +102,7 @@ public final class ModelStrategies {
         if (next == null) {
             final boolean isForced = command.action() == StrategyAction.FORCE_EXIT;
             return isForced || command.action() == StrategyAction.GRACEFUL_EXIT
-                    ? close(strategy.shard, isForced)
+                    ? RejectReason.NONE
                     : RejectReason.WRONG_STATE;
         }
         strategy.enter(next);
@@ -112,40 +112,6 @@ public final class ModelStrategies {
         return RejectReason.NONE;
     }
 
-    /** The exit of a strategy that does not run is an operator's order. */
-    private RejectReason close(ModelShard shard, boolean isForced) {
-        if (world.strategies.values().stream().anyMatch(other -> other.shard == shard && other.isActive())) {
-            return RejectReason.WRONG_STATE;
-        }
-        final long held = world.positionLots(shard).longValueExact();
-        final long lots = Math.abs(held - held % ModelExitRules.step(shard));
-        if (lots == 0
-                || world.open.values().stream()
-                        .anyMatch(order ->
-                                order.shard == shard && order.isAtMarket() && order.triggered && !order.held)) {
-            return RejectReason.NONE;
-        }
-        return orders.submit(new Input.Submit(
-                ListKind.SINGLE,
-                List.of(new Input.Leg(
-                        shard.id,
-                        held > 0 ? Side.SELL : Side.BUY,
-                        OrderType.MARKET,
-                        isForced ? TimeInForce.IOC : TimeInForce.GTC,
-                        TriggerBy.QUOTE,
-                        Algorithm.NONE,
-                        false,
-                        true,
-                        0,
-                        0,
-                        0,
-                        lots,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0))));
-    }
 
     private static @Nullable StrategyState next(StrategyState from, StrategyAction action) {
         final boolean isOn = from == StrategyState.RUNNING || from == StrategyState.PAUSED;
@@ -169,7 +135,7 @@ public final class ModelStrategies {
     void onFill(ModelOrder order, long lots) {
         final ModelProber strategy = world.strategies.get(order.strategy);
         if (strategy != null) {
-            tell(strategy, told -> told.onFill(this, order, lots));
+            strategy.heldLots += order.leg.side().sign() * lots;tell(strategy, told -> told.onFill(this, order, lots));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.lockstep.simulation.model;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
@@ -13,20 +16,17 @@ import org.jspecify.annotations.Nullable;
 /** The life of an order: its attempts one after the other, and what it does to the others of its list. */
 final class ModelWorker {
     private final ModelWorld world;
-    private static final long TRY_AGAIN_NS = 1_000_000_000;
+    
 
     private final ModelRisk risk;
-    private final ModelBrackets brackets;
-    private final ModelStops stops;
+    
     private final ModelRetries retries;
-    final ModelExits exits;
+    final ModelReductions reductions;
 
     ModelWorker(ModelWorld world, ModelRisk risk) {
         this.world = world;
         this.risk = risk;
-        exits = new ModelExits(world, this);
-        brackets = new ModelBrackets(world, this);
-        stops = new ModelStops(world, this);
+        reductions = new ModelReductions(world);
         retries = new ModelRetries(world, risk, this);
     }
 
@@ -51,78 +51,62 @@ final class ModelWorker {
     /** Its price has come; while its partner may still fill it waits for that to leave the book. */
     void trigger(ModelOrder order) {
         final ModelOrder partner = open(order.partner);
-        final ModelOrder kept =
-                partner != null && !partner.triggered && exits.survives(partner, order) ? partner : null;
-        if (ModelBrackets.isExit(order)) {
-            ModelBrackets.others(order).stream()
-                    .filter(other -> other != kept)
-                    .forEach(other -> end(other, RejectReason.LIST_ENDED));
-            order.waits = ModelBrackets.others(order).stream().anyMatch(other -> other != kept);
-        } else if (partner != null && kept == null) {
-            end(partner, RejectReason.LIST_ENDED);
-            order.waits = !partner.hasEnded();
-        }
-        order.triggered = true;
-        if (!order.waits) {
-            checkAndStart(order);
-        }
-    }
+        if (partner != null) { end(partner, RejectReason.LIST_ENDED); }
+order.triggered = true; checkAndStart(order); }
 
     void checkAndStart(ModelOrder order) {
-        if (exits.retires(order)) {
-            return;
-        }
-        order.waits = false;
-        world.unschedule(order.slice);
-        order.slice = null;
-        final boolean persists = exits.persists(order);
-        if (persists) {
-            exits.fit(order);
-        }
-        if (!persists && ModelBrackets.isExit(order)) {
-            brackets.fit(order);
-        } else if (stops.isReliedOn(order)) {
-            stops.fit(order);
-        }
-        if (stops.closes(order) && stops.mustWait(order)) {
-            order.waits = true;
-            return;
-        }
-        final RejectReason reason = risk.checkStart(order);
+        order.waits = order.partner != null && order.partner.reserved() > 0;
+if (order.waits || retires(order)) { return; }
+final RejectReason reason = risk.checkStart(order);
         if (reason != RejectReason.NONE) {
-            refuse(order, reason);
+            ended(order, OrderState.CANCELLED, reason);
         } else {
             order.reason = RejectReason.NONE;
             start(order);
         }
     }
 
-    private void refuse(ModelOrder order, RejectReason reason) {
-        if (exits.outlasts(order, reason) || stops.mayPass(order, reason)) {
-            order.started = false;
-            final boolean displaces =
-                    exits.persists(order) && exits.displace(order.shard, order.strategy, order.leg, order.leaves());
-            tryLater(
-                    order, displaces ? RejectReason.REDUCE_ONLY : reason, displaces ? TRY_AGAIN_NS / 10 : TRY_AGAIN_NS);
-        } else {
-            ended(order, OrderState.CANCELLED, reason);
-        }
-    }
 
-    private void tryLater(ModelOrder order, RejectReason reason, long pauseNs) {
-        order.waits = true;
-        order.started = false;
-        order.state = OrderState.WAITING;
-        order.reason = reason;
-        world.unschedule(order.slice);
-        order.slice = world.schedule(world.nowNs + pauseNs, Alarm.Kind.SLICE, order.id);
-    }
 
-    /** What it was to do later is due. */
+    /** Before an attempt: an order from before a loss of records ends, and a reduction is limited to its position. Returns whether it ended. */
+boolean retires(ModelOrder order) {
+ if (order.id <= world.lostOrderIds) { end(order, RejectReason.NONE); }
+ else if (order.isReduction) {
+  final long lots = Math.min(reductions.closable(order), reductions.free(order.shard, order.strategy, order.leg.side()) + order.reserved());
+  final long rounded = lots - lots % ModelReductions.step(order.shard);
+  if (lots < order.leaves() && rounded <= 0) { end(order, RejectReason.REDUCE_ONLY); }
+  else if (lots < order.leaves()) { order.quantity = order.filled() + rounded; }
+ }
+ return order.hasEnded();
+}
+
+/** A market order that closes is sent in parts, and cancels our orders that it would trade with. */
+private long prepare(ModelOrder order, long lots) {
+ final ModelRisk.Wish wish = new ModelRisk.Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order);
+ if (!reductions.closesAtMarket(wish)) { return lots; }
+ final long part = reductions.part(wish).lots();
+ world.open.values().stream().filter(other -> other.aim != ModelOrder.Aim.END && wish.hits(other)).forEach(other -> end(other, RejectReason.SELF_TRADE));
+ return part;
+}
+
+/** Reductions may ask for no more than there is to close, the oldest first. An operator's closes of the shard are counted apart. */
+void trimReductions() {
+ final Map<List<Object>, Long> claimed = new HashMap<>();
+ for (ModelOrder order : List.copyOf(world.open.values())) {
+  if (order.isReduction && order.reserved() > 0 && order.aim != ModelOrder.Aim.END) {
+   final List<Object> position = List.of(order.shard, order.strategy, order.leg.side(), order.reducesAnyOwner());
+   final long free = reductions.closable(order) - claimed.getOrDefault(position, 0L);
+   final long kept = free - free % order.shard.instrument.rules.quantityStepLots();
+   if (order.wantedLeft() > Math.max(0, free) && kept <= 0) { end(order, RejectReason.REDUCE_ONLY); continue; }
+   else if (order.wantedLeft() > Math.max(0, free)) { resize(order, order.filled() + kept); }
+   claimed.merge(position, Math.max(0, order.wantedLeft()), Long::sum);
+  }
+ }
+}
+
+/** What it was to do later is due. */
     void alarm(ModelOrder order) {
-        if (order.waits) {
-            checkAndStart(order);
-        } else if (order.pauses) {
+        if (order.pauses) {
             retries.resume(order);
         } else if (order.aim != ModelOrder.Aim.END) {
             slice(order);
@@ -159,8 +143,8 @@ final class ModelWorker {
     }
 
     void place(ModelOrder order, long lots) {
-        order.started = true; // a fill that is told late may end the wait for another try
-        order.beginAttempt(exits.prepare(order, lots), world.nowNs);
+        order.started = true; 
+        order.beginAttempt(prepare(order, lots), world.nowNs);
         order.shard.account.requests++;
         world.count(RiskLimit.ORDERS_PER_WINDOW, order.shard, order.strategy);
     }
@@ -225,13 +209,11 @@ final class ModelWorker {
         } else if (order.cancel == RequestState.PENDING && event == ExecutionKind.CANCEL_REJECTED) {
             order.cancel = RequestState.REFUSED;
         }
-        final boolean makesRoom = !order.isLive() && ModelBrackets.isExit(order);
+        
         if (event != ExecutionKind.CANCEL_REJECTED) {
             goOn(order);
         }
-        if (makesRoom) {
-            exits.startCloses(order.shard);
-        }
+        
     }
 
     /** Something of it has changed: what comes next. */
@@ -240,10 +222,7 @@ final class ModelWorker {
             order.state = order.leaves() <= 0 ? OrderState.FILLED : order.state;
             return;
         }
-        if (order.waits) {
-            world.unschedule(order.slice);
-            order.waits = false;
-        }
+        
         retries.interrupt(order);
         if (order.isLive()) {
             order.takeBackExcess();
@@ -265,12 +244,11 @@ final class ModelWorker {
         } else if (order.leg.algorithm() == Algorithm.TWAP
                 && (wasToChange || order.attemptState != OrderState.REJECTED)) {
             awaitSlice(order);
-        } else if (!wasToChange && exits.restsAgain(order)) {
-            tryLater(order, RejectReason.NONE, TRY_AGAIN_NS);
-        } else if (!wasToChange && retries.applyTo(order) && !stops.isReliedOn(order)) {
+        
+        } else if (!wasToChange && retries.applyTo(order) ) {
             retries.pause(order);
         } else {
-            nextOrEnd(order, wasToChange || (order.attemptFilled > 0 && order.started && exits.isResent(order)));
+            nextOrEnd(order, wasToChange);
         }
     }
 
@@ -286,29 +264,21 @@ final class ModelWorker {
         final boolean isRetry = !isChanged
                 && (order.attemptState == OrderState.EXPIRED || order.attemptState == OrderState.NOT_SENT)
                 && order.retriesLeft > 0;
-        if (!isChanged
-                && !isRetry
-                && (order.retriesLeft > 0 || exits.isResent(order) || order.attemptState == OrderState.NOT_SENT)
-                && stops.isReliedOn(order)
-                && order.attemptState != OrderState.FILLED) {
-            order.retriesLeft = Math.max(0, order.retriesLeft - 1);
-            tryLater(order, RejectReason.NONE, TRY_AGAIN_NS);
-            return;
-        }
+        
         if (!isChanged && !isRetry && order.attemptState != OrderState.FILLED) {
             ended(order, order.attemptState, ModelRetries.cause(order));
             return;
         }
         order.retriesLeft -= isRetry ? 1 : 0;
-        if (exits.retires(order)) {
+        if (retires(order)) {
             return;
         }
         final RejectReason reason =
-                exits.wouldOversell(order) ? RejectReason.REDUCE_ONLY : risk.checkAttempt(order, order.nextPart());
+                 risk.checkAttempt(order, order.nextPart());
         if (reason == RejectReason.NONE) {
             place(order, order.nextPart());
         } else {
-            refuse(order, reason);
+            ended(order, OrderState.CANCELLED, reason);
         }
     }
 
@@ -324,17 +294,9 @@ final class ModelWorker {
     }
 
     private void tellList(ModelOrder order) {
-        if (order.list == ListKind.BRACKET) {
-            brackets.ended(order);
-            return;
-        }
+        
         final ModelOrder partner = open(order.partner);
-        if (partner != null
-                && order.state == OrderState.FILLED
-                && order.aim != ModelOrder.Aim.END
-                && !exits.survives(partner, order)) {
-            end(partner, RejectReason.LIST_ENDED);
-        } else if (partner != null && partner.waits) {
+        if (partner != null && partner.waits) {
             checkAndStart(partner);
         }
         final ModelOrder child = open(order.child);
@@ -358,15 +320,12 @@ final class ModelWorker {
 
     /** More of it was filled: what that means for the others of its list. */
     void tellListOfFill(ModelOrder order, long lots) {
-        if (order.list == ListKind.BRACKET) {
-            brackets.filled(order, lots);
-            return;
-        }
+        
         final ModelOrder partner = open(order.partner);
         if (partner == null) {
             return;
         }
-        if (order.list == ListKind.OCO && order.aim != ModelOrder.Aim.END && !exits.survives(partner, order, lots)) {
+        if (order.aim != ModelOrder.Aim.END) {
             end(partner, RejectReason.LIST_ENDED);
         } else {
             resize(partner, partner.wanted() - lots);

@@ -52,7 +52,8 @@ public final class ModelWorld {
     public final Map<Long, ModelOrder> ended = new LinkedHashMap<>();
     public final ModelLedger ledger = new ModelLedger();
     final ModelDifferences differences = new ModelDifferences();
-    final Values values = new Values(this);
+    final ModelTrades trades = new ModelTrades(this);
+final Values values = new Values(this);
     public final ModelMargins margins = new ModelMargins(this);
 
     /** The log's time. */
@@ -191,7 +192,13 @@ public final class ModelWorld {
         return position(shard).divide(shard.instrument.units(BigInteger.ONE));
     }
 
-    public BigInteger cost(ModelShard shard) {
+    /** What a sender's orders of a side can close; negative if they add to the position. */
+long closable(ModelShard shard, int strategy, Side side) {
+ final ModelProber owner = strategies.get(strategy);
+ return -side.sign() * (owner == null ? positionLots(shard).longValueExact() : owner.heldLots);
+}
+
+public BigInteger cost(ModelShard shard) {
         return ledger.balance(LedgerKind.EXCHANGE, shard.id, shard.instrument.settleAsset());
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.model;
 
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
@@ -13,11 +14,11 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
 
-/** Risk check exemptions for an order that closes a position. */
-final class ModelExitRules {
+/** How the risk checks treat a plain order that reduces a position. */
+final class ModelReductions {
     private final ModelWorld world;
 
-    ModelExitRules(ModelWorld world) {
+    ModelReductions(ModelWorld world) {
         this.world = world;
     }
 
@@ -36,50 +37,67 @@ final class ModelExitRules {
         return Math.max(shard.instrument.rules.quantityStepLots(), shard.instrument.filters.marketStep());
     }
 
-    long held(ModelShard shard, Side side) {
-        return world.positionLots(shard).longValueExact() * -side.sign();
-    }
 
     boolean isKilled(ModelShard shard, int strategy) {
         return world.scopesOf(shard, strategy).stream().anyMatch(scope -> scope.isKilled);
     }
 
-    /** Whether it, with all others of its side, only makes the position smaller. */
-    boolean reduces(Wish wish) {
-        final long held = held(wish.shard(), wish.side());
-        return held > 0 && whole(wish.lots()).add(others(wish)).compareTo(whole(held)) <= 0;
-    }
 
     private BigInteger others(Wish wish) {
         return whole(world.working(wish.shard(), wish.side()) - wish.reserved());
     }
 
-    boolean isExit(Wish wish) {
-        return isUrgent(wish.leg()) && wish.lots() > 0 && reduces(wish);
+
+    static boolean mustReduce(ModelShard shard, Input.Leg leg) {
+ return leg.reduceOnly() || shard.side == (leg.side() == Side.SELL ? PositionSide.LONG : PositionSide.SHORT);
+}
+
+/** The part of a sender's position that none of its orders is closing. */
+long free(ModelShard shard, int strategy, Side side) {
+ final long held = world.closable(shard, strategy, side);
+ return held <= 0 ? 0 : held - world.open.values().stream().filter(order -> order.shard == shard && order.strategy == strategy && order.leg.side() == side).mapToLong(ModelOrder::reserved).sum();
+}
+
+/** Whether a new order is accepted as one that cannot exceed its position. */
+boolean isReduction(ModelShard shard, int strategy, Input.Leg leg) {
+ return !ModelOrder.waitsForPrice(leg.type()) && (mustReduce(shard, leg) || isUrgent(leg)) && leg.quantity() <= free(shard, strategy, leg.side());
+}
+
+/** The most that an open reduction may still fill, in whole steps. */
+long closable(ModelOrder order) {
+ final long held = Math.max(0, world.closable(order.shard, order.strategy, order.leg.side()));
+ return held - held % (order.isAtMarket() ? step(order.shard) : order.shard.instrument.rules.quantityStepLots());
+}
+
+boolean reducesOwner(Wish wish) {
+ final ModelOrder self = wish.self();
+ return (self == null ? isReduction(wish.shard(), wish.strategy(), wish.leg()) : self.isReduction) && wish.lots() > 0 && wish.lots() <= world.closable(wish.shard(), wish.strategy(), wish.side());
+}
+
+/** Whether it, with all others of its side, only makes the net position smaller. */
+boolean reducesShard(Wish wish) {
+ final long held = world.closable(wish.shard(), ModelWorld.OPERATORS, wish.side());
+ return held > 0 && whole(wish.lots()).add(others(wish)).compareTo(whole(held)) <= 0;
+}
+
+boolean reduces(Wish wish) { return reducesOwner(wish) || reducesShard(wish); }
+
+/** Whether a venue exempts it from a derivative's minimum order value. */
+boolean closesAtVenue(Wish wish) {
+ final boolean isImmediate = wish.isAtMarket() || wish.leg().timeInForce() == TimeInForce.IOC || wish.leg().timeInForce() == TimeInForce.FOK;
+ return reducesOwner(wish) ? wish.lots() <= world.closable(wish.shard(), ModelWorld.OPERATORS, wish.side()) : wish.leg().reduceOnly() || (isImmediate && reducesShard(wish));
+}
+
+boolean closesAtMarket(Wish wish) { return isUrgent(wish.leg()) && reducesOwner(wish); }
+
+boolean passesHalt(Wish wish) { return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : closesAtMarket(wish); }
+
+boolean isForced(Wish wish) {
+        return closesAtMarket(wish) && isClose(wish.strategy(), wish.leg());
     }
 
-    boolean isForced(Wish wish) {
-        return isExit(wish) && isClose(wish.strategy(), wish.leg());
-    }
 
-    private static boolean isLinked(Wish wish) {
-        final ModelOrder self = wish.self();
-        return self != null && (self.list == ListKind.OCO || self.list == ListKind.BRACKET);
-    }
 
-    boolean isTarget(Wish wish) {
-        return isLinked(wish) && wish.leg().type() == OrderType.LIMIT && held(wish.shard(), wish.side()) > 0;
-    }
-
-    /** A target above the maximum quantity rests in equal parts. */
-    long sent(Wish wish) {
-        final var rules = wish.shard().instrument.rules;
-        final long step = rules.quantityStepLots();
-        final long max = Math.min(wish.shard().scope.limit(RiskLimit.MAX_ORDER_LOTS), rules.maxQuantityLots());
-        return isTarget(wish) && wish.leg().algorithm() == Algorithm.NONE && reduces(wish)
-                ? equalPart(wish.lots(), step, max)
-                : wish.lots();
-    }
 
     private static long equalPart(long lots, long step, long max) {
         return max >= step && lots > max && lots % step == 0
@@ -87,10 +105,6 @@ final class ModelExitRules {
                 : lots;
     }
 
-    boolean passesHalt(Wish wish) {
-        final boolean mayRest = isLinked(wish) && reduces(wish) && wish.lots() <= confirmed(wish);
-        return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : isExit(wish) || mayRest;
-    }
 
     private long confirmed(Wish wish) {
         final ModelShard shard = wish.shard();

@@ -1,0 +1,151 @@
+package io.lockstep.simulation.model;
+
+import io.lockstep.statemachine.engine.order.FillOrigin;
+import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import org.jspecify.annotations.Nullable;
+import io.lockstep.statemachine.engine.order.Side;
+import static io.lockstep.simulation.model.Amounts.whole;
+import java.math.BigInteger;
+import io.lockstep.simulation.model.ModelLedger.LedgerKey;
+
+/** Books whatever changes a position: fills, corrections, and spot coins that have left their wallet. */
+final class ModelTrades {
+private final ModelWorld world;
+private final ModelCoins coins;
+
+ModelTrades(ModelWorld world) { this.world = world; coins = new ModelCoins(world); }
+
+    /** A trade and its fee; a fee in the base asset of a spot trade is paid by selling so much at the same price. */
+    boolean book(ModelShard shard, @Nullable ModelOrder order, Side side, Input.Report fill, String feeAsset) {
+        if (fill.fee() == Long.MIN_VALUE) {
+            return false; // no amount has this value, so no fee can
+        }
+        final ModelInstrument instrument = shard.instrument;
+        final BigInteger traded = instrument.units(whole(fill.lots()));
+final BigInteger unowned = instrument.isSpot() && side == Side.SELL ? unowned(shard, order, fill) : BigInteger.ZERO;
+final BigInteger bought = traded.subtract(unowned).multiply(whole(side.sign()));
+        final BigInteger fee = whole(fill.fee());
+        final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, feeAsset);
+        final LedgerKey fees = new LedgerKey(LedgerKind.FEES, shard.id, feeAsset);
+        final boolean isFeeInBase = instrument.isSpot() && feeAsset.equals(instrument.quantityAsset());
+        if (!Amounts.fits(traded) || !Amounts.fits(instrument.value(fill.price(), unowned))) { return false; }
+final Holding before = new Holding(world.position(shard), world.cost(shard));
+        final Holding after = exchange(shard, before, bought, fill.price(), null);
+        if (unowned.signum() > 0) { exchangeCapital(shard, unowned.negate(), fill.price()); }
+if (bought.signum() == 0) { world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), fee); } else if (isFeeInBase && fee.signum() != 0) {
+            exchange(
+                    shard,
+                    after,
+                    fee.negate(),
+                    fill.price(),
+                    new LedgerKey(LedgerKind.FEES, shard.id, instrument.settleAsset()));
+        } else {
+            world.ledger.move(wallet, fees, fee);
+        }
+        if (!world.ledger.post()) { return false; }
+if (order == null || order.strategy == ModelWorld.OPERATORS) {
+ final boolean onlyReduces = order != null && order.isReduction;
+ coins.divide(shard, before.units, order == null || (!onlyReduces && shard.isLate(fill)), order == null || onlyReduces);
+}
+shard.isUnowned |= order == null && isOfLostOrder(fill);
+reviewOwner(shard);
+return true; }
+
+private static boolean isOfLostOrder(Input.Report fill) { return fill.order() != 0 && fill.origin() == FillOrigin.ORDER; }
+
+/** The coins of a spot sale that belong to no position. A plain sale in Lockstep has none: it opens a short. */
+private BigInteger unowned(ModelShard shard, @Nullable ModelOrder order, Input.Report fill) {
+ final BigInteger sold = shard.instrument.units(whole(fill.lots()));
+ if (order == null) { return isOfLostOrder(fill) ? BigInteger.ZERO : coins.soldFromWallet(shard, sold); }
+ return order.isReduction ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
+}
+
+private void reviewOwner(ModelShard shard) {
+ shard.isUnowned &= world.positionLots(shard).abs().compareTo(whole(ModelReductions.step(shard))) >= 0;
+}
+
+/** After each input, no spot position exceeds its wallet, and no suspense account is short. */
+void writeOffMissingCoins() {
+ for (ModelShard shard : world.shards.values()) {
+  if (shard.instrument.isSpot()) {
+   writeOff(shard, shard.suspense.min(BigInteger.ZERO));
+   writeOff(shard, coins.missing(shard));
+  }
+ }
+}
+
+private void writeOff(ModelShard shard, BigInteger units) {
+ if (units.signum() == 0) { return; }
+ final Holding before = new Holding(world.position(shard), world.cost(shard));
+ final long price = shard.instrument.twiceMiddle().shiftRight(1).longValueExact();
+ exchange(shard, before, units.negate(), price, null);
+ exchangeCapital(shard, units, price);
+ if (world.ledger.post()) {
+  coins.divide(shard, before.units, true, true);
+  reviewOwner(shard);
+ }
+}
+
+private void exchangeCapital(ModelShard shard, BigInteger bought, long price) {
+ deposit(shard, shard.instrument.quantityAsset(), bought);
+ deposit(shard, shard.instrument.settleAsset(), shard.instrument.value(price, bought).negate());
+}
+
+private void deposit(ModelShard shard, String asset, BigInteger amount) {
+ world.ledger.move(new LedgerKey(LedgerKind.CAPITAL, shard.account.id, asset), new LedgerKey(LedgerKind.WALLET, shard.account.id, asset), amount);
+}
+
+    /** A trade that operators entered: it has no fee. */
+    boolean bookCorrection(ModelShard shard, long lots, long price) {
+        final Holding before = new Holding(world.position(shard), world.cost(shard));
+        
+        exchange(shard, before, shard.instrument.units(whole(lots)), price, null);
+        if (!world.ledger.post()) {
+            return false;
+        }
+        reviewOwner(shard);
+        world.ledger.lastPosted().forEach(world.differences::corrected);
+        coins.divide(shard, before.units, true, true);
+        return true;
+    }
+
+    /** What is held, and what it cost. */
+    private record Holding(BigInteger units, BigInteger cost) {}
+
+    /** @param payer who gives or gets the value, where it is not who holds it otherwise */
+    private Holding exchange(
+            ModelShard shard, Holding before, BigInteger units, long price, @Nullable LedgerKey payer) {
+        final ModelInstrument instrument = shard.instrument;
+        final String quantity = instrument.quantityAsset();
+        final String settle = instrument.settleAsset();
+        final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, settle);
+        final LedgerKey exchangedValue = new LedgerKey(LedgerKind.EXCHANGE, shard.id, settle);
+        final LedgerKey heldQuantity = instrument.isSpot()
+                ? new LedgerKey(LedgerKind.WALLET, shard.account.id, quantity)
+                : new LedgerKey(LedgerKind.CONTRACTS, shard.id, quantity);
+        final LedgerKey heldValue =
+                instrument.isSpot() ? wallet : new LedgerKey(LedgerKind.UNSETTLED, shard.id, settle);
+        final BigInteger value = instrument.value(price, units);
+        final BigInteger realised = realised(instrument, before, units, price);
+        world.ledger
+                .move(new LedgerKey(LedgerKind.EXCHANGE, shard.id, quantity), heldQuantity, units)
+                .move(payer == null ? heldValue : payer, exchangedValue, value)
+                .move(new LedgerKey(LedgerKind.REALISED, shard.id, settle), exchangedValue, realised);
+        if (!instrument.isSpot()) {
+            world.ledger.move(heldValue, wallet, realised);
+        }
+        return new Holding(before.units.add(units), before.cost.add(value).add(realised));
+    }
+
+    /** What is closed is worth its value now less its share of the cost. */
+    private static BigInteger realised(ModelInstrument instrument, Holding before, BigInteger units, long price) {
+        if (before.units.signum() * units.signum() >= 0) {
+            return BigInteger.ZERO;
+        }
+        final BigInteger closed = before.units.abs().min(units.abs());
+        final BigInteger cost = before.cost.multiply(closed).divide(before.units.abs());
+        final BigInteger value = instrument.value(price, closed.multiply(whole(before.units.signum())));
+        return value.subtract(cost);
+    }
+
+}
