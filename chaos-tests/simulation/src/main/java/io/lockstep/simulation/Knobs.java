@@ -1,5 +1,8 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.world.VenueRules;
+import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.world.ClusterSettings;
@@ -22,6 +25,8 @@ import java.util.SplittableRandom;
  * @param isLossy whether messages between cluster and sessions are refused and lost
  * @param venueFaults what the venue does wrong now and then
  * @param broken what stays broken when all else is healed
+ * @param actions what users and the market do in a position world
+ * @param isLevelFixed whether the cell stays at an earlier behaviour level
  */
 record Knobs(
         WorldSettings world,
@@ -29,7 +34,7 @@ record Knobs(
         boolean isLossy,
         Set<Fault> venueFaults,
         List<FaultEvent> faults,
-        Broken broken) {
+        Broken broken, List<Action> actions, boolean isLevelFixed) {
     /** What a world must be able to do without. */
     enum Broken {
         NOTHING,
@@ -40,7 +45,10 @@ record Knobs(
         ZOOKEEPER_DOWN
     }
 
-    private static final long SHORTEST_MS = 20;
+    /** The first level with all the commands that position worlds send. */
+static final int FIRST_POSITION_LEVEL = 8;
+
+private static final long SHORTEST_MS = 20; private static final Set<FaultKind> UPGRADES = EnumSet.range(FaultKind.MEMBER_UPGRADED, FaultKind.LEVEL_RAISED);
 
     // Last digits of the seeds that have these faults.
     private static final int OLD_TAILS = 5;
@@ -52,14 +60,12 @@ record Knobs(
         return RECOVERIES.contains(Math.abs(seed % 10));
     }
 
-    /** Whether only the operator trades in the seed's position world. */
-    static boolean isManual(long seed) {
-        return seed % 10 == 0;
-    }
+    /** The shard with the most trading in the seed's position world. */
+ static int busyShard(long seed) { return new SplittableRandom(seed).nextInt(TradedWorld.SHARDS); }
 
     /** Whether the seed's position world has backstops from the start. Odd seeds among these are in hedge mode. */
     static boolean hasBackstops(long seed) {
-        return !isManual(seed) && Math.floorMod(seed, 4) >= 2;
+        return seed % 10 != 0 && Math.floorMod(seed, 4) >= 2;
     }
 
     static Knobs of(long seed) {
@@ -73,7 +79,7 @@ record Knobs(
                 random.nextInt(3) > 0,
                 venueFaults(random.split()),
                 faults(random.split(), attackMs),
-                broken(random, world));
+                broken(random, world), List.of(), false);
         return switch (digit) {
             case OLD_TAILS -> knobs.withMore(random, 5_000, 12_000, FaultKind.OLD_TAIL);
             case STANDSTILLS -> knobs.withMore(random, 10_000, 20_000, FaultKind.ALL_ASLEEP);
@@ -87,26 +93,28 @@ record Knobs(
 
     /** @param hasPositions whether the seed's faults strike a position world */
     static Knobs of(long seed, boolean hasPositions) {
-        final Knobs plain = of(seed);
-        return hasPositions
-                ? new Knobs(
-                        plain.world.withPositions(),
-                        plain.attackMs,
-                        plain.isLossy,
-                        plain.venueFaults,
-                        plain.faults,
-                        Broken.NOTHING)
-                : plain;
-    }
+        return hasPositions ? of(seed).withPositions(seed) : of(seed); }
+
+/** A third of the worlds have no faults. Only those have withdrawals, because one that no gateway sees is a ledger difference. */
+private Knobs withPositions(long seed) {
+final SplittableRandom random = new SplittableRandom(Long.reverse(seed));
+final WorldSettings settings = world.withPositions(VenueRules.random(random)).withFirstLevel(Math.max(FIRST_POSITION_LEVEL, world.firstLevel()));
+final boolean isCalm = random.nextInt(3) == 0 && !world.isUpgradable();
+final List<Action> script = Action.script(random, attackMs, busyShard(seed), Set.of(isCalm ? Action.Kind.FAILOVER_AT_CANCEL : Action.Kind.WITHDRAWAL));
+return new Knobs(settings, attackMs, isLossy && !isCalm, isCalm ? Set.of() : venueFaults, isCalm ? List.of() : faults, Broken.NOTHING, script, false); }
+
+/** The same world at one behaviour level, without an upgrade. */
+Knobs atLevel(int level) { return new Knobs(world.withFirstLevel(level), attackMs, isLossy, venueFaults, faults.stream().filter(fault -> !UPGRADES.contains(fault.kind())).toList(), broken, actions, level < Levels.NEWEST); }
+
+Knobs withActions(List<Action> newActions) { return new Knobs(world, attackMs, isLossy, venueFaults, faults, broken, newActions, isLevelFixed); }
 
     Knobs at(Exchange exchange) {
-        return new Knobs(world.at(exchange), attackMs, isLossy, venueFaults, faults, broken);
+        return new Knobs(world.at(exchange), attackMs, isLossy, venueFaults, faults, broken, actions, isLevelFixed);
     }
 
     /** The exchanges take turns by tens, because a seed's last digit selects faults. Older builds do not know every exchange. */
     Knobs atExchangeOf(long seed) {
-        return world.isUpgradable()
-                ? this
+        return world.isUpgradable() && !world.hasPositions() ? this
                 : at(VenueRegistry.EXCHANGES.get(Math.floorMod(seed / 10, VenueRegistry.EXCHANGES.size())));
     }
 
@@ -194,19 +202,19 @@ record Knobs(
     }
 
     Knobs withFaults(List<FaultEvent> newFaults) {
-        return new Knobs(world, attackMs, isLossy, venueFaults, newFaults, broken);
+        return new Knobs(world, attackMs, isLossy, venueFaults, newFaults, broken, actions, isLevelFixed);
     }
 
     Knobs withVenueFaults(Set<Fault> newVenueFaults) {
-        return new Knobs(world, attackMs, isLossy, newVenueFaults, faults, broken);
+        return new Knobs(world, attackMs, isLossy, newVenueFaults, faults, broken, actions, isLevelFixed);
     }
 
     Knobs withLossy(boolean newIsLossy) {
-        return new Knobs(world, attackMs, newIsLossy, venueFaults, faults, broken);
+        return new Knobs(world, attackMs, newIsLossy, venueFaults, faults, broken, actions, isLevelFixed);
     }
 
     Knobs withBroken(Broken newBroken) {
-        return new Knobs(world, attackMs, isLossy, venueFaults, faults, newBroken);
+        return new Knobs(world, attackMs, isLossy, venueFaults, faults, newBroken, actions, isLevelFixed);
     }
 
     Knobs withAttackMs(long newAttackMs) {
@@ -215,7 +223,6 @@ record Knobs(
                 newAttackMs,
                 isLossy,
                 venueFaults,
-                faults.stream().filter(fault -> fault.atMs() < newAttackMs).toList(),
-                broken);
+                faults.stream().filter(fault -> fault.atMs() < newAttackMs).toList(), broken, actions.stream().filter(action -> action.atMs() < newAttackMs).toList(), isLevelFixed);
     }
 }

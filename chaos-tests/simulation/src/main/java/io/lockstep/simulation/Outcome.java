@@ -1,5 +1,6 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.Violation;
 import java.util.List;
@@ -23,7 +24,7 @@ record Outcome(
         long leaderChanges,
         long virtualMs,
         Map<String, Long> faults,
-        Map<Mark, Long> marks,
+        Map<Mark, Long> marks, Map<Exemption, Long> exemptions,
         long hash) {
     boolean isGood() {
         return violations.isEmpty();
@@ -31,6 +32,6 @@ record Outcome(
 
     /** The kind of the first violation, without its numbers: whether two are the same. */
     String kind() {
-        return violations.isEmpty() ? "" : violations.getFirst().toString().replaceAll("[0-9]+|LS[-\\w]+", "#");
+        return violations.isEmpty() ? "" : violations.getFirst().toString().replaceAll("-?[0-9]+|LS[-\\w]+", "#");
     }
 }

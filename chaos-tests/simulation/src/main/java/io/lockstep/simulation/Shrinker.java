@@ -1,5 +1,7 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.positions.Action;
+import java.util.function.BiFunction;
 import io.lockstep.venue.faults.Fault;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -9,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Takes away what is not needed to go wrong: whole classes first, then halves of the faults, then each by itself. What is
+ * Takes away what is not needed to go wrong: whole classes first, then halves of the faults and actions, then each by itself. What is
  * left fails in the same way.
  */
 final class Shrinker {
@@ -38,8 +40,7 @@ final class Shrinker {
         tryOne(best.knobs().withVenueFaults(EnumSet.noneOf(Fault.class)));
         tryOne(best.knobs().withLossy(false));
         tryOne(best.knobs().withBroken(Knobs.Broken.NOTHING));
-        shrinkFaults();
-        shrinkVenueFaults();
+        shrinkList(Knobs::faults, Knobs::withFaults); shrinkKinds(); shrinkList(Knobs::actions, Knobs::withActions); shrinkVenueFaults();
         return best;
     }
 
@@ -47,14 +48,15 @@ final class Shrinker {
         return outcome;
     }
 
-    private void shrinkFaults() {
-        int size = best.knobs().faults().size();
+    private void shrinkKinds() { for (final Action.Kind kind : Action.Kind.values()) { tryOne(best.knobs().withActions(best.knobs().actions().stream().filter(action -> action.kind() != kind).toList())); } }
+
+private <T> void shrinkList(Function<Knobs, List<T>> list, BiFunction<Knobs, List<T>, Knobs> with) { int size = list.apply(best.knobs()).size();
         while (size > 0 && runs < runsMax) {
             boolean isLess = false;
-            for (int from = 0; from < best.knobs().faults().size() && runs < runsMax; ) {
-                final List<FaultEvent> fewer = new ArrayList<>(best.knobs().faults());
+            for (int from = 0; from < list.apply(best.knobs()).size() && runs < runsMax; ) {
+                final List<T> fewer = new ArrayList<>(list.apply(best.knobs()));
                 fewer.subList(from, Math.min(from + size, fewer.size())).clear();
-                if (tryOne(best.knobs().withFaults(fewer))) {
+                if (tryOne(with.apply(best.knobs(), fewer))) {
                     isLess = true;
                 } else {
                     from += size;
@@ -65,7 +67,7 @@ final class Shrinker {
     }
 
     private void shrinkVenueFaults() {
-        for (final Fault fault : Set.copyOf(best.knobs().venueFaults())) {
+        for (final Fault fault : List.copyOf(best.knobs().venueFaults())) {
             final Set<Fault> fewer = EnumSet.copyOf(best.knobs().venueFaults());
             fewer.remove(fault);
             tryOne(best.knobs().withVenueFaults(fewer));
@@ -85,7 +87,7 @@ final class Shrinker {
         }
         best = candidate;
         outcome = its;
-        progress.accept("shrunk to " + less.faults().size() + " faults and "
+        progress.accept("shrunk to " + less.actions().size() + " actions, " + less.faults().size() + " faults and "
                 + less.venueFaults().size() + " of the venue");
         return true;
     }

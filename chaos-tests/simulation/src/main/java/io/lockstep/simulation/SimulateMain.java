@@ -1,5 +1,6 @@
 package io.lockstep.simulation;
 
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
@@ -94,7 +95,10 @@ public final class SimulateMain implements Callable<Integer> {
                     "The exchange whose sessions and protocol run: ${COMPLETION-CANDIDATES} (default: all, ten seeds in turn).")
     private @Nullable String venue;
 
-    @Option(names = "--keep-going", description = "Continue after a failure.")
+    @Option(names = "--level", paramLabel = "N", description = "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
+private @Nullable Integer level;
+
+@Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
     @Option(
@@ -152,7 +156,8 @@ public final class SimulateMain implements Callable<Integer> {
         if (isOfCheckers) {
             return checkers();
         }
-        hasPositions |= hasBackstops;
+        hasPositions |= hasBackstops; final int lowest = hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST;
+if (level != null && (level < lowest || level > Levels.NEWEST)) { throw new ParameterException(spec.commandLine(), "--level must be " + lowest + " to " + Levels.NEWEST + ", but is " + level); }
         final Totals totals = new Totals(hasPositions);
         if (trace != null) {
             replay(trace, totals);
@@ -194,7 +199,7 @@ public final class SimulateMain implements Callable<Integer> {
     }
 
     private Knobs knobs(long ofSeed, boolean isPositionWorld) {
-        final Knobs knobs = Knobs.of(ofSeed, isPositionWorld);
+        final Knobs drawn = Knobs.of(ofSeed, isPositionWorld); final Knobs knobs = level == null ? drawn : drawn.atLevel(level);
         return venue == null ? knobs.atExchangeOf(ofSeed) : knobs.at(VenueRegistry.named(venue));
     }
 
@@ -228,7 +233,7 @@ public final class SimulateMain implements Callable<Integer> {
         }
         final long first = selectedSeeds().findFirst().orElseThrow();
         final Campaign campaign = new Campaign(threads, each -> knobs(each, hasPositions));
-        if (!hasPositions && most > 1) {
+        if (!hasPositions && most > 1 && (level == null || level == Levels.NEWEST)) {
             campaign.addPositionWorlds(each -> knobs(each, true), outcome -> {
                 totals.addPositionWorld(outcome);
                 printFailure(totals, outcome);
@@ -290,7 +295,7 @@ public final class SimulateMain implements Callable<Integer> {
         }
         System.err.println(
                 "to reproduce: ./lockstep simulate --seed " + failed.seed() + (isPositionWorld ? " --positions" : "")
-                        + (venue == null ? "" : " --venue " + venue) + ", or the trace above with --trace FILE");
+                        + (venue == null ? "" : " --venue " + venue) + (level == null ? "" : " --level " + level) + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {
@@ -300,7 +305,7 @@ public final class SimulateMain implements Callable<Integer> {
         } else {
             totals.faults().forEach((fault, times) -> out.printf("%,12d %s%n", times, fault));
             totals.marks().forEach((mark, times) -> out.printf("%,12d seen %s%n", times, mark));
-            out.println("never seen: " + totals.unseen());
+            totals.exemptions().forEach((cause, times) -> out.printf("%,12d exempt %s%n", times, cause.text())); out.println("never seen: " + totals.unseen());
             out.println(totals.text());
             totals.failed()
                     .forEach(outcome -> outcome.violations().stream()

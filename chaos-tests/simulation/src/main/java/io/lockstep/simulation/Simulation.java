@@ -1,5 +1,8 @@
 package io.lockstep.simulation;
 
+import java.util.EnumMap;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.positions.Users;
 import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
@@ -44,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation implements ClusterObserver {
     private static final int MOST_VIOLATIONS = 20;
-    private static final int QUARANTINE_DIGIT = 8;
+    
     private static final long CAUGHT_UP_WITHIN_NS = 120 * VirtualTime.SECOND;
 
     private final long seed;
@@ -60,7 +63,7 @@ final class Simulation implements ClusterObserver {
     private final Set<Checker> checkers;
     private final CommittedOrders committed = new CommittedOrders(ModelledGateway.CELL);
     private final DoubtEvidence doubts = new DoubtEvidence();
-    private final World world;
+    private final World world; private final SplittableRandom random; private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     private final Nemesis nemesis;
     private final @Nullable PositionTrading positions;
     private final @Nullable Story story;
@@ -82,17 +85,18 @@ final class Simulation implements ClusterObserver {
         this.directory = directory;
         this.checkers = checkers;
         this.story = story;
-        // The model knows only the newest behaviour, and no portfolios.
-        final boolean isManual = Knobs.isManual(seed);
-        final boolean isModelled =
-                !knobs.world().isUpgradable() && (isManual || !knobs.world().hasPositions());
+        // The model knows only the newest behaviour, and no exits.
+ final boolean isModelled = !knobs.world().isUpgradable() && !knobs.world().hasPositions();
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
-        final SplittableRandom random = new SplittableRandom(~seed);
+        random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
         nemesis = new Nemesis(
                 world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), this::tell);
-        positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split(), isManual) : null;
-    }
+        positions = knobs.world().hasPositions() ? newPositions() : null; }
+
+private PositionTrading newPositions() {
+if (Knobs.hasBackstops(seed) && seed % 2 != 0) { world.hedge(); }
+return new PositionTrading(world, this, new Users(world, this, knobs.actions(), Knobs.busyShard(seed), random.split()), knobs.isLevelFixed()); }
 
     Outcome run() throws IOException {
         try (world) {
@@ -100,12 +104,12 @@ final class Simulation implements ClusterObserver {
                 if (!RecoverySimulation.CHECKERS.containsAll(checkers)) {
                     live();
                 }
-                if (violations.isEmpty() && positions == null && checkers.contains(Checker.BUDGET)) {
+                final boolean hasMoreWorlds = positions == null && !knobs.isLevelFixed();
+if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) {
                     new FirmSimulation(seed, this).run();
                 }
                 if (violations.isEmpty()
-                        && positions == null
-                        && Knobs.hasRecovery(seed)
+                        && hasMoreWorlds && Knobs.hasRecovery(seed)
                         && !Collections.disjoint(checkers, RecoverySimulation.CHECKERS)) {
                     new RecoverySimulation(seed, knobs.world().exchange(), directory.resolve("recovery"), this).run();
                 }
@@ -120,16 +124,14 @@ final class Simulation implements ClusterObserver {
 
     private void live() throws IOException {
         final boolean hasBackstops = positions != null && Knobs.hasBackstops(seed);
-        if (hasBackstops && seed % 2 != 0) {
-            world.hedge();
-        }
-        world.start();
+        
+        world.start(); if (positions != null) { onAction(knobs.world().exchange().name() + ", level " + knobs.world().firstLevel() + ", " + knobs.world().rules() + (hasBackstops ? ", backstops" : "") + (world.market().isHedged() ? ", hedge mode" : "")); }
         if (hasBackstops) {
-            world.useBackstops(new SplittableRandom(seed).nextLong(200, 3_000));
+            world.useBackstops(new SplittableRandom(seed).nextLong(200, 10_000));
         }
         isRunning = true;
         if (positions != null) {
-            positions.start(Math.floorMod(seed, 10) == QUARANTINE_DIGIT);
+            positions.start(random.split());
         }
         nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {
@@ -142,7 +144,7 @@ final class Simulation implements ClusterObserver {
             if (positions == null) {
                 world.operator().poll(knobs.world().tickNs());
             } else {
-                positions.poll(knobs.world().tickNs());
+                positions.poll();
             }
             world.tick();
             world.checkAcknowledged(sources, this);
@@ -158,7 +160,7 @@ final class Simulation implements ClusterObserver {
         world.venue().setFaults(false);
         world.cluster().setLossy(false);
         if (positions != null) {
-            positions.drill();
+            positions.drill(random.split());
 
             checkAll();
             return;
@@ -240,8 +242,7 @@ final class Simulation implements ClusterObserver {
         committed.onOutput(buffer, offset);
         doubts.onOutput(buffer, offset);
         if (positions == null) {
-            haltWatch.onOutput(buffer, offset); // position worlds have RestrictionWatch
-        }
+            haltWatch.onOutput(buffer, offset); } else { positions.onOutput(buffer, offset, length); }
         sources.onOutput(buffer, offset);
         onceWatch.onOutput(
                 sources.isAgain()
@@ -273,7 +274,7 @@ final class Simulation implements ClusterObserver {
         if (checkers.contains(checker) && violations.size() < MOST_VIOLATIONS) {
             final Violation violation = new Violation(checker, what);
             tell("VIOLATION " + violation);
-            violations.add(violation);
+            violations.add(violation); if (story != null) { story.end(); }
         }
     }
 
@@ -287,7 +288,11 @@ final class Simulation implements ClusterObserver {
         }
     }
 
-    private boolean isAnyOnTheWay() {
+    @Override public void onExemption(Exemption exemption) { exemptions.merge(exemption, 1L, Long::sum); }
+
+@Override public void onAction(String description) { if (story != null) { story.onAction(nowMs(), description); } }
+
+private boolean isAnyOnTheWay() {
         final SyntheticOrders orders = world.engine().orders();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             final OrderState state = order.attempt().state();
@@ -319,7 +324,7 @@ final class Simulation implements ClusterObserver {
                 world.cluster().leaderChanges(),
                 nowMs(),
                 faults,
-                marks,
+                marks, exemptions,
                 world.cluster().agreed().lastHash());
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.simulation;
 
+import io.lockstep.codecs.log.TradeDecoder;
+import java.util.ArrayList;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -31,11 +33,18 @@ final class Story {
     private final Deque<String> lines = new ArrayDeque<>();
     private final Map<String, String> last = new HashMap<>();
 
-    Story(int linesMax) {
+    private final List<String> actions = new ArrayList<>(); private boolean isEnded;
+
+Story(int linesMax) {
         this.linesMax = linesMax;
     }
 
-    void say(long ms, String what) {
+    /** Later events are left out, so that the last lines lead to the first violation. */
+void end() { isEnded = true; }
+
+void onAction(long ms, String what) { if (!isEnded) { say(ms, what); actions.add(lines.getLast()); } }
+
+void say(long ms, String what) { if (isEnded) { return; }
         lines.addLast(String.format("%,10d ms  %s", ms, what));
         if (lines.size() > linesMax) {
             lines.removeFirst();
@@ -48,7 +57,7 @@ final class Story {
                 final int template =
                         new MessageHeaderDecoder().wrap(entry.bytes(), 0).templateId();
                 final boolean isMarket =
-                        template == BestQuoteDecoder.TEMPLATE_ID || template == MarkPriceDecoder.TEMPLATE_ID;
+                        template == BestQuoteDecoder.TEMPLATE_ID || template == TradeDecoder.TEMPLATE_ID || template == MarkPriceDecoder.TEMPLATE_ID;
                 if (!isMarket) {
                     final LogLine line = new InputText(new Names(state))
                             .of(entry.bytes(), 0, entry.bytes().capacity());
@@ -86,6 +95,6 @@ final class Story {
     }
 
     List<String> lines() {
-        return List.copyOf(lines);
+        final List<String> all = new ArrayList<>(lines); if (!actions.isEmpty()) { all.add("all actions:"); all.addAll(actions); } return all;
     }
 }

@@ -1,5 +1,9 @@
 package io.lockstep.simulation;
 
+import io.lockstep.statemachine.engine.Levels;
+import java.util.Objects;
+import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.world.TradedWorld;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -17,7 +21,8 @@ import java.util.Set;
 /**
  * What was decided about a world, as JSON: the seed says how the world is made and where its smaller chances come from; what
  * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, attackMs, isLossy, broken, venueFaults} (their
- * words), {@code faults} (each {@code atMs, kind, target, forMs}).
+ * words), {@code faults} (each {@code atMs, kind, target, forMs}), {@code level, isLevelFixed} and {@code actions} (each
+ * {@code "atMs kind shard seed"}).
  */
 record Trace(long seed, Knobs knobs) {
     String json() throws IOException {
@@ -30,7 +35,8 @@ record Trace(long seed, Knobs knobs) {
             json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
-            json.writeArrayFieldStart("venueFaults");
+            json.writeNumberField("level", knobs.world().firstLevel()); json.writeBooleanField("isLevelFixed", knobs.isLevelFixed());
+json.writeArrayFieldStart("actions"); for (final Action action : knobs.actions()) { json.writeString(action.atMs() + " " + action.kind() + " " + action.shardId() + " " + action.seed()); } json.writeEndArray(); json.writeArrayFieldStart("venueFaults");
             for (final Fault fault : knobs.venueFaults()) {
                 json.writeString(fault.word());
             }
@@ -61,7 +67,7 @@ record Trace(long seed, Knobs knobs) {
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
             Set<Fault> venueFaults = EnumSet.noneOf(Fault.class);
-            List<FaultEvent> faults = List.of();
+            List<FaultEvent> faults = List.of(); List<Action> actions = null; int level = 0; boolean isLevelFixed = false;
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = json.currentName();
                 json.nextToken();
@@ -73,19 +79,11 @@ record Trace(long seed, Knobs knobs) {
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
                     case "venueFaults" -> venueFaults = venueFaults(json);
-                    case "faults" -> faults = faults(json);
+                    case "faults" -> faults = faults(json); case "actions" -> actions = actions(json); case "level" -> level = json.getIntValue(); case "isLevelFixed" -> isLevelFixed = json.getBooleanValue();
                     default -> throw new IOException("unknown field " + name);
                 }
             }
-            return new Trace(
-                    seed,
-                    new Knobs(
-                            Knobs.of(seed, hasPositions).world().at(exchange),
-                            attackMs,
-                            isLossy,
-                            venueFaults,
-                            faults,
-                            broken));
+            require(level >= 0 && level <= Levels.NEWEST, "unknown level " + level); final Knobs drawn = Knobs.of(seed, hasPositions).at(exchange); return new Trace(seed, new Knobs(level == 0 ? drawn.world() : drawn.world().withFirstLevel(level), attackMs, isLossy, venueFaults, faults, broken, Objects.requireNonNullElse(actions, drawn.actions()), isLevelFixed));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid trace file: " + e.getMessage(), e);
         }
@@ -132,4 +130,10 @@ record Trace(long seed, Knobs knobs) {
         }
         return faults;
     }
+
+private static List<Action> actions(JsonParser json) throws IOException { final List<Action> actions = new ArrayList<>();
+while (json.nextToken() != JsonToken.END_ARRAY) { final String text = String.valueOf(json.getText()); final String[] words = text.split(" ", -1);
+require(words.length == 4, "an action has a time, kind, shard and seed, but is " + text);
+final int shardId = Integer.parseInt(words[2]); require(shardId >= 0 && shardId < TradedWorld.SHARDS, "unknown shard " + shardId);
+actions.add(new Action(Long.parseLong(words[0]), Action.Kind.valueOf(words[1]), shardId, Integer.parseInt(words[3]))); } return actions; }
 }

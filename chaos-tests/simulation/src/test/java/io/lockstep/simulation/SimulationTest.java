@@ -228,7 +228,7 @@ final class SimulationTest {
 
     private static Outcome outcome(Checker checker) {
         return new Outcome(
-                1, List.of(new Violation(checker, "what it is")), 0, 0, 0, 0, 0, 1_000_000, Map.of(), Map.of(), 0);
+                1, List.of(new Violation(checker, "what it is")), 0, 0, 0, 0, 0, 1_000_000, Map.of(), Map.of(), Map.of(), 0);
     }
 
     @Test
@@ -272,7 +272,7 @@ final class SimulationTest {
     @Test
     void shouldKnowWhatItNeverSaw() {
         final Totals totals = new Totals(false);
-        totals.add(new Outcome(1, List.of(), 0, 0, 0, 0, 0, 0, Map.of(), Map.of(Mark.TAIL_CUT, 1L), 0));
+        totals.add(new Outcome(1, List.of(), 0, 0, 0, 0, 0, 0, Map.of(), Map.of(Mark.TAIL_CUT, 1L), Map.of(), 0));
         assertThat(Set.copyOf(totals.unseen())).isEqualTo(EnumSet.complementOf(EnumSet.of(Mark.TAIL_CUT)));
     }
 
@@ -287,10 +287,10 @@ final class SimulationTest {
                 .setOut(new PrintWriter(direct))
                 .execute("--positions", "--seed", "6", "--seeds", "2");
         assertThat(selected.toString()).isEqualTo(direct.toString()).contains("2 seeds");
-        // MEMBER_SET_BACK is also the name of a fault, which other lines count.
+        
         assertThat(selected.toString().lines().filter(line -> line.startsWith("never seen")))
                 .singleElement()
                 .asString()
-                .doesNotContain(Mark.MEMBER_SET_BACK.name(), Mark.FIRM_LIMIT_NEARLY_USED.name());
+                .doesNotContain(Mark.NUMBER_TAKEN.name(), Mark.FIRM_LIMIT_NEARLY_USED.name());
     }
 }

@@ -1,110 +1,140 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.codecs.log.Algorithm;
-import io.lockstep.codecs.log.ListKind;
-import io.lockstep.codecs.log.OrderType;
-import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.SubmitOrdersEncoder;
-import io.lockstep.codecs.log.TimeInForce;
-import io.lockstep.codecs.log.TriggerBy;
-import io.lockstep.simulation.world.TradedWorld;
-import io.lockstep.simulation.world.Voice;
-import io.lockstep.simulation.world.World;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import java.util.List;
+import io.lockstep.commands.AssignPosition;
+import io.lockstep.commands.CancelOrder;
+import io.lockstep.simulation.stops.UserView;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.commands.SetStop;
+import io.lockstep.commands.AmendOrder;
+import io.lockstep.commands.PlaceOrder;
+import io.lockstep.commands.CloseTrade;
 import java.util.SplittableRandom;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.simulation.world.World;
+import java.util.Optional;
+import io.lockstep.simulation.world.TradedWorld;
+/** The operator's commands on one shard's orders and positions. Most options are left at their defaults. */
+record ManualOrders(World world, Console console, int shardId, SplittableRandom random) {
+    void market() { place(random.nextInt(4) == 0 ? -entrySide() : entrySide(), lots(), ""); }
 
-/** The operator's orders: brackets, stops for an existing position, plain orders and closes. */
-final class ManualOrders {
-    private final World world;
-    private final Voice desk;
-    private final SplittableRandom random;
-
-    ManualOrders(World world, SplittableRandom random) {
-        this.world = world;
-        this.random = random;
-        desk = world.desk();
+    void limit() {
+        final int side = random.nextBoolean() ? 1 : -1;
+        place(side, lots(), " price=" + away(-side) + oneIn(5, " reduceOnly") + oneIn(8, " expiresAfter=3s"));
     }
 
-    void submit() {
-        final int shardId = random.nextInt(TradedWorld.SHARDS);
-        final long lots = (TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1) * random.nextLong(50, 400);
-        switch (random.nextInt(8)) {
-            case 0 -> close(shardId);
-            case 1, 2 -> protect(shardId);
-            case 3 -> single(shardId, lots, OrderType.MARKET, false);
-            case 4 -> single(shardId, -lots, OrderType.LIMIT, false);
-            default -> bracket(shardId, lots);
-        }
+    void bracket() {
+        final int side = entrySide();
+        place(side, lots(), entryPrice(side) + " bracketTakeProfit=" + away(side) + " bracketStop=" + away(-side) + trigger());
     }
 
-    /** Sends the order of the {@code close} command. */
-    void close(int shardId) {
-        final long lots = world.engine().shards().get(shardId).position().lots();
-        if (lots != 0) {
-            single(shardId, -lots, OrderType.MARKET, true);
-        }
+    void oto() {
+        final int side = entrySide();
+        final long stop = awayTicks(-side);
+        place(side, 2 * lots(), entryPrice(side) + " otoStop=" + TradedWorld.price(stop) + oneIn(5, " otoPrice=" + limitOf(-side, stop)) + trigger());
     }
 
-    private void protect(int shardId) {
-        final long lots = new Owner(shardId, SyntheticOrder.NO_STRATEGY).lots(world.engine());
-        if (lots == 0) {
-            return;
-        }
-        if (random.nextBoolean()) {
-            final int oversize = random.nextInt(4) == 0 ? 2 : 1;
-            single(
-                    shardId,
-                    -lots * oversize,
-                    random.nextBoolean() ? OrderType.STOP_MARKET : OrderType.TRAILING_STOP,
-                    true);
-            return;
-        }
-        final SubmitOrdersEncoder message = desk.begin(new SubmitOrdersEncoder());
-        final var legs = message.listKind(ListKind.OCO).legsCount(2);
-        add(legs, shardId, -lots, OrderType.LIMIT, true);
-        add(legs, shardId, -lots, OrderType.STOP_MARKET, true);
-        desk.say(message);
+    void oco() {
+        final int side = exitSide();
+        exit(side, " price=" + away(-side) + " ocoStop=" + away(side));
     }
 
-    private void bracket(int shardId, long lots) {
-        final SubmitOrdersEncoder message = desk.begin(new SubmitOrdersEncoder());
-        final var legs = message.listKind(ListKind.BRACKET).legsCount(3);
-        add(legs, shardId, lots, random.nextInt(4) == 0 ? OrderType.LIMIT : OrderType.MARKET, false);
-        add(legs, shardId, -lots, OrderType.LIMIT, true);
-        add(legs, shardId, -lots, OrderType.STOP_MARKET, true);
-        desk.say(message);
+    void stop(boolean hasLimit) {
+        final int side = exitSide();
+        final long stop = awayTicks(side);
+        exit(side, " stop=" + TradedWorld.price(stop) + (hasLimit ? " price=" + limitOf(side, stop) : "") + oneIn(12, " expiresAfter=5s"));
     }
 
-    private void single(int shardId, long lots, OrderType type, boolean isReduceOnly) {
-        final SubmitOrdersEncoder message = desk.begin(new SubmitOrdersEncoder());
-        add(message.listKind(ListKind.SINGLE).legsCount(1), shardId, lots, type, isReduceOnly);
-        desk.say(message);
+    void trailingStop() { exit(exitSide(), " trailingDistance=0." + random.nextInt(1, 10) + "%"); }
+
+    void takeProfit() {
+        final int side = exitSide();
+        exit(side, " takeProfit=" + away(-side));
     }
 
-    /** @param lots negative for a sale */
-    private void add(
-            SubmitOrdersEncoder.LegsEncoder legs, int shardId, long lots, OrderType type, boolean isReduceOnly) {
-        final long ticks = world.market().bidTicks(shardId);
-        final long distance = Long.signum(lots) * random.nextLong(ticks / 1_000, ticks / 100);
-        legs.next()
-                .shardId(shardId)
-                .side(lots > 0 ? Side.BUY : Side.SELL)
-                .orderType(type)
-                .timeInForce(type == OrderType.MARKET ? TimeInForce.IOC : TimeInForce.GTC)
-                .triggerBy(TriggerBy.QUOTE)
-                .algorithm(Algorithm.NONE)
-                .retries(0)
-                .slices(0)
-                .priceTicks(type == OrderType.LIMIT ? ticks - distance : 0)
-                .quantityLots(Math.abs(lots))
-                .triggerTicks(type == OrderType.STOP_MARKET ? ticks + distance : 0)
-                .trailingPpm(type == OrderType.TRAILING_STOP ? 5_000 : 0)
-                .displayLots(0)
-                .durationNs(0)
-                .expiresNs(0)
-                .target(0)
-                .flags()
-                .clear()
-                .reduceOnly(isReduceOnly);
+    void setStop() {
+        final int owner = holder();
+        console.send(SetStop.class, trade(owner) + " price=" + away(held(owner) < 0 ? 1 : -1));
     }
+
+    void closeTrade() {
+        final List<String> parts = List.of("", " quantity=50%", " quantity=33%", " quantity=" + TradedWorld.quantity(lots()));
+        console.send(CloseTrade.class, trade(holder()) + parts.get(random.nextInt(parts.size())) + oneIn(4, " force"));
+    }
+
+    void assign() {
+        final int receiver = random.nextInt(4) == 0 ? SyntheticOrder.NO_STRATEGY : random.nextInt(Traders.COUNT);
+        console.send(AssignPosition.class, "shard=" + shardId + " from=" + name(holder()) + " to=" + name(receiver) + oneIn(3, " quantity=" + TradedWorld.quantity(lots())));
+    }
+
+    void cancel() { anyOrder().ifPresent(order -> console.send(CancelOrder.class, "order=" + order.orderId())); }
+
+    void amend() {
+        anyOrder().ifPresent(order -> console.send(AmendOrder.class, "order=" + order.orderId()
+            + (order.terms().type().isStop() && random.nextBoolean() ? " trigger=" + away(order.side().sign()) : " quantity=" + TradedWorld.quantity(lots()))));
+    }
+
+    private Optional<SyntheticOrder> anyOrder() {
+        final List<SyntheticOrder> open = Owner.openOrders(world.engine()).stream().filter(order -> order.shard().shardId() == shardId).toList();
+        return open.isEmpty() ? Optional.empty() : Optional.of(open.get(random.nextInt(open.size())));
+    }
+
+    /** Usually for exactly the position. Another quantity gives a partial stop, a stop entry, a reversal or a stop for the wallet. */
+    private void exit(int side, String prices) {
+        final long other = lots();
+        final long held = inSteps(-side * held(SyntheticOrder.NO_STRATEGY));
+        place(side, random.nextInt(4) > 0 && held > 0 ? held : other, prices + oneIn(3, " reduceOnly") + trigger());
+    }
+
+    private void place(int side, long lots, String options) {
+        console.send(PlaceOrder.class, "shard=" + shardId + " side=" + (side > 0 ? "BUY" : "SELL") + " quantity=" + TradedWorld.quantity(lots) + options);
+    }
+
+    private int entrySide() { return random.nextBoolean() || TradedWorld.isSpot(shardId) ? 1 : -1; }
+
+    private int exitSide() {
+        final int any = random.nextInt(6) == 0 ? 1 : -entrySide();
+        final long held = held(SyntheticOrder.NO_STRATEGY);
+        return random.nextInt(8) == 0 || held == 0 ? any : -Long.signum(held);
+    }
+
+    /** Half of the entries rest near the quote, where they fill in parts. */
+    private String entryPrice(int side) {
+        return oneIn(2, " price=" + TradedWorld.price(bid() + side * random.nextLong(-bid() / 10_000, bid() / 10_000)));
+    }
+
+    private String trigger() { return oneIn(3, random.nextInt(3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE"); }
+
+    /** Sometimes just above the venue's minimum value. */
+    long lots() {
+        final long minimum = TradedWorld.MIN_NOTIONAL_UNITS / TradedWorld.valueUnits(bid(), 1) + world.settings().rules().stepLots();
+        final long usual = random.nextLong(50, 400);
+        return inSteps(random.nextInt(8) == 0 ? minimum : usual);
+    }
+
+    private long inSteps(long lots) { return lots - lots % world.settings().rules().stepLots(); }
+
+    private String limitOf(int side, long stopTicks) { return TradedWorld.price(stopTicks + side * random.nextLong(stopTicks / 2_000)); }
+
+    private String away(int direction) { return TradedWorld.price(awayTicks(direction)); }
+
+    private long awayTicks(int direction) { return bid() + direction * bid() * random.nextLong(1_000, 10_000) / 1_000_000; }
+
+    private long bid() { return world.market().bidTicks(shardId); }
+
+    private String oneIn(int times, String option) { return random.nextInt(times) == 0 ? option : ""; }
+
+    private String trade(int owner) { return "shard=" + shardId + (owner == SyntheticOrder.NO_STRATEGY ? "" : " owner=" + owner); }
+
+    private static String name(int owner) { return owner == SyntheticOrder.NO_STRATEGY ? OwnedPosition.UNASSIGNED : Integer.toString(owner); }
+
+    private int holder() {
+        final List<UserView.Position> open = positions();
+        final int index = random.nextInt(open.size() + 1);
+        return index == open.size() ? SyntheticOrder.NO_STRATEGY : open.get(index).owner();
+    }
+
+    private long held(int owner) { return positions().stream().filter(each -> each.owner() == owner).mapToLong(UserView.Position::lots).sum(); }
+
+    private List<UserView.Position> positions() { return new ApiView(world.engine()).positions(shardId); }
 }

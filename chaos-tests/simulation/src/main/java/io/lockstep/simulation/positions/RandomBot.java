@@ -15,14 +15,14 @@ import java.util.SplittableRandom;
 /** A bot whose decisions are sometimes late, repeated, or sent under its previous lease. Each message has a unique checkpoint. */
 final class RandomBot {
     private final World world;
-    private final SplittableRandom random;
+    
     private final UnsequencedClient client;
     private long position;
     private long messages;
 
-    RandomBot(World world, SplittableRandom random) {
+    RandomBot(World world) {
         this.world = world;
-        this.random = random;
+        
         client = new UnsequencedClient(world.cluster());
     }
 
@@ -30,55 +30,53 @@ final class RandomBot {
         client.poll();
     }
 
-    void act() {
+    /** Returns a description. */
+String act(int shardId, SplittableRandom random) {
         final BotStrategy bot = BotStrategy.of(world.engine().strategies().find(Traders.BOT));
         if (bot == null) {
-            return;
-        }
+            return "the bot is undefined"; }
         final BotLease lease = bot.lease();
         if (lease.isOnline()) {
-            decide(lease);
-        } else {
+            return decide(lease, shardId, random); }
             client.say(client.begin(new BotClaimEncoder())
                     .strategyId(Traders.BOT)
                     .writerId(lease.epoch() + 1)
-                    .previousEpoch(lease.epoch()));
-        }
+                    .previousEpoch(lease.epoch())); return "the bot claims its lease";
     }
 
-    private void decide(BotLease lease) {
+    private String decide(BotLease lease, int shardId, SplittableRandom random) {
         final long nowNs = world.time().nowNs();
-        position = rarely() ? position : nowNs;
+        position = rarely(random) ? position : nowNs;
         final BotDecisionEncoder decision = client.begin(new BotDecisionEncoder())
                 .strategyId(Traders.BOT)
-                .epoch(lease.epoch() - (rarely() ? 1 : 0))
+                .epoch(lease.epoch() - (rarely(random) ? 1 : 0))
                 .sequence(lease.sequence() + 1)
                 .position(position)
-                .eventTimeNs(nowNs - (rarely() ? 3_600 * VirtualTime.SECOND : 0))
+                .eventTimeNs(nowNs - (rarely(random) ? 3_600 * VirtualTime.SECOND : 0))
                 .checkpointBytes(Long.BYTES)
-                .end(rarely() ? DecisionEnd.RELEASE : DecisionEnd.COMMIT);
-        final int shardId = random.nextInt(TradedWorld.SHARDS);
+                .end(rarely(random) ? DecisionEnd.RELEASE : DecisionEnd.COMMIT);
+        
         final int side = TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1;
         final long ticks = world.market().bidTicks(shardId);
-        final var intents = decision.intentsCount(2);
+        final long lots = side * random.nextLong(100, 600); final long stopTicks = ticks - side * random.nextLong(ticks / 1_000, ticks / 100); final var intents = decision.intentsCount(2);
         intents.next()
                 .kind(IntentKind.TARGET_LOTS)
                 .shardId(shardId)
-                .value(side * random.nextLong(100, 600))
+                .value(lots)
                 .priceTicks(0)
                 .key(0);
         intents.next()
                 .kind(IntentKind.STOP_LOSS)
                 .shardId(shardId)
-                .value(ticks - side * random.nextLong(ticks / 1_000, ticks / 100))
+                .value(stopTicks)
                 .priceTicks(0)
                 .key(0);
         decision.reasonsCount(0);
         decision.checkpointCount(1).next().word(++messages);
-        client.say(decision);
+        client.say(decision); return "the bot targets " + TradedWorld.quantity(lots) + " on shard " + shardId + ", stop " + TradedWorld.price(stopTicks);
     }
 
-    private boolean rarely() {
+    private static boolean rarely(SplittableRandom random) {
         return random.nextInt(8) == 0;
     }
 }

@@ -1,11 +1,7 @@
 package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.AdjustmentRequestedEncoder;
-import io.lockstep.codecs.log.AmendOrderEncoder;
 import io.lockstep.codecs.log.BotDeploymentChangedEncoder;
-import io.lockstep.codecs.log.CancelAllEncoder;
-import io.lockstep.codecs.log.CancelEntriesEncoder;
-import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
 import io.lockstep.codecs.log.CorrectionRequestedEncoder;
@@ -22,67 +18,43 @@ import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
-import io.lockstep.codecs.log.PositionAssignedEncoder;
 import io.lockstep.codecs.log.PositionSide;
 import io.lockstep.codecs.log.PositionsQueryEncoder;
 import io.lockstep.codecs.log.ReportingAssetSetEncoder;
-import io.lockstep.codecs.log.RiskLimit;
-import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.ShardMarginSetEncoder;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
-import io.lockstep.codecs.log.StrategyAction;
-import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.ToleranceSetEncoder;
-import io.lockstep.codecs.log.TradeCloseRequestedEncoder;
-import io.lockstep.codecs.log.TradeStopSetEncoder;
-import io.lockstep.codecs.log.TradingState;
-import io.lockstep.codecs.log.TradingStateSetEncoder;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.Voice;
 import io.lockstep.simulation.world.World;
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
-import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
-import io.lockstep.statemachine.engine.protection.Protection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Every input that an operator can send, with random arguments. A test compares this table with the schema. */
+/** The inputs of administration: definitions, margin terms, ledger corrections and queries, with arguments that may be invalid. */
 final class RandomCommands {
-    private static final Set<Integer> MODELLED = Set.of(
-            CancelOrderEncoder.TEMPLATE_ID,
-            AmendOrderEncoder.TEMPLATE_ID,
-            TradingStateSetEncoder.TEMPLATE_ID,
-            RiskLimitsSetEncoder.TEMPLATE_ID,
-            ChangeDecidedEncoder.TEMPLATE_ID);
+    
 
     private final List<Runnable> commands = new ArrayList<>();
-    private final List<Runnable> modelled = new ArrayList<>();
+    
     private final World world;
     private final Voice desk;
     private final SplittableRandom random;
 
-    RandomCommands(World world, Traders traders, ManualOrders orders, SplittableRandom random) {
+    RandomCommands(World world, Traders traders,  SplittableRandom random) {
         this.world = world;
         this.random = random;
         desk = world.desk();
-        commands.addAll(
-                List.of(traders::defineTickStrategies, traders::definePortfolios, traders::reseed, orders::submit));
-        add(4, new StrategyCommandEncoder(), m -> m.strategyId(strategy()).action(oneOf(StrategyAction.values())));
-        commands.add(new RandomSignals(world, random)::send);
-        addOrderCommands();
+        commands.addAll(List.of(traders::defineTickStrategies, traders::definePortfolios, () -> traders.reseed(random)));
         addRiskCommands();
         addLedgerCommands();
         addDefinitions();
@@ -93,50 +65,11 @@ final class RandomCommands {
         commands.get(random.nextInt(commands.size())).run();
     }
 
-    /** Sends a command that the independent model can follow. */
-    void actForModel() {
-        modelled.get(random.nextInt(modelled.size())).run();
-    }
-
-    private void addOrderCommands() {
-        add(2, new CancelOrderEncoder(), m -> m.orderId(order()));
-        add(2, new AmendOrderEncoder(), m -> m.orderId(order()).quantityLots(random.nextLong(50, 400)));
-        add(
-                1,
-                new PositionAssignedEncoder(),
-                m -> m.shardId(shard())
-                        .fromStrategyId(SyntheticOrder.NO_STRATEGY)
-                        .toStrategyId(strategy()));
-        add(6, new TradeStopSetEncoder(), m -> {
-            final Owner owner = holder();
-            final Shard shard = world.engine().shards().get(owner.shardId());
-            final long step = shard.instrument().priceStepTicks();
-            final long ppm = Money.PPM - Long.signum(owner.lots(world.engine())) * random.nextLong(-500, 5_000);
-            m.shardId(owner.shardId())
-                    .strategyId(owner.strategyId())
-                    .stopTicks(shard.book().bidTicks() * ppm / Money.PPM / step * step);
-        });
-        add(6, new TradeCloseRequestedEncoder(), m -> {
-            final Owner owner = holder();
-            final long ppm = random.nextInt(4) * Money.PPM / 3;
-            m.shardId(owner.shardId())
-                    .strategyId(owner.strategyId())
-                    .fractionPpm(ppm)
-                    .quantityLots(ppm == 0 ? random.nextLong(50, 400) : 0);
-        });
-        add(2, new CancelEntriesEncoder(), m -> m.scopeId(scope(m::scopeKind)));
-        add(1, new CancelAllEncoder(), m -> m.scopeId(scope(m::scopeKind)));
-    }
-
     private void addRiskCommands() {
         final RandomLimits limits = new RandomLimits(random);
-        add(3, new TradingStateSetEncoder(), m -> m.scopeId(scope(m::scopeKind)).state(oneOf(TradingState.values())));
-        add(3, new TradingStateSetEncoder(), m -> m.scopeId(scope(m::scopeKind)).state(TradingState.ACTIVE));
+        
         add(2, new RiskLimitsSetEncoder(), m -> limits.fill(m.shardId(shard())));
-        add(12, new RiskLimitSetEncoder(), m -> {
-            final RiskLimit limit = oneOf(RiskLimit.values());
-            m.scopeId(scope(m::scopeKind)).limitKind(limit).value(limits.value(limit));
-        });
+        
         add(1, new ChangeDecidedEncoder(), m -> m.changeId(random.nextLong(1, 5)));
         add(
                 1,
@@ -196,7 +129,7 @@ final class RandomCommands {
                 1,
                 new LimitSetEncoder(),
                 m -> m.limitId((short) random.nextInt(Limit.values().length)).value(1_024));
-        add(1, new LevelRaisedEncoder(), m -> m.level(Levels.NEWEST));
+        add(1, new LevelRaisedEncoder(), m -> m.level(world.engine().levels().current()));
         add(
                 1,
                 new HistorySuppliedEncoder(),
@@ -232,9 +165,7 @@ final class RandomCommands {
                 arguments.accept(desk.begin(encoder));
                 desk.say(encoder);
             });
-            if (MODELLED.contains(encoder.sbeTemplateId())) {
-                modelled.add(commands.getLast());
-            }
+            
         }
     }
 
@@ -254,20 +185,6 @@ final class RandomCommands {
     private <T extends Enum<T>> T oneOf(T[] values) {
         final T value = values[random.nextInt(values.length)];
         return value.name().equals("NULL_VAL") || value.name().equals("SBE_UNKNOWN") ? oneOf(values) : value;
-    }
-
-    private Owner holder() {
-        final OwnedPosition[] open = new Protection(world.engine()).positions();
-        if (open.length == 0) {
-            return new Owner(shard(), SyntheticOrder.NO_STRATEGY);
-        }
-        final OwnedPosition position = open[random.nextInt(open.length)];
-        return new Owner(position.shardId(), position.strategyId());
-    }
-
-    private long order() {
-        final List<SyntheticOrder> open = Owner.openOrders(world.engine());
-        return open.isEmpty() ? 1 : open.get(random.nextInt(open.size())).orderId();
     }
 
     private int shard() {

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.simulation.world.TradedWorld;
+import java.math.BigDecimal;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.simulation.world.VirtualTime;
@@ -32,7 +34,16 @@ final class RandomLimits {
         };
     }
 
-    void fill(RiskLimitsSetEncoder message) {
+    /** A value with its unit, as users write it. */
+String text(RiskLimit limit) { final long value = value(limit);
+return switch (limit.name().substring(limit.name().lastIndexOf('_') + 1)) {
+case "LOTS" -> TradedWorld.quantity(value);
+case "UNITS" -> BigDecimal.valueOf(value, 8).toPlainString();
+case "PPM" -> BigDecimal.valueOf(value, 4).toPlainString() + "%";
+case "NS" -> value / VirtualTime.MS + "ms";
+default -> Long.toString(value); }; }
+
+void fill(RiskLimitsSetEncoder message) {
         message.maxOrderLots(value(RiskLimit.MAX_ORDER_LOTS))
                 .maxOrderNotionalUnits(value(RiskLimit.MAX_ORDER_NOTIONAL_UNITS))
                 .priceCollarPpm(value(RiskLimit.PRICE_COLLAR_PPM))

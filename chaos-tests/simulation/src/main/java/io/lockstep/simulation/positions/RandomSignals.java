@@ -15,18 +15,19 @@ final class RandomSignals {
     private record Signal(int shardId, long timeNs, long lots, long stopTicks) {}
 
     private final World world;
-    private final SplittableRandom random;
+    
     private final List<Signal> sent = new ArrayList<>();
 
-    RandomSignals(World world, SplittableRandom random) {
+    RandomSignals(World world) {
         this.world = world;
-        this.random = random;
+        
     }
 
-    void send() {
+    /** Returns a description. */
+String send(int shardId, SplittableRandom random) {
         final boolean isRepeated = !sent.isEmpty() && random.nextInt(3) == 0;
         final Signal signal =
-                isRepeated ? sent.get(random.nextInt(Math.max(0, sent.size() - RECENT), sent.size())) : next();
+                isRepeated ? sent.get(random.nextInt(Math.max(0, sent.size() - RECENT), sent.size())) : next(shardId, random);
         sent.add(signal);
         world.desk()
                 .say(world.desk()
@@ -36,20 +37,20 @@ final class RandomSignals {
                         .timeNs(signal.timeNs())
                         .positionLots(signal.lots())
                         .stopTicks(signal.stopTicks())
-                        .takeProfitTicks(0));
+                        .takeProfitTicks(0)); return "the hook targets " + TradedWorld.quantity(signal.lots()) + " on shard " + signal.shardId() + ", stop " + TradedWorld.price(signal.stopTicks());
     }
 
-    private Signal next() {
-        final int shardId = random.nextInt(TradedWorld.SHARDS);
+    private Signal next(int shardId, SplittableRandom random) {
+        
         final int side = TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1;
         final long ticks = world.market().bidTicks(shardId);
-        final long ageNs = rarely() ? random.nextLong(-5, 10) * VirtualTime.SECOND : 0;
-        final long lots = rarely() ? 0 : random.nextLong(100, rarely() ? 100_000 : 600);
-        final long stopTicks = rarely() ? 0 : ticks - side * random.nextLong(ticks / 1_000, ticks / 100);
+        final long ageNs = rarely(random) ? random.nextLong(-5, 10) * VirtualTime.SECOND : 0;
+        final long lots = rarely(random) ? 0 : random.nextLong(100, rarely(random) ? 100_000 : 600);
+        final long stopTicks = rarely(random) ? 0 : ticks - side * random.nextLong(ticks / 1_000, ticks / 100);
         return new Signal(shardId, world.time().nowNs() - ageNs, side * lots, stopTicks);
     }
 
-    private boolean rarely() {
+    private static boolean rarely(SplittableRandom random) {
         return random.nextInt(6) == 0;
     }
 }

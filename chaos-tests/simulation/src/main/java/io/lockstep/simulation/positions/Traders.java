@@ -23,26 +23,18 @@ final class Traders {
     static final int BOT = 4;
     static final int BRACKETS = 5;
     static final int HOOK = 6;
-    static final int COUNT = 7;
+    static final int COUNT = 7; static final List<Integer> TICK_STRATEGIES = List.of(MOMENTUM, MARKET_MAKER, BRACKETS);
     static final long MAX_SIGNAL_AGE_NS = 5 * VirtualTime.SECOND;
     static final long MAX_SIGNAL_UNITS = 1_000 * RandomLimits.USDT;
 
     private final Voice desk;
-    private final SplittableRandom random;
-    private final int momentumShard;
-    private final int makerShard;
-    private final int bracketShard;
+    private final int[] tickShards;
 
-    Traders(Voice desk, SplittableRandom random) {
-        this.desk = desk;
-        this.random = random;
-        momentumShard = random.nextInt(TradedWorld.SHARDS);
-        makerShard = random.nextInt(TradedWorld.SHARDS);
-        bracketShard = random.nextInt(TradedWorld.SHARDS);
-    }
+/** @param tickShards the shard of each of {@link #TICK_STRATEGIES} */
+Traders(Voice desk, int[] tickShards) { this.desk = desk; this.tickShards = tickShards; }
 
-    /** Starts a random subset, so that some worlds are crowded and others are not. */
-    void start() {
+/** Starts only the bot and the hook, which are idle until they get a decision or signal. */
+void define(SplittableRandom random) {
         defineTickStrategies();
         definePortfolios();
         for (int id : List.of(MOMENTUM, MARKET_MAKER)) {
@@ -52,18 +44,13 @@ final class Traders {
         set(MARKET_MAKER, "requoteIntervalNs", VirtualTime.SECOND);
         set(HOOK, HookStrategy.MAX_POSITION, MAX_SIGNAL_UNITS);
         set(HOOK, "maxSignalAgeNs", MAX_SIGNAL_AGE_NS);
-        reseed();
-        for (int id = 0; id < COUNT; id++) {
-            if (random.nextInt(3) > 0) {
-                command(id, StrategyAction.START);
-            }
-        }
+        reseed(random); command(BOT, StrategyAction.START); command(HOOK, StrategyAction.START);
     }
 
     void defineTickStrategies() {
-        defineTickStrategy(MOMENTUM, "momentum", momentumShard);
-        defineTickStrategy(MARKET_MAKER, "market-maker", makerShard);
-        defineTickStrategy(BRACKETS, SimulatedStrategies.RANDOM_BRACKETS, bracketShard);
+        defineTickStrategy(MOMENTUM, "momentum", tickShards[0]);
+        defineTickStrategy(MARKET_MAKER, "market-maker", tickShards[1]);
+        defineTickStrategy(BRACKETS, SimulatedStrategies.RANDOM_BRACKETS, tickShards[2]);
     }
 
     private void defineTickStrategy(int id, String kind, int shardId) {
@@ -94,7 +81,7 @@ final class Traders {
         desk.say(message);
     }
 
-    void reseed() {
+    void reseed(SplittableRandom random) {
         PORTFOLIOS.forEach(id -> set(id, "seed", random.nextInt(1, 1_000_000)));
     }
 

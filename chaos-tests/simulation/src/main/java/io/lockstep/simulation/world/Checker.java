@@ -43,9 +43,11 @@ public enum Checker {
     RESTORED,
     /** After log loss no order id repeats, all fills are booked, and new risk waits for the resume and for the right position. */
     RECOVERED,
-    /** A position with a declared stop has an armed or working exit for its whole size, or an alert. */
+    /** Each owner's listed position is the sum of its fills, less what an operator or the exchange took. */
+ OWNED,
+ /** A stop stays until it is removed or its position is flat, and raises an alert while it cannot work. */
     PROTECTED,
-    /** Within 30 s of healing, a triggered stop has closed its position, and has not reversed it. */
+    /** A triggered stop closes its position, and no exit closes more than its owner holds. */
     EXITED,
     /** Each decision of a bot applies at most once, under the current lease. */
     DECIDED,
@@ -66,6 +68,6 @@ public enum Checker {
 
     /** Whether it applies only to position worlds. */
     public boolean needsPositions() {
-        return EnumSet.range(PROTECTED, CLOSED).contains(this);
+        return EnumSet.range(OWNED, CLOSED).contains(this);
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -88,22 +89,29 @@ public final class LedgerComparison {
         final PositionSide side =
                 PositionSide.valueOf(shard.positionSide().name().replace("NET", "BOTH"));
         final String name = market(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
-        compare(
+        // Outside sales, withdrawals and fees can part a spot position from the sum of the trades. OWNED checks it then.
+if (!TradedWorld.isSpot(id) || hasOnlyOwnTrades(account, holding)) { compare(
                 name + " position in lots",
                 side == PositionSide.BOTH
                         ? holding.positionLots()
                         : holding.position(side).lots(),
-                shard.position().lots());
-        compare(
+                shard.position().lots()); }
+        if (hasOnlyQuoteFees(holding)) { compare(
                 name + " fees",
                 holding.trades().stream()
                         .filter(trade -> trade.positionSide() == side)
                         .mapToLong(PaperTrade::feeUnits)
                         .sum(),
-                shard.position().feesUnits());
+                shard.position().feesUnits()); }
     }
 
-    private void compare(String what, long atVenue, long inEngine) {
+    private static boolean hasOnlyOwnTrades(PaperAccount account, Holding holding) {
+return hasOnlyQuoteFees(holding) && account.transfers().stream().noneMatch(transfer -> transfer.market() == Market.SPOT)
+ && holding.all().stream().allMatch(order -> ClientOrderId.isOurs(order.clientOrderId().replace('X', '-'))); }
+
+private static boolean hasOnlyQuoteFees(Holding holding) { return holding.trades().stream().allMatch(trade -> trade.feeAsset().equals("USDT")); }
+
+private void compare(String what, long atVenue, long inEngine) {
         if (atVenue != inEngine) {
             differences.add(what + ": " + atVenue + " at the venue, " + inEngine + " in the engine");
         }

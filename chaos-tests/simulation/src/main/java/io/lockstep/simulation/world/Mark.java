@@ -71,14 +71,11 @@ public enum Mark {
     /** The firm's exposure was within 5% of a limit. */
     FIRM_LIMIT_NEARLY_USED;
 
-    /** Position worlds have no upgrade, no firm and no second writer, and check halts by their own rules. */
+    /** Position worlds have no firm and no second writer, and check halts by their own rules. */
     public boolean occursInPositionWorlds() {
         return switch (this) {
             case NUMBER_TAKEN,
                     KILLED_AND_REVIVED,
-                    MEMBER_SET_BACK,
-                    RAISE_ASKED_TOO_EARLY,
-                    RAISED_WITH_OPEN_ORDERS,
                     TWO_RISK_SERVICES_ACTIVE,
                     REDUCED_WITHOUT_BUDGET,
                     FIRM_LIMIT_NEARLY_USED -> false;

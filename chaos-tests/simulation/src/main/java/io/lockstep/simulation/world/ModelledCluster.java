@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.simulation.world.LogEntry.Kind;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -38,7 +39,7 @@ public final class ModelledCluster {
     private long ledNs;
     private int snapshotAt;
     private boolean areMessagesLost;
-    private EngineState engine;
+    private EngineHost host;
 
     public ModelledCluster(
             VirtualTime time,
@@ -54,7 +55,7 @@ public final class ModelledCluster {
         agreed = new AgreedLog(observer);
         agreement = new Agreement(time, random.split(), settings, network, observer, new Applied());
         replacement = new Replacement(time, settings, agreement, network, observer);
-        engine = members().getFirst().host().state();
+        host = members().getFirst().host();
     }
 
     Network network() {
@@ -101,7 +102,9 @@ public final class ModelledCluster {
     }
 
     /** Of an engine that has applied all that any has that runs. */
-    EngineState engine() {
+    EngineState engine() { return host().state(); }
+
+ public EngineHost host() {
         ModelledMember foremost = null;
         for (final ModelledMember member : members()) {
             if (member.isUp() && (foremost == null || member.applied() > foremost.applied())) {
@@ -109,9 +112,7 @@ public final class ModelledCluster {
             }
         }
         if (foremost != null) {
-            engine = foremost.host().state();
-        }
-        return engine;
+            host = foremost.host(); } return host;
     }
 
     /** Whether sessions' messages are refused and lost, as the settings say, or all arrive. */

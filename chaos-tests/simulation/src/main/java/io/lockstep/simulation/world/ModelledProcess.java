@@ -145,4 +145,6 @@ final class ModelledProcess {
             bornNs = around.time().nowNs() + random.nextLong(LONGEST_DOWN_NS);
         }
     }
+
+Path killFile() { return place.directory().resolve("kill"); }
 }

@@ -80,18 +80,16 @@ public final class ModelledVenue implements AutoCloseable {
     }
 
     /** Where the {@link TradedWorld} trades. */
-    static PaperVenue traded(VirtualTime time, long seed, Path directory, boolean hasSmallWallets, Exchange exchange)
-            throws IOException {
+    static PaperVenue traded(VirtualTime time, long seed, Path directory, WorldSettings world) throws IOException { final VenueRules rules = world.rules(); final long coinUnits = rules.walletLots() * TradedWorld.UNITS_PER_LOT;
         return PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
-                new Listings(TradedWorld.listed(exchange, hasSmallWallets)),
-                new Fees(1_000, 1_000, 200, 500),
+                new Listings(TradedWorld.listed(world.exchange(), world.hasPositions(), rules.stepLots())),
+                new Fees(1_000, 1_000, 200, 500, rules.isBuyFeeInBase()),
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
                         seed),
-                hasSmallWallets
-                        ? Map.of("USDT", SMALL_WALLET_UNITS)
+                world.hasPositions() ? Map.of("USDT", SMALL_WALLET_UNITS, "BTC", coinUnits, "ETH", coinUnits)
                         : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
                 directory.resolve(VenueLedger.FILE_NAME));
     }

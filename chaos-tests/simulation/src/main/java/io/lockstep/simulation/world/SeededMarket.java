@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
@@ -18,24 +19,24 @@ public final class SeededMarket {
     private final SplittableRandom random;
     private final MarketData venue;
     private final Voice log;
-    private final long quoteNs;
+    private final long quoteNs; private final long stepLots;
     private final long[] bids = TradedWorld.MIDDLES.clone();
     private final long[] asks = TradedWorld.MIDDLES.clone();
     private final long[] anchors = TradedWorld.MIDDLES.clone();
     private long extraLots;
     private boolean isHedged;
-    private boolean tradesOnJumps;
+    private boolean tradesOnJumps; private boolean publishesTrades;
     private long quotedNs;
     private long markedNs;
     private long sequence;
 
-    /** @param quoteNs between two best quotes */
-    SeededMarket(VirtualTime time, SplittableRandom random, MarketData venue, Voice log, long quoteNs) {
+    
+    SeededMarket(VirtualTime time, SplittableRandom random, MarketData venue, Voice log, WorldSettings settings) {
         this.time = time;
         this.random = random;
         this.venue = venue;
         this.log = log;
-        this.quoteNs = quoteNs;
+        quoteNs = settings.quoteNs(); stepLots = settings.rules().stepLots();
     }
 
     /** The first quotes. */
@@ -69,11 +70,14 @@ public final class SeededMarket {
         tradesOnJumps = true;
     }
 
-    void hedge() {
+    /** The feed then reports trades too, which trigger stops by default. */
+ public void publishTrades() { tradesOnJumps = true; publishesTrades = true; }
+
+void hedge() {
         isHedged = true;
     }
 
-    boolean isHedged() {
+    public boolean isHedged() {
         return isHedged;
     }
 
@@ -123,8 +127,8 @@ public final class SeededMarket {
         final long halfSpread = 1 + random.nextLong(start / 50_000 + 1);
         bids[id] = next - halfSpread;
         asks[id] = next + halfSpread;
-        final long bidLots = extraLots + random.nextLong(1, 500);
-        final long askLots = extraLots + random.nextLong(1, 500);
+        final long bidLots = extraLots + inSteps(random.nextLong(1, 500));
+        final long askLots = extraLots + inSteps(random.nextLong(1, 500));
         sequence++;
         venue.bestQuote(time.nowNs(), id, sequence, bids[id], bidLots, asks[id], askLots);
         log.say(log.begin(new BestQuoteEncoder())
@@ -140,13 +144,11 @@ public final class SeededMarket {
     private void trade(int id) {
         sequence++;
         final boolean isSale = random.nextBoolean();
-        venue.trade(
-                time.nowNs(),
-                id,
-                isSale ? Side.SELL : Side.BUY,
-                sequence,
-                isSale ? bids[id] : asks[id],
-                random.nextLong(1, 1_000));
+        final Side aggressor = isSale ? Side.SELL : Side.BUY; final long ticks = isSale ? bids[id] : asks[id]; final long lots = inSteps(random.nextLong(1, 1_000));
+venue.trade(time.nowNs(), id, aggressor, sequence, ticks, lots);
+if (publishesTrades) { log.say(log.begin(new TradeEncoder()).instrumentId(id).aggressor(aggressor).receiveTimeNs(time.nowNs()).tradeId(sequence).priceTicks(ticks).quantityLots(lots)); } }
+
+private long inSteps(long lots) { return Math.ceilDiv(lots, stepLots) * stepLots;
     }
 
     private void mark(int id) {

@@ -51,8 +51,7 @@ public final class SimulatedStrategies {
             final SplittableRandom random =
                     new SplittableRandom(context.nowNs() + shard.book().bidTicks());
             final long ticks = shard.book().bidTicks();
-            final long held = shard.position().lots();
-            final long lots = random.nextLong(50, 400);
+            final long step = shard.instrument().quantityStepLots(); final long held = context.holding().lots() / step * step; final long lots = random.nextLong(50, 400) / step * step;
             final int draw = random.nextInt(300);
             if (draw == 0) {
                 throw new IllegalStateException("a simulated strategy fault");

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import java.math.BigDecimal;
 import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
@@ -29,7 +30,10 @@ public final class TradedWorld {
     static final long[] MIDDLES = {60_000_00, 3_000_00, 60_010_00, 3_001_00};
 
     /** In position worlds: 2 USDT, which small orders and partial fills do not reach. */
-    private static final long MIN_NOTIONAL_UNITS = 200_000_000;
+    public static final long MIN_NOTIONAL_UNITS = 200_000_000;
+
+/** A lot is 0.00001 coins, and a unit 0.00000001. */
+public static final long UNITS_PER_LOT = 1_000;
 
     private static final long MUCH = Long.MAX_VALUE / 8;
 
@@ -63,7 +67,7 @@ public final class TradedWorld {
     }
 
     /** In hedge mode the two derivative shards are the long and the short side of one instrument. */
-    static int instrument(int shard, boolean isHedged) {
+    public static int instrument(int shard, boolean isHedged) {
         return isHedged && !isSpot(shard) ? BASES.size() : shard;
     }
 
@@ -74,7 +78,7 @@ public final class TradedWorld {
         return shard == BASES.size() ? PositionSide.LONG : PositionSide.SHORT;
     }
 
-    static String base(int shard) {
+    public static String base(int shard) {
         return BASES.get(shard % BASES.size());
     }
 
@@ -82,7 +86,9 @@ public final class TradedWorld {
         return base(shard) + "USDT";
     }
 
-    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum) {
+    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum) { return listed(exchange, hasMinimum, 1); }
+
+ static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum, long stepLots) {
         final List<FeedInstrument> listed = new ArrayList<>();
         for (int id = 0; id < SHARDS; id++) {
             listed.add(new FeedInstrument(
@@ -93,10 +99,7 @@ public final class TradedWorld {
                     base(id),
                     "USDT",
                     -2,
-                    -5,
-                    1,
-                    1,
-                    1,
+                    -5, 1, stepLots, stepLots,
                     1_000_000_000,
                     hasMinimum ? MIN_NOTIONAL_UNITS : 0,
                     isSpot(id) ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT")));
@@ -105,12 +108,12 @@ public final class TradedWorld {
     }
 
     /** Tells the engine what can be traded. */
-    static void list(Exchange exchange, Voice feed, boolean hasMinimum) {
+    static void list(Exchange exchange, Voice feed, boolean hasMinimum, long stepLots) {
         for (int id = 0; id < SHARDS; id++) {
             final InstrumentDefinedEncoder instrument = PlainInstrument.encode(
                             feed.begin(new InstrumentDefinedEncoder()), id, base(id), 1_000_000_000)
                     .venue(markets(exchange).get(account(id)))
-                    .symbol(symbol(exchange, id))
+                    .symbol(symbol(exchange, id)).quantityStepLots(stepLots).minQuantityLots(stepLots)
                     .minNotionalUnits(hasMinimum ? MIN_NOTIONAL_UNITS : 0);
             if (!isSpot(id)) {
                 instrument.kind(InstrumentKind.LINEAR_PERPETUAL).fundingIntervalNs(FeedTerms.EIGHT_HOURS_NS);
@@ -140,4 +143,12 @@ public final class TradedWorld {
                     .placeWithinNs(VirtualTime.SECOND));
         }
     }
+
+/** A quantity as users write it. */
+public static String quantity(long lots) { return BigDecimal.valueOf(lots, 5).toPlainString(); }
+
+public static String price(long ticks) { return BigDecimal.valueOf(ticks, 2).toPlainString(); }
+
+/** In 10^-8 USDT. */
+public static long valueUnits(long ticks, long lots) { return 10 * ticks * lots; }
 }

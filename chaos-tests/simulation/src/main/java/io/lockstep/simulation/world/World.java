@@ -59,7 +59,7 @@ public final class World implements AutoCloseable {
         venue = new ModelledVenue(
                 time,
                 seed,
-                ModelledVenue.traded(time, seed, directory, settings.hasPositions(), settings.exchange()),
+                ModelledVenue.traded(time, seed, directory, settings),
                 settings.weightPerMinute(),
                 settings.ordersPerTenSeconds());
         venue.serve(settings.exchange());
@@ -73,7 +73,7 @@ public final class World implements AutoCloseable {
         desk = newDesk();
         secondDesk = ModelledClient.desk(time, SECOND_SOURCE, 1, cluster.newSession(Node.OPERATOR, "OPERATOR:second"));
         secondPerson = new SecondPerson(time, secondDesk, this::engine);
-        market = new SeededMarket(time, random.split(), venue.exchange().marketData(), feed, settings.quoteNs());
+        market = new SeededMarket(time, random.split(), venue.exchange().marketData(), feed, settings);
         operator = newOperator(random.split(), desk);
         twinRandom = random.split();
         final ModelledGateway.Surroundings around = new ModelledGateway.Surroundings(
@@ -131,7 +131,7 @@ public final class World implements AutoCloseable {
         while (!feed.writer().isStarted() || !desk.writer().isStarted()) {
             tickBefore(untilNs);
         }
-        TradedWorld.list(settings.exchange(), feed, settings.hasPositions());
+        TradedWorld.list(settings.exchange(), feed, settings.hasPositions(), settings.rules().stepLots());
         awaitTaken(feed, untilNs);
         TradedWorld.define(desk, market.isHedged());
         awaitTaken(desk, untilNs);
@@ -212,7 +212,9 @@ public final class World implements AutoCloseable {
         }
     }
 
-    public VirtualTime time() {
+    public WorldSettings settings() { return settings; }
+
+public VirtualTime time() {
         return time;
     }
 

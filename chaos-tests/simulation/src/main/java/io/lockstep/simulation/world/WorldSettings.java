@@ -25,7 +25,7 @@ public record WorldSettings(
         int ordersPerTenSeconds,
         int firstLevel,
         boolean hasPositions,
-        Exchange exchange) {
+        Exchange exchange, VenueRules rules) {
     /** A world of plain orders. */
     public WorldSettings(
             ClusterSettings cluster,
@@ -46,11 +46,13 @@ public record WorldSettings(
                 ordersPerTenSeconds,
                 firstLevel,
                 false,
-                VenueRegistry.DEFAULT);
+                VenueRegistry.DEFAULT, VenueRules.PLAIN);
     }
 
     /** The same cluster and gateways as a position world. */
-    public WorldSettings withPositions() {
+    public WorldSettings withPositions() { return withPositions(VenueRules.PLAIN); }
+
+ public WorldSettings withPositions(VenueRules newRules) {
         return new WorldSettings(
                 cluster,
                 10 * VirtualTime.MS,
@@ -60,8 +62,7 @@ public record WorldSettings(
                 6_000,
                 100,
                 Levels.NEWEST,
-                true,
-                exchange);
+                true, exchange, newRules);
     }
 
     /** The same world with another exchange's sessions and protocol. */
@@ -75,9 +76,9 @@ public record WorldSettings(
                 weightPerMinute,
                 ordersPerTenSeconds,
                 firstLevel,
-                hasPositions,
-                other);
-    }
+                hasPositions, other, rules); }
+
+public WorldSettings withFirstLevel(int level) { return new WorldSettings(cluster, tickNs, gateways, actsPerSecond, quoteNs, weightPerMinute, ordersPerTenSeconds, level, hasPositions, exchange, rules); }
 
     /** Whether there is a newer build than the one it begins with. */
     public boolean isUpgradable() {

@@ -1,5 +1,10 @@
 package io.lockstep.simulation.positions;
 
+import java.util.List;
+import java.util.Collections;
+import java.util.stream.IntStream;
+import io.lockstep.simulation.world.TradedWorld;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -38,10 +43,11 @@ final class RandomCommandsTest implements ClusterObserver {
                 new World(new WorldSettings(CLUSTER, 0, 1, 0, 0, 0, 0, 0).withPositions(), 1, directory, this)) {
             world.start();
             final SplittableRandom random = new SplittableRandom(1);
-            final RandomCommands commands = new RandomCommands(
-                    world, new Traders(world.desk(), random), new ManualOrders(world, random), random);
-            for (int i = 0; i < 2_000; i++) {
-                commands.act();
+            final List<Action.Kind> kinds = new ArrayList<>(List.of(Action.Kind.values()));
+kinds.addAll(Collections.nCopies(15, Action.Kind.LIMIT)); kinds.addAll(Collections.nCopies(10, Action.Kind.ADMINISTRATION));
+final List<Action> script = IntStream.range(0, 2_000).mapToObj(i -> new Action(10L * i, kinds.get(i % kinds.size()), random.nextInt(TradedWorld.SHARDS), random.nextInt())).toList();
+final Users users = new Users(world, this, script, 0, random); users.start(random);
+for (int i = 0; i < script.size(); i++) { users.poll();
                 world.tick();
             }
         }

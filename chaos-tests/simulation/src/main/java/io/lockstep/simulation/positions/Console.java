@@ -1,0 +1,49 @@
+package io.lockstep.simulation.positions;
+
+import io.lockstep.commands.json.RecordBinder;
+import java.util.HashMap;
+import io.lockstep.commands.InvalidCommandException;
+import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.validation.Conventions;
+import io.lockstep.commands.validation.CommandValidator;
+import io.lockstep.simulation.world.World;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.simulation.world.ClusterObserver;
+import com.fasterxml.jackson.core.JsonToken;
+import java.util.stream.Stream;
+import io.lockstep.commands.cell.EngineQueries;
+import io.lockstep.commands.json.JsonField;
+/** Sends an operator's commands through the real command layer, which validates them and fills in the defaults. */
+final class Console {
+    private final World world;
+    private final ClusterObserver observer;
+    private final CommandValidator validator;
+
+    Console(World world, ClusterObserver observer) {
+        this.world = world;
+        this.observer = observer;
+        final EngineQueries cell = new EngineQueries(new EngineQueries.EngineReader() {
+            @Override
+            public <T extends @Nullable Object> T ask(Function<EngineHost, T> query) { return query.apply(world.cluster().host()); }
+        });
+        validator = new CommandValidator(cell, Conventions.JSON, world.time()::nowNs);
+    }
+
+    /** @param arguments the API's fields, such as {@code shard=1 force}; a field without a value is true */
+    void send(Class<? extends OperatorCommand> type, String arguments) {
+        final Map<String, JsonField> fields = new HashMap<>();
+        Stream.of(arguments.split(" ", -1)).filter(field -> !field.isEmpty()).map(field -> field.split("=", 2)).forEach(field ->
+            fields.put(field[0], field.length == 1 ? new JsonField(JsonToken.VALUE_TRUE, "true") : new JsonField(JsonToken.VALUE_STRING, field[1])));
+        final OperatorCommand command = RecordBinder.read(type, fields, Map.of());
+        final String text = type.getSimpleName() + " " + arguments;
+        try {
+            validator.validate(command).inputs().forEach(input -> world.desk().say(input.encode(world.desk()::begin)));
+            observer.onAction(text);
+        } catch (InvalidCommandException e) {
+            observer.onAction(text + ": not sent, " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.lockstep.simulation.positions;
+
+import java.io.IOException;
+import io.lockstep.simulation.world.Node;
+import io.lockstep.commands.HaltTrading;
+import io.lockstep.simulation.world.VirtualTime;
+import java.util.stream.IntStream;
+import java.util.SplittableRandom;
+import io.lockstep.commands.RaiseLevel;
+import io.lockstep.simulation.world.World;
+import io.lockstep.commands.CancelAll;
+import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.LedgerComparison;
+import io.lockstep.simulation.stops.StopChecker;
+import io.lockstep.commands.ClosePosition;
+import io.lockstep.simulation.world.TradedWorld;
+import java.util.function.BooleanSupplier;
+import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.engine.risk.TradingState;
+/** Ends a world whose faults are healed: prices cross the stops, and the operator closes the rest. Limits and automatic halts stay. */
+public final class Drill {
+    private static final int CLOSE_SECONDS = 30;
+    private static final int EXIT_SECONDS = 90;
+    private static final int HEAL_SECONDS = 300;
+    private static final long CRASH_PPM = 40_000;
+
+    private final World world;
+    private final ClusterObserver observer;
+    private final Users users;
+    private final StopChecker stops;
+    private final Console console;
+
+    public Drill(World world, ClusterObserver observer, Users users, StopChecker stops) {
+        this.world = world;
+        this.observer = observer;
+        this.users = users;
+        this.stops = stops;
+        console = new Console(world, observer);
+    }
+
+    /** @param level that an upgrade must reach first */
+    public void run(SplittableRandom random, int level) throws IOException {
+        world.market().deepen();
+        await(HEAL_SECONDS, this::isHealed);
+        users.finish();
+        if (!await(HEAL_SECONDS, () -> isHealed() && raise(level) && unkill())) {
+            observer.onViolation(Checker.SETTLED, world.condition());
+            return;
+        }
+        settleStops();
+        for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
+            if (world.market().instrument(shardId) == shardId) {
+                users.gap(shardId, random.nextInt(TradedWorld.isSpot(shardId) ? 4 : 2) == 0 ? CRASH_PPM : -CRASH_PPM);
+            }
+        }
+        world.pass(VirtualTime.SECOND); // until the next mark price
+        settleStops();
+        if (random.nextInt(3) == 0) {
+            console.send(HaltTrading.class, "");
+        }
+        for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
+            close(shardId);
+        }
+        console.send(HaltTrading.class, "");
+        if (!await(HEAL_SECONDS, this::cancelAll)) {
+            observer.onViolation(Checker.SETTLED, world.condition());
+        }
+        await(EXIT_SECONDS, () -> LedgerComparison.differences(world.engine(), world.venue()).isEmpty());
+    }
+
+    private boolean isHealed() { return world.cluster().isUpToDate() && world.isCalm() && world.isAnswered(); }
+
+    private boolean raise(int level) {
+        if (world.engine().levels().current() >= level) {
+            return true;
+        }
+        IntStream.range(0, Node.MEMBERS).forEach(world.upgrade().orElseThrow()::renew);
+        console.send(RaiseLevel.class, "");
+        return false;
+    }
+
+    /** Returns whether no scope is killed. */
+    private boolean unkill() {
+        return RiskCommands.resume(world, console, scope -> scope.state() == TradingState.HALTED && (scope.cause() == StateCause.COMMAND || scope.hasEarlierKill()));
+    }
+
+    private void settleStops() throws IOException {
+        await(EXIT_SECONDS, () -> stops.unsettled(world.venue().openStops()).isEmpty());
+        stops.unsettled(world.venue().openStops()).forEach(each -> observer.onViolation(each.checker(), "after healing, " + each.what()));
+    }
+
+    /** Another close is sent only if the position has changed, since other owners may still trade. */
+    private void close(int shardId) throws IOException {
+        for (int round = 0; round < CLOSE_SECONDS && stops.closableLots(shardId) != 0; round++) {
+            final long before = stops.closableLots(shardId);
+            console.send(ClosePosition.class, "shard=" + shardId + " force");
+            if (!await(CLOSE_SECONDS, () -> stops.closableLots(shardId) != before)) {
+                break;
+            }
+        }
+        if (stops.closableLots(shardId) != 0) {
+            observer.onViolation(Checker.CLOSED, "a close left " + stops.closableLots(shardId) + " lots on shard " + shardId);
+        }
+    }
+
+    /** A portfolio's stop that is cancelled during a kill keeps its backstop, so it is cancelled again after the kill. */
+    private boolean cancelAll() {
+        if (world.isQuiet()) {
+            return true;
+        }
+        if (world.isAnswered() && world.engine().orders().openCount() == 0) {
+            unkill();
+        }
+        console.send(CancelAll.class, "");
+        return false;
+    }
+
+    /** Tests the condition after each second. */
+    private boolean await(int seconds, BooleanSupplier condition) throws IOException {
+        for (int waited = 0; waited < seconds; waited++) {
+            world.pass(VirtualTime.SECOND);
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

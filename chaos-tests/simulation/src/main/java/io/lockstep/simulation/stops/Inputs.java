@@ -1,0 +1,125 @@
+package io.lockstep.simulation.stops;
+
+import io.lockstep.codecs.log.CancelOrderDecoder;
+import io.lockstep.codecs.log.TradeStopSetDecoder;
+import java.util.function.Consumer;
+import java.util.Set;
+import java.util.HashMap;
+import io.lockstep.codecs.log.MarkPriceDecoder;
+import io.lockstep.codecs.log.AmendOrderDecoder;
+import io.lockstep.codecs.log.BestQuoteDecoder;
+import io.lockstep.codecs.log.TradeDecoder;
+import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
+import java.util.Map;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.log.CancelAllDecoder;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.codecs.log.LeaseRenewDecoder;
+import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import io.lockstep.codecs.log.OriginDecoder;
+import io.lockstep.codecs.log.TriggerBy;
+import io.lockstep.simulation.stops.Order.Role;
+/** Applies the accepted commands, prices and reports to the checker's record. */
+final class Inputs {
+    private static final int WHOLE_ACCOUNT = 65_535;
+
+    private final CellRecord cell;
+    private final Ownership ownership;
+    private final Map<Integer, Long> sequences = new HashMap<>();
+
+    Inputs(CellRecord cell, Ownership ownership) { this.cell = cell; this.ownership = ownership; }
+
+    /** Returns what remains to be done after the input's outputs. */
+    Runnable apply(Message input, UserView view) {
+        switch (input.template()) {
+            case BestQuoteDecoder.TEMPLATE_ID -> once(input, new BestQuoteDecoder(), m -> cell.ofInstrument(m.instrumentId()).forEach(shard -> shard.onQuote(m.bidTicks(), m.askTicks(), m.receiveTimeNs())));
+            case TradeDecoder.TEMPLATE_ID -> once(input, new TradeDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.LAST, m.priceTicks()));
+            case MarkPriceDecoder.TEMPLATE_ID -> once(input, new MarkPriceDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.MARK, m.markTicks()));
+            case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
+            case TransferReportDecoder.TEMPLATE_ID -> once(input, new TransferReportDecoder(), m -> ownership.onTransfer(m, view));
+            case PositionAssignedDecoder.TEMPLATE_ID -> once(input, new PositionAssignedDecoder(), ownership::onAssign);
+            case CancelOrderDecoder.TEMPLATE_ID -> once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
+            case CancelAllDecoder.TEMPLATE_ID -> once(input, new CancelAllDecoder(), this::onCancelAll);
+            case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), this::onAmend);
+            case TradeCloseRequestedDecoder.TEMPLATE_ID -> once(input, new TradeCloseRequestedDecoder(), this::onClose);
+            case TradeStopSetDecoder.TEMPLATE_ID -> { return () -> once(input, new TradeStopSetDecoder(), this::onSetStop); }
+            default -> {}
+        }
+        return () -> {};
+    }
+
+    /** Ignores an input that its source has repeated. */
+    private <D extends MessageDecoderFlyweight> void once(Message input, D decoder, Consumer<D> action) {
+        final OriginDecoder origin = new OriginDecoder().wrap(input.bytes(), MessageHeaderDecoder.ENCODED_LENGTH);
+        if (origin.sequence() > sequences.getOrDefault(origin.sourceId(), 0L)) {
+            sequences.put(origin.sourceId(), origin.sequence());
+            action.accept(input.as(decoder));
+        }
+    }
+
+    private void onPrice(int instrumentId, TriggerBy kind, long ticks) { cell.ofInstrument(instrumentId).forEach(shard -> shard.onPrice(kind, ticks, ticks)); }
+
+    private void onKillFiles(LeaseRenewDecoder renewal) {
+        final Set<Integer> blocked = new HashSet<>();
+        if (renewal.limit() < renewal.buffer().capacity()) { renewal.killFiles().forEach(file -> blocked.add(file.shardId())); }
+        cell.ofAccount(renewal.accountId()).forEach(shard -> shard.hasKillFile = blocked.contains(WHOLE_ACCOUNT) || blocked.contains(shard.id));
+    }
+
+    private void onCancelAll(CancelAllDecoder request) {
+        cell.holdings().filter(Restrictions.Area.of(request.scopeKind(), request.scopeId())::covers).forEach(holding -> {
+            holding.orders.forEach(Inputs::release);
+            releaseStop(holding);
+            holding.toCloseLots = 0;
+        });
+    }
+
+    private static void release(@Nullable Order order) {
+        if (order == null) { return; }
+        order.isReleased = true;
+        if (order.partner != null) { order.partner.isReleased = true; }
+        if (order.isDue()) { order.holding.toCloseLots = 0; }
+        if (order.role == Role.STOP) { releaseStop(order.holding); }
+    }
+
+    private static void releaseStop(Holding holding) { holding.wantsStop = false; holding.isStopCancelled = true; }
+
+    private void onAmend(AmendOrderDecoder request) {
+        final Order order = cell.orders.get(request.orderId());
+        if (order == null || !order.isExit()) { return; }
+        if (request.triggerTicks() > 0 && order.trailingPpm == 0) { order.triggerTicks = request.triggerTicks(); }
+        if (request.quantityLots() > 0) {
+            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly() || order.parent != null);
+            if (order.role == Role.CLOSE) { order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots); }
+        }
+    }
+
+    private Holding holding(int shardId, int owner) {
+        final ShardRecord shard = cell.shards.get(shardId);
+        return owner == Holding.OPERATOR ? shard.defaultHolding() : shard.holding(owner);
+    }
+
+    private void onClose(TradeCloseRequestedDecoder request) {
+        final Holding holding = holding(request.shardId(), request.strategyId());
+        holding.toCloseLots = holding.shard.inSteps(request.quantityLots() + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
+    }
+
+    private void onSetStop(TradeStopSetDecoder request) {
+        final Holding holding = holding(request.shardId(), request.strategyId());
+        long coveredLots = 0;
+        for (Order order : holding.orders) {
+            if (order.role == Role.STOP && order.side == holding.exitSide() && order.terms.triggerTicks() == request.stopTicks()) {
+                order.triggerTicks = request.stopTicks();
+                coveredLots += order.leavesLots;
+                if (order.parent == null || order.promisedLots > 0) { order.promisedLots = Math.max(order.promisedLots, order.leavesLots - order.entryLots); }
+            }
+        }
+        holding.wantsStop = holding.isPortfolio;
+        if (!holding.isPortfolio && coveredLots + holding.dueLots(holding.exitSide()) < holding.shard.inSteps(Math.abs(holding.lots()))) {
+            cell.verdicts.fail(Checker.PROTECTED, "set-stop covers only " + coveredLots + " lots of " + holding);
+        }
+    }
+}

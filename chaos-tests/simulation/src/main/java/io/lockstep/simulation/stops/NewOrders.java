@@ -1,0 +1,90 @@
+package io.lockstep.simulation.stops;
+
+import java.util.List;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.log.SubmitOrdersDecoder;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.codecs.outbox.OrderType;
+import java.util.Optional;
+import java.util.ArrayList;
+import io.lockstep.codecs.log.ListKind;
+import io.lockstep.codecs.log.TriggerBy;
+import io.lockstep.simulation.stops.Order.Role;
+/** Gives each new order its owner, role and promise (rules 2 and 5): an operator's from the request, and any other from its first event. */
+record NewOrders(CellRecord cell) {
+    void onRequest(SubmitOrdersDecoder request, long firstId, UserView view) {
+        final ListKind kind = request.listKind();
+        final boolean hasEntry = kind == ListKind.BRACKET || kind == ListKind.OTO;
+        final List<Order> list = new ArrayList<>();
+        for (SubmitOrdersDecoder.LegsDecoder leg : request.legs()) {
+            final long id = firstId + list.size();
+            final boolean isChild = hasEntry && !list.isEmpty();
+            final Role role = role(OrderType.valueOf(leg.orderType().name()), isChild || kind == ListKind.OCO);
+            final ShardRecord shard = cell.shards.get(leg.shardId());
+            final int side = CellRecord.sign(leg.side());
+            final Holding other = shard.defaultHolding();
+            final boolean isForOther = role != Role.PLAIN && !hasEntry && other.against(side) >= (leg.flags().reduceOnly() ? 1 : leg.quantityLots());
+            final Order order = new Order(id, side, role, isForOther ? other : shard.holding(Holding.OPERATOR), view.order(id));
+            if (leg.orderType() != io.lockstep.codecs.log.OrderType.LIMIT) {
+                order.triggerBy = leg.triggerBy();
+                order.triggerTicks = leg.triggerTicks();
+                order.limitTicks = leg.priceTicks();
+            }
+            order.trailingPpm = leg.trailingPpm();
+            order.expiresNs = leg.expiresNs();
+            order.parent = isChild ? list.getFirst() : null;
+            if (order.isExit() && !isChild) { promise(order, leg.quantityLots(), leg.flags().reduceOnly() || isForOther); }
+            if (role == Role.STOP && shard.isSpot && order.triggerBy == TriggerBy.MARK) {
+                cell.verdicts.fail(Checker.PROTECTED, order + " was accepted, but can never trigger (rule 10)");
+            }
+            list.add(cell.add(order));
+        }
+        if (kind == ListKind.BRACKET || kind == ListKind.OCO) { pair(list.get(list.size() - 2), list.getLast()); }
+    }
+
+    /** Divides an exit's quantity into the parts of rule 5. */
+    static void promise(Order order, long lots, boolean isReduceOnly) {
+        final Holding holding = order.holding;
+        final long beyond = isReduceOnly ? 0 : Math.max(0, lots - holding.against(order.side));
+        order.entryLots = 0;
+        if (holding.shard.isSpot && order.side < 0) {
+            final long rest = beyond - holding.sum(1, each -> !each.isExit(), each -> each.leavesLots);
+            order.walletLots = rest > lots / 100 ? rest : 0;
+        } else if (holding.shard.holdings.stream().noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {
+            order.entryLots = beyond;
+        }
+        order.promisedLots = lots - order.entryLots;
+    }
+
+    /** @param ended the orders that end in the same log entry, of which it may continue one */
+    void onFirstEvent(OrderChangedDecoder event, UserView.Terms terms, List<Order> ended) {
+        final Holding holding = cell.shards.get(event.shardId()).holding(event.strategyId());
+        final int side = CellRecord.sign(event.side());
+        final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT ? Role.BACKSTOP
+            : terms.type() == OrderType.MARKET && terms.isReduceOnly() ? Role.CLOSE
+            : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
+        final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
+        final Optional<Order> before = ended.stream().filter(each -> each.holding == holding && each.side == side && !each.isReleased && !each.isObsolete
+            && each.role == role && each.terms.type() == terms.type() && each.terms.triggerTicks() == terms.triggerTicks()).findFirst();
+        if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) { return; }
+        if (before.isPresent() && terms.parentId() <= before.get().id) {
+            order.succeed(before.get());
+            return;
+        }
+        order.parent = cell.orders.get(terms.parentId());
+        order.promisedLots = order.parent == null ? event.quantityLots() : 0;
+        final Order partner = cell.orders.get(terms.partnerId());
+        if (partner != null) { pair(order, partner); }
+    }
+
+    private static Role role(OrderType type, boolean isLinked) {
+        return switch (type) {
+            case STOP_MARKET, STOP_LIMIT, TRAILING_STOP -> Role.STOP;
+            case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> Role.TARGET;
+            default -> isLinked && type == OrderType.LIMIT ? Role.TARGET : Role.PLAIN;
+        };
+    }
+
+    private static void pair(Order one, Order other) { one.partner = other; other.partner = one; }
+}

@@ -1,0 +1,98 @@
+package io.lockstep.simulation.stops;
+
+import io.lockstep.codecs.outbox.OrderType;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import io.lockstep.codecs.log.TriggerBy;
+/** An order: what its request entitles the user to, and what its events have reported since. */
+final class Order {
+    enum Role { PLAIN, STOP, TARGET, CLOSE, BACKSTOP }
+
+    final long id;
+    /** 1 buys, -1 sells. */
+    final int side;
+    final Role role;
+    Holding holding;
+    UserView.Terms terms;
+
+    // From the request.
+    TriggerBy triggerBy = TriggerBy.QUOTE;
+    long triggerTicks;
+    long trailingPpm;
+    long limitTicks;
+    long expiresNs;
+    /** What an exit must still close, if its owner holds that much. */
+    long promisedLots;
+    /** The further quantity that it may open (rule 5). */
+    long entryLots;
+    /** The part of the promise that covers unowned coins (rule 5). */
+    long walletLots;
+    @Nullable Order parent;
+    @Nullable Order partner;
+    /** Whether a command has allowed it to end. */
+    boolean isReleased;
+    boolean isTriggered;
+    /** Whether its position has been flat, so that it must end (rule 6). */
+    boolean isObsolete;
+
+    // From the events.
+    long leavesLots;
+    long filledLots;
+    boolean isEnded;
+    int attempt;
+    /** What its attempt can still trade at the venue. */
+    long liveLots;
+    long sentTicks;
+    boolean isAccepted;
+    boolean isCancelling;
+    /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
+    boolean isOvertaken;
+
+    Order(long id, int side, Role role, Holding holding, UserView.Terms terms) {
+        this.id = id; this.side = side; this.role = role; this.holding = holding; this.terms = terms;
+        triggerTicks = terms.triggerTicks();
+    }
+
+    /** An exit may continue under a new id (rule 8). */
+    void succeed(Order ended) {
+        triggerBy = ended.triggerBy; triggerTicks = ended.triggerTicks; trailingPpm = ended.trailingPpm; limitTicks = ended.limitTicks;
+        expiresNs = ended.expiresNs; promisedLots = ended.promisedLots; entryLots = ended.entryLots; walletLots = ended.walletLots;
+        parent = ended.parent; isTriggered = ended.isTriggered; partner = ended.partner;
+        if (partner != null) { partner.partner = this; }
+        ended.isReleased = true;
+    }
+
+    boolean isExit() { return role != Role.PLAIN; }
+
+    boolean isShardClose() { return role == Role.PLAIN && holding.isOperator() && terms.type() == OrderType.MARKET && terms.isReduceOnly(); }
+
+    /** Whether it is to trade now, rather than at some price. */
+    boolean isDue() { return !isEnded && role != Role.BACKSTOP && (terms.type() == OrderType.MARKET || isTriggered); }
+
+    boolean awaitsVenue() { return liveLots > 0 && (!isAccepted || isCancelling || sentTicks == 0); }
+
+    /** What its owner holds against it. */
+    long closableLots() { return holding.against(side) + Math.min(walletLots, holding.shard.unownedLots()); }
+
+    long owedLots() { return holding.shard.inSteps(Math.min(promisedLots, closableLots())); }
+
+    void deduct(long lots) {
+        entryLots = Math.max(0, entryLots - Math.max(0, lots - promisedLots));
+        promisedLots = Math.max(0, promisedLots - lots);
+    }
+
+    void onPrice(long ticks) {
+        if (isTriggered || (parent != null && promisedLots == 0)) { return; }
+        if (trailingPpm > 0) {
+            final long trailed = ticks + side * (ticks * trailingPpm / 1_000_000 + 1);
+            triggerTicks = triggerTicks == 0 || side * (trailed - triggerTicks) < 0 ? trailed : triggerTicks;
+        }
+        isTriggered = triggerTicks > 0 && (role == Role.STOP ? side : -side) * (ticks - triggerTicks) >= 0;
+    }
+
+    @Override
+    public String toString() {
+        final String kind = walletLots > 0 ? "wallet " : parent != null ? (partner == null ? "OTO " : "bracket ") : partner != null ? "OCO " : "";
+        return kind + (role == Role.PLAIN ? "order" : role.name().toLowerCase(Locale.ROOT)) + " " + id + " of " + holding;
+    }
+}

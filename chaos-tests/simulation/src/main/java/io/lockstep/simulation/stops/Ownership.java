@@ -1,0 +1,157 @@
+package io.lockstep.simulation.stops;
+
+import io.lockstep.simulation.world.Checker;
+import java.util.List;
+import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.simulation.world.Mark;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
+import io.lockstep.simulation.stops.Order.Role;
+/** Books fills and transfers to their owners (rules 1 to 4), and compares the result with the listed positions. */
+record Ownership(CellRecord cell) {
+    private static final long LOT = TradedWorld.UNITS_PER_LOT;
+
+    void onFill(FillAppliedDecoder fill, UserView view) {
+        final ShardRecord shard = cell.shards.get(fill.shardId());
+        final int side = CellRecord.sign(fill.side());
+        final long feeUnits = shard.isSpot && side > 0 && cell.setup.rules().isBuyFeeInBase() ? fill.feeUnits() : 0;
+        final long units = side * fill.quantityLots() * LOT - feeUnits;
+        final Order order = cell.orders.get(fill.orderId());
+        if (order == null) {
+            onOutsideTrade(shard, units, view);
+        } else {
+            order.liveLots -= fill.attempt() == order.attempt ? Math.min(order.liveLots, fill.quantityLots()) : 0;
+            if (order.isExit()) { onExit(order, fill.quantityLots(), units, view); } else { onPlain(order, units, view); }
+        }
+        shard.walletUnits += units;
+        shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
+        if ((order == null || order.isShardClose()) && !shard.isSpot && shard.netUnits() == 0) {
+            shard.holdings.forEach(holding -> take(holding, -holding.units));
+            if (!view.positions(shard.id).isEmpty()) {
+                cell.verdicts.fail(Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)");
+            }
+        }
+    }
+
+    private void onOutsideTrade(ShardRecord shard, long units, UserView view) {
+        final Holding operator = shard.holding(Holding.OPERATOR);
+        if (shard.isSpot && units < 0) {
+            final long ofSuspense = within(units, -shard.suspenseUnits);
+            final long rest = Math.min(0, units - ofSuspense + shard.unownedUnits());
+            shard.suspenseUnits += ofSuspense;
+            take(operator, ofSuspense);
+            reduce(shard, rest, view);
+        } else {
+            final long opened = reduce(shard, units, view);
+            shard.suspenseUnits += opened;
+            take(operator, opened);
+        }
+    }
+
+    private void onPlain(Order order, long units, UserView view) {
+        final Holding holding = order.holding;
+        final List<Order> children = cell.orders.values().stream().filter(each -> each.parent == order).toList();
+        final long before = holding.against(-order.side);
+        take(holding, holding.isOperator() && children.isEmpty() ? reduce(holding.shard, units, view) : units);
+        final long added = holding.against(-order.side) - before;
+        holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
+        for (Order child : children) {
+            child.promisedLots += Math.min(added, Math.abs(units) / LOT);
+        }
+    }
+
+    private void onExit(Order order, long lots, long units, UserView view) {
+        final Holding holding = order.holding;
+        final long excess = lots - order.closableLots() - order.entryLots;
+        if (excess > 0 && order.isOvertaken) {
+            cell.verdicts.exempt(Exemption.OVERTAKEN);
+        } else if (excess > 0) {
+            cell.verdicts.fail(order.role == Role.BACKSTOP ? Checker.BACKSTOPPED : Checker.EXITED, order + " has traded " + excess + " lots beyond its position (rule 4)");
+        }
+        if (order.role == Role.BACKSTOP && holding.orders.stream().anyMatch(each -> each.role == Role.STOP && each.isTriggered)) { cell.verdicts.mark(Mark.BOTH_STOPS_FIRED); }
+        if (order.role == Role.BACKSTOP || (order.role == Role.CLOSE && !holding.isOperator())) { holding.spareLots += lots; }
+        order.deduct(lots);
+        if (order.partner != null) { order.partner.deduct(lots); }
+        final long own = within(units, -holding.units);
+        holding.add(own);
+        if (order.role == Role.BACKSTOP && !holding.shard.isSpot) {
+            take(holding.shard.holding(Holding.OPERATOR), reduce(holding.shard, units - own, view));
+        } else {
+            holding.add(units - own);
+        }
+    }
+
+    void onTransfer(TransferReportDecoder transfer, UserView view) {
+        cell.ofAccount(transfer.accountId()).filter(shard -> shard.isSpot && TradedWorld.base(shard.id).equals(transfer.asset())).forEach(shard -> {
+            reduce(shard, Math.min(0, transfer.amountUnits() + shard.unownedUnits()), view);
+            shard.walletUnits += transfer.amountUnits();
+            shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
+        });
+    }
+
+    void onAssign(PositionAssignedDecoder request) {
+        final ShardRecord shard = cell.shards.get(request.shardId());
+        final Holding from = shard.holding(request.fromStrategyId());
+        final Holding to = shard.holding(request.toStrategyId());
+        final long units = request.quantityLots() == 0 ? from.units : -from.exitSide() * request.quantityLots() * LOT;
+        if (from != to) {
+            from.spareLots += Math.abs(units) / LOT;
+            take(from, -units);
+            take(to, units);
+        }
+        shard.suspenseUnits -= from.isOperator() ? within(units, shard.suspenseUnits) : 0;
+    }
+
+    /** Takes a trade from the owners in the order of rule 2, and returns the rest, which opens a position. */
+    private long reduce(ShardRecord shard, long units, UserView view) {
+        final int side = Long.signum(units);
+        final long reducing = shard.isSpot ? units : within(units, -shard.netUnits());
+        final List<Holding> holders = shard.holdings.stream().filter(each -> side * each.units < 0).toList();
+        long rest = reducing;
+        if (holders.size() > 1 && holders.stream().anyMatch(each -> each.orders.stream().anyMatch(order -> isClosing(order, side)))) {
+            cell.verdicts.exempt(Exemption.REDUCED_WHILE_CLOSING);
+            for (Holding holder : holders) {
+                rest -= take(holder, within(within((listedLots(holder, view) - holder.lots()) * LOT, -holder.units), rest));
+            }
+        }
+        for (Holding holder : holders) { rest -= take(holder, within(rest, -holder.units)); }
+        return units - reducing + rest;
+    }
+
+    private static boolean isClosing(Order order, int side) {
+        return order.side == side && order.role != Role.BACKSTOP && (order.isExit() || !order.holding.isOperator()) && (order.isDue() || order.liveLots > 0);
+    }
+
+    /** Changes a position by something other than one of its exits. */
+    private static long take(Holding holding, long units) {
+        holding.orders.forEach(order -> order.isOvertaken |= order.liveLots > 0 && order.side * units > 0);
+        holding.add(units);
+        return units;
+    }
+
+    /** After a difference, the checker continues from the listed position. */
+    void compare(ShardRecord shard, List<UserView.Position> listed) {
+        listed.forEach(position -> shard.holding(position.owner()));
+        for (Holding holding : shard.holdings) {
+            final long lots = listedLots(holding, listed);
+            if (lots == 0 ? shard.inSteps(holding.lots()) != 0 : Math.abs(lots * LOT - holding.units) >= LOT) {
+                cell.verdicts.fail(Checker.OWNED, holding + " is listed with " + lots + " lots, but holds " + holding.lots() + " (rules 1 to 3)");
+                take(holding, lots * LOT - holding.units);
+            }
+        }
+    }
+
+    private static long listedLots(Holding holding, UserView view) { return listedLots(holding, view.positions(holding.shard.id)); }
+
+    private static long listedLots(Holding holding, List<UserView.Position> listed) {
+        for (UserView.Position position : listed) {
+            if (position.owner() == holding.owner) { return position.lots(); }
+        }
+        return 0;
+    }
+
+    /** The part of a signed quantity that lies between 0 and a signed limit. */
+    private static long within(long units, long limit) { return Math.clamp(units, Math.min(0, limit), Math.max(0, limit)); }
+}

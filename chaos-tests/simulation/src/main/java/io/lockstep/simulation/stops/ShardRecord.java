@@ -1,0 +1,90 @@
+package io.lockstep.simulation.stops;
+
+import java.util.List;
+import java.util.stream.Stream;
+import io.lockstep.simulation.world.TradedWorld;
+import java.util.Comparator;
+import java.util.ArrayList;
+import io.lockstep.codecs.log.TriggerBy;
+/** A shard's owners, wallet and prices, and whether orders can reach its venue. */
+final class ShardRecord {
+    final int id;
+    final int instrumentId;
+    final boolean isSpot;
+    final boolean isHedged;
+    /** The operator first, then the strategies by id: the order of rule 2. */
+    final List<Holding> holdings = new ArrayList<>();
+    private final Setup setup;
+
+    long walletUnits;
+    /** The part of the operator's position that trades outside Lockstep have opened. */
+    long suspenseUnits;
+    long bidTicks;
+    long askTicks;
+    long lastTicks;
+    long quotedNs;
+    boolean isSynced;
+    boolean hasGateway;
+    boolean hasKillFile;
+    boolean isUnconfirmed;
+    private long lowestTicks = Long.MAX_VALUE;
+
+    ShardRecord(int id, Setup setup) {
+        this.id = id; this.setup = setup;
+        instrumentId = TradedWorld.instrument(id, setup.isHedged());
+        isSpot = TradedWorld.isSpot(id);
+        isHedged = setup.isHedged() && !isSpot;
+        walletUnits = setup.rules().walletLots() * TradedWorld.UNITS_PER_LOT;
+    }
+
+    Holding holding(int owner) {
+        for (Holding holding : holdings) {
+            if (holding.owner == owner) { return holding; }
+        }
+        holdings.add(new Holding(this, owner, owner != Holding.OPERATOR && !setup.tickStrategies().contains(owner)));
+        holdings.sort(Comparator.comparingInt(each -> each.isOperator() ? -1 : each.owner));
+        return holding(owner);
+    }
+
+    /** The position that a manual exit without an owner applies to (rule 2). */
+    Holding defaultHolding() {
+        final Holding operator = holding(Holding.OPERATOR);
+        final List<Holding> holders = holdings.stream().filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0).toList();
+        return holders.size() == 1 && operator.orders.stream().allMatch(each -> each.isExit() || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
+    }
+
+    Stream<Order> orders() { return holdings.stream().flatMap(holding -> holding.orders.stream()); }
+
+    long netUnits() { return holdings.stream().mapToLong(holding -> holding.units).sum(); }
+
+    /** The part of the venue's position that an order of this side would close. */
+    long against(int side) { return Math.max(0, -side * netUnits() / TradedWorld.UNITS_PER_LOT); }
+
+    long unownedUnits() { return isSpot ? Math.max(0, walletUnits - holdings.stream().mapToLong(holding -> Math.max(0, holding.units)).sum()) : 0; }
+
+    long unownedLots() { return unownedUnits() / TradedWorld.UNITS_PER_LOT; }
+
+    long inSteps(long lots) { return lots - lots % setup.rules().stepLots(); }
+
+    long quoteTicks(int side) { return side > 0 ? askTicks : bidTicks; }
+
+    /** The venue values a market order at an average of recent prices, and has no minimum for reducing a derivative position. */
+    boolean isBelowMinimum(int side, long lots, long ticks) {
+        return (isSpot || lots > against(side)) && TradedWorld.valueUnits(Math.min(ticks, lowestTicks), inSteps(lots)) < TradedWorld.MIN_NOTIONAL_UNITS;
+    }
+
+    void onQuote(long bid, long ask, long nowNs) {
+        bidTicks = bid; askTicks = ask; quotedNs = nowNs;
+        lowestTicks = Math.min(lowestTicks, bid);
+        onPrice(TriggerBy.QUOTE, bid, ask);
+    }
+
+    void onPrice(TriggerBy kind, long sellTicks, long buyTicks) {
+        lastTicks = kind == TriggerBy.LAST ? sellTicks : lastTicks;
+        for (Holding holding : holdings) {
+            for (Order order : holding.orders) {
+                if (isSynced && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) { order.onPrice(order.side > 0 ? buyTicks : sellTicks); }
+            }
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.lockstep.simulation.stops;
+
+import java.util.List;
+import io.lockstep.simulation.world.Violation;
+import io.lockstep.codecs.outbox.InputRejectedDecoder;
+import io.lockstep.codecs.outbox.LeaseChangedDecoder;
+import io.lockstep.simulation.world.Mark;
+import io.lockstep.simulation.world.LogEntry;
+import io.lockstep.codecs.outbox.FeedState;
+import io.lockstep.codecs.outbox.FeedChangedDecoder;
+import java.util.Objects;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
+import java.util.Set;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
+import io.lockstep.codecs.log.SubmitOrdersDecoder;
+import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
+import io.lockstep.codecs.outbox.InputAckDecoder;
+import org.agrona.DirectBuffer;
+import io.lockstep.codecs.outbox.AttemptChangedDecoder;
+import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
+import io.lockstep.codecs.outbox.LevelChangedDecoder;
+import io.lockstep.simulation.world.Checker;
+import java.util.stream.Stream;
+import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.codecs.outbox.CancelAttemptDecoder;
+import java.util.ArrayList;
+import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import java.util.HashSet;
+import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
+import io.lockstep.simulation.stops.Order.Role;
+/** Follows a log entry by entry, and reviews all positions after each change and five times a second. */
+public final class StopChecker {
+    /** From this behaviour level on, the rules hold. */
+    private static final int LEVEL = 9;
+
+    private static final long REVIEW_EVERY_NS = 200 * VirtualTime.MS;
+
+    private final CellRecord cell;
+    private final Ownership ownership;
+    private final Inputs inputs;
+    private final NewOrders newOrders;
+    private final Attempts attempts;
+    private final ExitRules exits;
+    private final BackstopRules backstops;
+    private final List<Message> outputs = new ArrayList<>();
+    private final List<Order> cancelledBackstops = new ArrayList<>();
+    private final Set<Long> closedSessions = new HashSet<>();
+    private boolean isCancellingBackstop;
+    private long reviewedNs;
+
+    public StopChecker(Setup setup, ClusterObserver observer) {
+        cell = new CellRecord(setup, observer);
+        ownership = new Ownership(cell);
+        inputs = new Inputs(cell, ownership);
+        newOrders = new NewOrders(cell);
+        attempts = new Attempts(cell);
+        exits = new ExitRules(cell);
+        backstops = new BackstopRules(cell);
+    }
+
+    public void onOutput(DirectBuffer buffer, int offset, int length) {
+        final int template = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
+        if (template != InputAckDecoder.TEMPLATE_ID && template != LeaseRenewedDecoder.TEMPLATE_ID) {
+            final byte[] copy = new byte[length];
+            buffer.getBytes(offset, copy);
+            outputs.add(new Message(new UnsafeBuffer(copy)));
+        }
+    }
+
+    /** To be called after the entry's outputs. */
+    public void onApplied(LogEntry entry, UserView view) {
+        cell.verdicts.advance(entry.timeNs());
+        if (entry.kind() == LogEntry.Kind.SESSION_CLOSED) { closedSessions.add(entry.session()); }
+        final Message input = new Message(entry.bytes());
+        final boolean isAccepted = entry.kind() == LogEntry.Kind.MESSAGE && !closedSessions.contains(entry.session())
+            && outputs(InputRejectedDecoder.TEMPLATE_ID).isEmpty() && outputs(LeaseRefusedDecoder.TEMPLATE_ID).isEmpty();
+        final Runnable afterOutputs = isAccepted ? inputs.apply(input, view) : () -> {};
+        if (!outputs.isEmpty()) {
+            registerOrders(input, view);
+            outputs.forEach(output -> apply(output, view));
+        }
+        afterOutputs.run();
+        if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) { review(view); }
+        if (!cell.verdicts.isEnforcing() && outputs(LevelChangedDecoder.TEMPLATE_ID).stream().anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
+            cell.verdicts.enforce();
+        }
+        outputs.clear();
+    }
+
+    private List<Message> outputs(int template) { return outputs.isEmpty() ? List.of() : outputs.stream().filter(each -> each.template() == template).toList(); }
+
+    /** An attempt can precede its order's first event, and both precede the response. */
+    private void registerOrders(Message input, UserView view) {
+        for (Message response : outputs(OrdersOpenedDecoder.TEMPLATE_ID)) {
+            final long firstId = response.as(new OrdersOpenedDecoder()).firstOrderId();
+            if (input.template() == SubmitOrdersDecoder.TEMPLATE_ID && !cell.orders.containsKey(firstId)) { newOrders.onRequest(input.as(new SubmitOrdersDecoder()), firstId, view); }
+        }
+        final List<OrderChangedDecoder> events = outputs(OrderChangedDecoder.TEMPLATE_ID).stream().map(each -> each.as(new OrderChangedDecoder())).toList();
+        final List<Order> ended = events.stream().filter(each -> Attempts.ENDS.contains(each.state())).flatMap(each -> Stream.ofNullable(cell.orders.get(each.orderId()))).toList();
+        for (OrderChangedDecoder event : events) {
+            if (!cell.orders.containsKey(event.orderId())) { newOrders.onFirstEvent(event, view.order(event.orderId()), ended); }
+        }
+    }
+
+    private void apply(Message output, UserView view) {
+        switch (output.template()) {
+            case OrderChangedDecoder.TEMPLATE_ID -> onOrder(output.as(new OrderChangedDecoder()), view);
+            case PlaceOrderDecoder.TEMPLATE_ID -> attempts.onPlace(output.as(new PlaceOrderDecoder()));
+            case AttemptChangedDecoder.TEMPLATE_ID -> attempts.onChange(output.as(new AttemptChangedDecoder()));
+            case CancelAttemptDecoder.TEMPLATE_ID -> onCancel(output.as(new CancelAttemptDecoder()));
+            case FillAppliedDecoder.TEMPLATE_ID -> ownership.onFill(output.as(new FillAppliedDecoder()), view);
+            case RiskLimitChangedDecoder.TEMPLATE_ID -> cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
+            case TradingStateChangedDecoder.TEMPLATE_ID -> onState(output.as(new TradingStateChangedDecoder()));
+            case LeaseChangedDecoder.TEMPLATE_ID -> onLease(output.as(new LeaseChangedDecoder()));
+            case FeedChangedDecoder.TEMPLATE_ID -> {
+                final FeedChangedDecoder feed = output.as(new FeedChangedDecoder());
+                cell.ofInstrument(feed.instrumentId()).forEach(shard -> shard.isSynced = feed.state() == FeedState.SYNCED);
+            }
+            default -> {}
+        }
+    }
+
+    private void onOrder(OrderChangedDecoder event, UserView view) {
+        final Order order = Objects.requireNonNull(cell.orders.get(event.orderId()));
+        order.terms = view.order(order.id);
+        order.isEnded = Attempts.ENDS.contains(event.state());
+        order.filledLots = event.filledLots();
+        order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
+        if (order.holding.isPortfolio) {
+            // The trigger of a portfolio's trailing stop is its activation price.
+            order.triggerTicks = order.terms.type() == OrderType.TRAILING_STOP ? 0 : order.terms.triggerTicks();
+            if (order.role == Role.STOP && order.triggerTicks > 0 && !order.isEnded && !order.isReleased && order.closableLots() > 0) {
+                order.holding.wantsStop = true;
+                order.holding.isStopCancelled = false;
+            }
+        }
+    }
+
+    private void onCancel(CancelAttemptDecoder cancel) {
+        final Order order = cell.orders.get(cancel.orderId());
+        if (order != null && order.attempt == cancel.attempt() && !order.isCancelling) {
+            order.isCancelling = true;
+            if (order.role == Role.BACKSTOP) { cancelledBackstops.add(order); }
+        }
+    }
+
+    private void onState(TradingStateChangedDecoder change) {
+        final Restrictions.Area area = new Restrictions.Area(change.scopeKind(), change.scopeId());
+        cell.restrictions.onState(area, change.state(), change.cause());
+        if ((change.cause() == StateCause.DAILY_LOSS || change.cause() == StateCause.DRAWDOWN) && cell.restrictions.closesOnLoss(area)) {
+            cell.holdings().filter(area::covers).forEach(holding -> holding.toCloseLots = Math.abs(holding.lots()));
+        }
+    }
+
+    private void onLease(LeaseChangedDecoder lease) {
+        final boolean isHeld = lease.gatewayId() != LeaseChangedDecoder.gatewayIdNullValue();
+        cell.ofAccount(lease.accountId()).forEach(shard -> { shard.hasGateway = isHeld; shard.hasKillFile = false; });
+        if (!isHeld && isCancellingBackstop) { cell.verdicts.mark(Mark.FAILOVER_DURING_REPLACEMENT); }
+    }
+
+    private void review(UserView view) {
+        reviewedNs = cell.verdicts.nowNs();
+        isCancellingBackstop = false;
+        for (ShardRecord shard : cell.shards) {
+            final List<UserView.Position> listed = view.positions(shard.id);
+            ownership.compare(shard, listed);
+            for (Holding holding : shard.holdings) {
+                if (holding.units != 0 || !holding.orders.isEmpty()) {
+                    exits.review(holding, listed);
+                    holding.orders.removeIf(order -> order.isEnded);
+                    backstops.review(holding);
+                    isCancellingBackstop |= holding.sum(holding.exitSide(), each -> each.role == Role.BACKSTOP && each.isCancelling, Order::closableLots) > 0;
+                }
+            }
+        }
+        cancelledBackstops.forEach(backstops::onCancel);
+        cancelledBackstops.clear();
+        cell.verdicts.endReview();
+    }
+
+    /** Whether the backstop of an open position is being cancelled. */
+    public boolean isCancellingBackstop() { return isCancellingBackstop; }
+
+    /** A shard's net position; 0 if the venue would not accept an order for it. */
+    public long closableLots(int shardId) {
+        final ShardRecord shard = cell.shards.get(shardId);
+        final long lots = shard.inSteps(shard.netUnits() / TradedWorld.UNITS_PER_LOT);
+        return lots == 0 || shard.isBelowMinimum(-Long.signum(lots), Math.abs(lots), shard.bidTicks) ? 0 : lots;
+    }
+
+    /**
+     * What a cell without faults still has to do.
+     *
+     * @param venueStops the client order ids of the stops in the venue's ledger
+     */
+    public List<Violation> unsettled(Set<String> venueStops) {
+        final List<Violation> open = new ArrayList<>(cell.verdicts.unsettled());
+        final List<Long> atVenue = venueStops.stream().map(name -> ClientOrderId.parse(name).orderId()).sorted().toList();
+        final List<Long> reported = cell.shards.stream().flatMap(ShardRecord::orders).filter(order -> order.role == Role.BACKSTOP).map(order -> order.id).sorted().toList();
+        if (!atVenue.equals(reported)) { open.add(new Violation(Checker.BACKSTOPPED, "the cell reports the backstops " + reported + ", but the venue has " + atVenue)); }
+        return open;
+    }
+}

@@ -1,0 +1,69 @@
+package io.lockstep.simulation.world;
+
+import io.lockstep.venue.exchange.account.PaperAccount;
+import java.util.List;
+import java.io.IOException;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.request.Parameters;
+import java.nio.file.Files;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Lane;
+import java.math.BigDecimal;
+import io.lockstep.venue.exchange.listing.Listing;
+/** What the account's owner can do without the cell: use the exchange's app, and create the gateways' kill files. */
+public record OutsideAccess(World world) {
+    /** Sends a market order; a negative quantity sells. The venue may reject it. */
+    public void trade(int shardId, long lots) {
+        final Listing listing = listing(shardId);
+        final Parameters order = new Parameters();
+        try {
+            order.put("symbol", listing.symbol());
+            order.put("side", lots > 0 ? "BUY" : "SELL");
+            order.put("type", "MARKET");
+            order.put("quantity", TradedWorld.quantity(Math.abs(lots)));
+            order.put("timestamp", Long.toString(venue().time().epochMs()));
+            if (world.market().isHedged() && !TradedWorld.isSpot(shardId)) {
+                order.put("positionSide", world.market().instrument(shardId) == shardId ? "LONG" : "SHORT");
+            }
+        } catch (Refusal refusal) {
+            throw new IllegalStateException("invalid parameters of an outside order", refusal);
+        }
+        venue().orderRequests().place(new Caller(new Lane(), listing.market(), apiKey(shardId)), order, _ -> () -> {});
+    }
+
+    /** Withdraws a spot shard's coins, as far as no order locks them. Returns the quantity. */
+    public long withdraw(int shardId, long maxLots) {
+        final PaperAccount account = venue().account(apiKey(shardId));
+        final String coin = TradedWorld.base(shardId);
+        final long lots = Math.clamp((account.balance(Market.SPOT, coin) - account.lockedUnits(coin)) / TradedWorld.UNITS_PER_LOT, 0, maxLots);
+        if (lots > 0) {
+            venue().accounts().transfers().transfer(account.name(), Market.SPOT, coin, new BigDecimal(TradedWorld.quantity(-lots)), true);
+        }
+        return lots;
+    }
+
+    /** Cancels all orders and stops of a shard's instrument. */
+    public void cancelAll(int shardId) {
+        venue().algos().cancelAll(apiKey(shardId), listing(shardId));
+        List.copyOf(venue().account(apiKey(shardId)).holding(listing(shardId)).open()).forEach(venue().unified()::cancel);
+        venue().immediateOrders().settle();
+    }
+
+    public void setKillFiles(boolean exist) throws IOException {
+        for (ModelledProcess gateway : world.processes()) {
+            if (exist) {
+                Files.writeString(gateway.killFile(), "");
+            } else {
+                Files.deleteIfExists(gateway.killFile());
+            }
+        }
+    }
+
+    private PaperVenue venue() { return world.venue().exchange(); }
+
+    private Listing listing(int shardId) { return venue().listings().all().get(world.market().instrument(shardId)); }
+
+    private String apiKey(int shardId) { return TradedWorld.apiKey(listing(shardId).rules().venue()); }
+}
