@@ -66,7 +66,7 @@ final class Simulation implements ClusterObserver {
     private final World world; private final SplittableRandom random; private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     private final Nemesis nemesis;
     private final @Nullable PositionTrading positions;
-    private final @Nullable Story story;
+    private final Narrator narrator;
     private boolean isRunning;
     /** In a position world, when the next timer is due. It may open orders during any input, even a repeated one. */
     private long dueNs = Long.MAX_VALUE;
@@ -84,14 +84,14 @@ final class Simulation implements ClusterObserver {
         this.knobs = knobs;
         this.directory = directory;
         this.checkers = checkers;
-        this.story = story;
+        
         // The model knows only the newest behaviour, and no exits.
  final boolean isModelled = !knobs.world().isUpgradable() && !knobs.world().hasPositions();
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
         random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
-        nemesis = new Nemesis(
-                world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), this::tell);
+        narrator = new Narrator(world, story); nemesis = new Nemesis(
+                world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), narrator::tell);
         positions = knobs.world().hasPositions() ? newPositions() : null; }
 
 private PositionTrading newPositions() {
@@ -111,7 +111,7 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
                 if (violations.isEmpty()
                         && hasMoreWorlds && Knobs.hasRecovery(seed)
                         && !Collections.disjoint(checkers, RecoverySimulation.CHECKERS)) {
-                    new RecoverySimulation(seed, knobs.world().exchange(), directory.resolve("recovery"), this).run();
+                    new RecoverySimulation(seed, knobs.world().exchange(), directory.resolve("recovery"), this, other -> new Narrator(other, narrator.story())).run();
                 }
             } catch (RuntimeException | Error e) {
                 onViolation(
@@ -206,21 +206,9 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
         Replays.differences(world.cluster().agreed()).forEach(each -> onViolation(Checker.REPLAY, each));
     }
 
-    private long nowMs() {
-        return (world.time().nowNs() - VirtualTime.START_NS) / VirtualTime.MS;
-    }
-
-    private void tell(String what) {
-        if (story != null) {
-            story.say(nowMs(), what);
-        }
-    }
-
     @Override
     public void onEntry(LogEntry entry) {
-        if (story != null) {
-            story.onEntry(nowMs(), entry, world.engine());
-        }
+        narrator.onEntry(entry);
         if (entry.kind() == LogEntry.Kind.MESSAGE) {
             committed.onInput(entry.bytes(), 0, entry.bytes().capacity());
             doubts.onInput(entry.bytes(), 0);
@@ -236,9 +224,7 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
 
     @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
-        if (story != null) {
-            story.onOutput(nowMs(), buffer, offset, world.engine());
-        }
+        narrator.onOutput(entry, buffer, offset, length);
         committed.onOutput(buffer, offset);
         doubts.onOutput(buffer, offset);
         if (positions == null) {
@@ -272,9 +258,7 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
     @Override
     public void onViolation(Checker checker, String what) {
         if (checkers.contains(checker) && violations.size() < MOST_VIOLATIONS) {
-            final Violation violation = new Violation(checker, what);
-            tell("VIOLATION " + violation);
-            violations.add(violation); if (story != null) { story.end(); }
+            narrator.onViolation(checker, what); violations.add(new Violation(checker, what));
         }
     }
 
@@ -290,7 +274,7 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
 
     @Override public void onExemption(Exemption exemption) { exemptions.merge(exemption, 1L, Long::sum); }
 
-@Override public void onAction(String description) { if (story != null) { story.onAction(nowMs(), description); } }
+@Override public void onAction(String description) { narrator.onAction(description); }
 
 private boolean isAnyOnTheWay() {
         final SyntheticOrders orders = world.engine().orders();
@@ -322,7 +306,7 @@ private boolean isAnyOnTheWay() {
                 committed.fills().size(),
                 doubts.attempts(),
                 world.cluster().leaderChanges(),
-                nowMs(),
+                narrator.nowMs(),
                 faults,
                 marks, exemptions,
                 world.cluster().agreed().lastHash());

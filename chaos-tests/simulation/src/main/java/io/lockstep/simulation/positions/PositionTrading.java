@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.statemachine.engine.strategy.Quarantine;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 import io.lockstep.simulation.stops.StopChecker;
@@ -46,11 +47,11 @@ public final class PositionTrading {
     public void onOutput(DirectBuffer buffer, int offset, int length) { stops.onOutput(buffer, offset, length); }
 
     public void onApplied(LogEntry entry, EngineState state) {
-        stops.onApplied(entry, new ApiView(state));
+        final Quarantine quarantine = world.cluster().agreed().quarantines().of(entry); if (quarantine != null) { stops.onQuarantine(); } stops.onApplied(entry, new ApiView(state));
         trades.onApplied(state);
         decisions.onApplied(entry, state);
         signals.onApplied(entry, state);
-        faults.onApplied(state, world.cluster().agreed().quarantines().of(entry));
+        faults.onApplied(state, quarantine);
     }
 
     /** To be called when all faults have ended. */

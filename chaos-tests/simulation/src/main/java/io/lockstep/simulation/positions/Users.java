@@ -70,8 +70,7 @@ public final class Users {
         }
     }
 
-    /** Resumes trading in every scope. */
-    public void resume() { RiskCommands.resume(world, console, _ -> true); }
+    
 
     /** No strategy makes another decision, and no kill file remains. */
     public void finish() throws IOException {
@@ -102,7 +101,7 @@ public final class Users {
             case AMEND -> orders.amend();
             case ASSIGN -> orders.assign();
             case RESTRICT -> risk.restrict();
-            case RESUME -> resume();
+            case RESUME -> RiskCommands.resume(world, console, _ -> true);
             case LIMIT -> risk.limit();
             case LOSS_LIMIT -> risk.lossLimit();
             case ADMINISTRATION -> run("an administrative input", new RandomCommands(world, traders, random)::act);

@@ -1,5 +1,15 @@
 package io.lockstep.simulation.recovery;
 
+import io.lockstep.simulation.positions.ApiView;
+import io.lockstep.simulation.positions.Drill;
+import io.lockstep.statemachine.engine.Levels;
+import java.util.EnumSet;
+import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.positions.Users;
+import java.util.function.Function;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.stops.StopChecker;
+import io.lockstep.simulation.world.VenueRules;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.simulation.world.Checker;
@@ -25,29 +35,34 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
-/** A cell with strategies and a reader, whose log loses its end or is restored, and whose gateway loses power. */
+/** A cell with all kinds of owners and a reader, whose log loses its end or is restored, and whose gateway loses power. */
 public final class RecoverySimulation implements ClusterObserver {
     public static final Set<Checker> CHECKERS =
             Set.of(Checker.UNSENT, Checker.PREFIX, Checker.RESTORED, Checker.RECOVERED);
 
-    private static final int DISASTERS = 4;
+    /** A restore can lose a transfer, which is then a ledger difference, and it reuses the positions that quarantines refer to. */
+private static final Set<Action.Kind> EXCLUDED = EnumSet.of(Action.Kind.WITHDRAWAL, Action.Kind.LIQUIDATION, Action.Kind.QUARANTINE, Action.Kind.FAILOVER_AT_CANCEL);
+
+private static final long SCRIPT_MS = 120_000; private static final int DISASTERS = 4;
     private static final int SNAPSHOT_RESTORES = 20;
     private static final long SECOND = VirtualTime.SECOND;
 
     private final ClusterObserver observer;
-    private final Path directory;
+    private final Path directory; private final ClusterObserver narrator;
     private final SplittableRandom random;
     private final World world;
     private final DataLoss loss;
-    private final OwnerWatch owners = new OwnerWatch(this::onViolation);
+    private final ClusterObserver recovered = new Recovered();
     private final SendWatch sends = new SendWatch();
     private final ModelledReader reader;
-    private final RecoveryOperator operator;
-    private final List<LogEntry> log;
+    private final Users users;
+    private final List<LogEntry> log; private StopChecker stops;
 
-    /** @param observer receives the violations */
-    public RecoverySimulation(long seed, Exchange exchange, Path directory, ClusterObserver observer)
-            throws IOException {
+    /**
+ * @param observer receives the violations and exemptions
+ * @param narrators creates the observer of entries, outputs and actions
+ */
+    public RecoverySimulation(long seed, Exchange exchange, Path directory, ClusterObserver observer, Function<World, ClusterObserver> narrators) throws IOException {
         this.observer = observer;
         this.directory = Files.createDirectories(directory);
         random = new SplittableRandom(seed);
@@ -55,18 +70,17 @@ public final class RecoverySimulation implements ClusterObserver {
         final ClusterSettings cluster =
                 new ClusterSettings(300 * VirtualTime.MS, 2 * SECOND, 1, 256, snapshotEntries, 64, 0, 0);
         world = new World(
-                new WorldSettings(cluster, 0, 1, 0, 0, 0, 0, 0).withPositions().at(exchange), seed, directory, this);
-        log = world.cluster().agreed().entries();
+                new WorldSettings(cluster, 0, 1, 0, 0, 0, 0, 0).withPositions(VenueRules.random(random)).at(exchange), seed, directory, this);
+        narrator = narrators.apply(world); log = world.cluster().agreed().entries();
         loss = new DataLoss(world, random.split());
         reader = new ModelledReader(log, this::onViolation);
-        operator = new RecoveryOperator(world, owners, random.split());
+        final int busyShard = random.nextInt(TradedWorld.SHARDS); users = new Users(world, this, Action.script(random.split(), SCRIPT_MS, busyShard, EXCLUDED), busyShard, random.split()); stops = new StopChecker(Users.setup(world, false), recovered);
     }
 
     public void run() throws IOException {
         try (world) {
             world.start();
-            operator.defineStrategies();
-            world.pass(SECOND);
+            users.start(random.split());
             final int oldestBackup = log.size();
             for (int i = 0; i < DISASTERS; i++) {
                 trade(random.nextLong(SECOND, 12 * SECOND), () -> false);
@@ -78,8 +92,8 @@ public final class RecoverySimulation implements ClusterObserver {
             }
             trade(10 * SECOND, () -> false);
             restoreWithBackstops();
-            settle();
-            reader.finish();
+            new Drill(world, recovered, users, stops).run(random.split(), Levels.NEWEST);
+LedgerComparison.differences(world.engine(), world.venue()).forEach(each -> onViolation(Checker.RECOVERED, each)); reader.finish();
             sends.check(VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), this::onViolation);
             replayWithRestores();
         }
@@ -89,13 +103,7 @@ public final class RecoverySimulation implements ClusterObserver {
         final long untilNs = world.time().nowNs() + maxNs;
         while (world.time().nowNs() < untilNs && !isDone.getAsBoolean()) {
             world.tick();
-            loss.poll();
-            if (random.nextInt(20) == 0 && !loss.isUnreported()) {
-                operator.act();
-            }
-            if (random.nextInt(100) == 0) {
-                world.market().jump(random.nextInt(TradedWorld.SHARDS), random.nextLong(-5_000, 5_000));
-            }
+            users.poll();
             if (random.nextInt(300) == 0) {
                 reader.read();
             }
@@ -104,11 +112,14 @@ public final class RecoverySimulation implements ClusterObserver {
 
     private void restore(int entries) throws IOException {
         loss.restore(entries, random.nextBoolean());
-        owners.onRestore(log.size());
+        onAction("restore of the first " + log.size() + " entries"); stops = stops.restored(recovered, this::replay);
         // Triggers backstops while the cell is down.
         world.market().jump(random.nextInt(TradedWorld.SHARDS), random.nextLong(-20_000, 20_000));
-        trade(60 * SECOND, () -> !loss.isUnreported());
-    }
+        for (int ticks = 0; ticks < 60 * SECOND / world.settings().tickNs() && loss.isUnreported(); ticks++) { world.tick(); loss.poll(); } }
+
+private void replay(StopChecker checker) {
+final LogPlayer player = new LogPlayer(world.cluster().agreed().quarantines(), (_, buffer, offset, length) -> checker.onOutput(buffer, offset, length));
+for (final LogEntry entry : log) { player.play(entry); checker.onApplied(entry, new ApiView(player.host().state())); } }
 
     /** No operator acts after this restore, so the cell must protect the recovered positions by itself. */
     private void restoreWithBackstops() throws IOException {
@@ -116,13 +127,13 @@ public final class RecoverySimulation implements ClusterObserver {
         trade(60 * SECOND, world::isAnswered);
         final int backup = log.size();
         trade(random.nextLong(5 * SECOND, 12 * SECOND), () -> false);
-        final LostBackstopWatch backstops = new LostBackstopWatch(world);
+        
         restore(random.nextInt(backup, (backup + log.size()) / 2 + 1));
         world.pass(2 * SECOND);
-        for (int seconds = 0; seconds < 120 && !backstops.findings().isEmpty(); seconds++) {
+        for (int seconds = 0; seconds < 120 && !(isReconciled() && stops.lostBackstops().isEmpty()); seconds++) {
             world.pass(SECOND);
         }
-        backstops.findings().forEach(each -> onViolation(Checker.RECOVERED, each));
+        stops.lostBackstops().forEach(each -> onViolation(each.checker(), each.what()));
         trade(3 * SECOND, () -> false);
     }
 
@@ -131,29 +142,15 @@ public final class RecoverySimulation implements ClusterObserver {
         world.points().arm(FailPoint.AFTER_SEND.ordinal());
         trade(10 * SECOND, () -> !world.points().isArmed());
         world.points().disarm();
-        loss.cutGatewayPower();
+        onAction("the gateway loses power"); loss.cutGatewayPower();
         world.setGatewayClock(0, -random.nextLong(3_600 * SECOND));
         trade(4 * SECOND, () -> false);
         world.setGatewayClock(0, 0);
     }
 
-    private void settle() throws IOException {
-        for (int seconds = 0; seconds < 120; seconds++) {
-            world.operator().setTrading(false);
-            world.pass(SECOND);
-            if (world.isCalm()
-                    && LedgerComparison.differences(world.engine(), world.venue())
-                            .isEmpty()) {
-                return;
-            }
-        }
-        onViolation(
-                Checker.RECOVERED,
-                "the cell did not reconcile: " + LedgerComparison.differences(world.engine(), world.venue()) + "; "
-                        + world.condition());
-    }
+    private boolean isReconciled() { return world.isCalm() && LedgerComparison.differences(world.engine(), world.venue()).isEmpty(); }
 
-    private void replayWithRestores() {
+private void replayWithRestores() {
         LogPlayer player = new LogPlayer();
         for (final LogEntry entry : log) {
             player.play(entry);
@@ -168,24 +165,30 @@ public final class RecoverySimulation implements ClusterObserver {
 
     @Override
     public void onEntry(LogEntry entry) {
-        sends.onEntry(entry);
+        sends.onEntry(entry); narrator.onEntry(entry);
     }
 
     @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
-        if (!loss.isUnreported()) { // until then, no gateway receives anything
-            owners.onOutput(entry, buffer, offset);
-        }
+        stops.onOutput(buffer, offset, length); narrator.onOutput(entry, buffer, offset, length);
     }
 
     @Override
     public void onApplied(LogEntry entry, EngineState state) {
-        owners.onApplied(entry, state);
-        loss.onApplied(entry);
-    }
+        final boolean wasUnreported = loss.isUnreported(); loss.onApplied(entry); if (wasUnreported && !loss.isUnreported()) { stops.onLossReported(); } stops.onApplied(entry, new ApiView(state)); }
+
+@Override public void onAction(String description) { narrator.onAction(description); }
 
     @Override
     public void onViolation(Checker checker, String what) {
         observer.onViolation(checker, "in the recovery world, after " + log.size() + " entries: " + what);
     }
+
+/** In this world, a broken rule for stops counts as {@link Checker#RECOVERED}. */
+private final class Recovered implements ClusterObserver {
+@Override public void onViolation(Checker checker, String what) { RecoverySimulation.this.onViolation(Checker.RECOVERED, what); }
+
+@Override public void onExemption(Exemption exemption) { observer.onExemption(exemption); }
+
+@Override public void onAction(String description) { narrator.onAction(description); } }
 }

@@ -51,13 +51,14 @@ record Attempts(CellRecord cell) {
         final Holding holding = order.holding;
         final boolean reduces = order.liveLots <= order.closableLots();
         final boolean reducesShard = order.liveLots <= holding.shard.against(order.side);
-        final boolean isClose = order.isShardClose() || (order.role == Role.CLOSE && reduces);
+        final boolean isClose = order.isShardClose() || (holding.isOperator() && order.terms.type() == OrderType.MARKET && reducesShard) || (order.role == Role.CLOSE && reduces);
         if (order.role == Role.BACKSTOP || isClose) { return; }
         if (cell.restrictions.isKilled(holding)) {
             cell.verdicts.fail(Checker.HALT, order + " is sent during a kill (rule 7)");
         } else if (!reduces && cell.restrictions.isHalted(holding)) {
             cell.verdicts.fail(Checker.HALT, order + " is sent as an entry during a halt (rule 7)");
-        } else if (!reduces && !reducesShard && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
+        } else if (!reduces && !holding.isOperator() && cell.lost.hasUnbookedFills(holding.shard)) { cell.verdicts.fail(Checker.RECOVERED, order + " takes new risk before the lost fills are booked");
+} else if (!reduces && !reducesShard && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
             cell.verdicts.fail(Checker.BUDGET, order + " adds risk without a budget");
         }
     }

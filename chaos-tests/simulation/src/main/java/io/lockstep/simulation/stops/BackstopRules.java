@@ -77,7 +77,7 @@ record BackstopRules(CellRecord cell) {
     private Set<Exemption> delays(Holding holding) {
         final Set<Exemption> causes = EnumSet.noneOf(Exemption.class);
         if (!holding.shard.hasGateway) { causes.add(Exemption.NO_GATEWAY); }
-        if (holding.shard.isUnconfirmed) { causes.add(Exemption.UNCONFIRMED); }
+        if (holding.shard.isUnconfirmed()) { causes.add(Exemption.UNCONFIRMED); }
         if (holding.shard.orders().anyMatch(Order::awaitsVenue)) { causes.add(Exemption.AWAITS_VENUE); }
         return causes;
     }

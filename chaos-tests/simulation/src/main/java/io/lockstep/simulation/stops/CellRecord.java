@@ -1,5 +1,7 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.codecs.outbox.StateCause;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +16,7 @@ final class CellRecord {
     final Setup setup;
     final Verdicts verdicts;
     final Restrictions restrictions = new Restrictions();
-    final List<ShardRecord> shards;
+    final List<ShardRecord> shards; final LostHistory lost = new LostHistory();
     /** Including those that have ended, since a fill can be late. */
     final Map<Long, Order> orders = new HashMap<>();
 
@@ -36,7 +38,14 @@ final class CellRecord {
         return order;
     }
 
-    Set<Exemption> obstacles(Holding holding) { return restrictions.obstacles(holding, verdicts.nowNs()); }
+    void onState(Restrictions.Area area, TradingState state, StateCause cause) {
+restrictions.onState(area, state, cause);
+if (cause == StateCause.LOG_LOSS || cause == StateCause.SEND_JOURNAL_LOSS || cause == StateCause.DIFFERENCE) {
+shards.stream().filter(shard -> area.covers(shard.holding(Holding.OPERATOR))).forEach(ShardRecord::awaitConfirmation);
+} else if ((cause == StateCause.DAILY_LOSS || cause == StateCause.DRAWDOWN) && restrictions.closesOnLoss(area)) {
+holdings().filter(area::covers).forEach(holding -> holding.toCloseLots = Math.abs(holding.lots())); } }
+
+Set<Exemption> obstacles(Holding holding) { return restrictions.obstacles(holding, verdicts.nowNs()); }
 
     static int sign(Enum<?> side) { return side.name().equals("BUY") ? 1 : -1; }
 }

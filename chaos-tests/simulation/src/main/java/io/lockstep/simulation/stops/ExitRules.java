@@ -23,7 +23,7 @@ record ExitRules(CellRecord cell) {
     void review(Holding holding, List<UserView.Position> listed) {
         final int side = holding.exitSide();
         final long heldLots = holding.shard.inSteps(holding.against(side));
-        boolean needsAlert = holding.wantsStop && !cell.obstacles(holding).isEmpty();
+        boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
         for (Order order : holding.orders) {
             reviewEnd(order);
             if (order.role == Role.STOP) { needsAlert |= reviewStop(order); }
@@ -89,7 +89,7 @@ record ExitRules(CellRecord cell) {
     private Set<Exemption> causes(Holding holding, int side, long lots) {
         final ShardRecord shard = holding.shard;
         final Set<Exemption> causes = cell.obstacles(holding);
-        if (shard.isUnconfirmed) { causes.add(Exemption.UNCONFIRMED); }
+        if (shard.isUnconfirmed()) { causes.add(Exemption.UNCONFIRMED); }
         if (shard.orders().anyMatch(Order::awaitsVenue)) { causes.add(Exemption.AWAITS_VENUE); }
         cell.verdicts.addIfRecent(causes, holding, Exemption.FAILED_ATTEMPT);
         if (shard.isBelowMinimum(side, lots, shard.bidTicks)) { causes.add(Exemption.BELOW_MINIMUM); }

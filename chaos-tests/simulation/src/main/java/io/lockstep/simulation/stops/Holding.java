@@ -21,6 +21,8 @@ final class Holding {
     long units;
     /** Whether a portfolio has requested a stop for this position. */
     boolean wantsStop;
+/** Whether that stop has been armed. It is not if the portfolio closes the position as soon as it opens. */
+ boolean hadStop;
     /** Whether an operator has cancelled a portfolio's stop, which then may also be missing for the entry in progress. */
     boolean isStopCancelled;
     /** What a command or a loss limit has ordered to be closed. */
@@ -66,7 +68,7 @@ final class Holding {
     }
 
     private void onFlat(int side) {
-        wantsStop = false; toCloseLots = 0; spareLots = 0;
+        wantsStop = false; hadStop = false; toCloseLots = 0; spareLots = 0;
         for (Order order : orders) {
             if (order.side != side || !order.isExit() || shard.inSteps(order.closableLots()) > 0) { continue; }
             order.promisedLots = 0;

@@ -1,5 +1,10 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.codecs.log.LogLossReportDecoder;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.log.HoldingsSampledDecoder;
+import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.TradeStopSetDecoder;
 import java.util.function.Consumer;
@@ -39,7 +44,9 @@ final class Inputs {
             case BestQuoteDecoder.TEMPLATE_ID -> once(input, new BestQuoteDecoder(), m -> cell.ofInstrument(m.instrumentId()).forEach(shard -> shard.onQuote(m.bidTicks(), m.askTicks(), m.receiveTimeNs())));
             case TradeDecoder.TEMPLATE_ID -> once(input, new TradeDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.LAST, m.priceTicks()));
             case MarkPriceDecoder.TEMPLATE_ID -> once(input, new MarkPriceDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.MARK, m.markTicks()));
-            case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
+            case HoldingsSampledDecoder.TEMPLATE_ID -> once(input, new HoldingsSampledDecoder(), m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.samplesToConfirm--));
+case LogLossReportDecoder.TEMPLATE_ID -> { return () -> cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS); }
+case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
             case TransferReportDecoder.TEMPLATE_ID -> once(input, new TransferReportDecoder(), m -> ownership.onTransfer(m, view));
             case PositionAssignedDecoder.TEMPLATE_ID -> once(input, new PositionAssignedDecoder(), ownership::onAssign);
             case CancelOrderDecoder.TEMPLATE_ID -> once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
@@ -85,7 +92,7 @@ final class Inputs {
         if (order.role == Role.STOP) { releaseStop(order.holding); }
     }
 
-    private static void releaseStop(Holding holding) { holding.wantsStop = false; holding.isStopCancelled = true; }
+    private static void releaseStop(Holding holding) { holding.wantsStop = false; holding.hadStop = false; holding.isStopCancelled = true; }
 
     private void onAmend(AmendOrderDecoder request) {
         final Order order = cell.orders.get(request.orderId());

@@ -33,7 +33,7 @@ record NewOrders(CellRecord cell) {
             }
             order.trailingPpm = leg.trailingPpm();
             order.expiresNs = leg.expiresNs();
-            order.parent = isChild ? list.getFirst() : null;
+            order.follow(isChild ? list.getFirst() : null);
             if (order.isExit() && !isChild) { promise(order, leg.quantityLots(), leg.flags().reduceOnly() || isForOther); }
             if (role == Role.STOP && shard.isSpot && order.triggerBy == TriggerBy.MARK) {
                 cell.verdicts.fail(Checker.PROTECTED, order + " was accepted, but can never trigger (rule 10)");
@@ -72,7 +72,7 @@ record NewOrders(CellRecord cell) {
             order.succeed(before.get());
             return;
         }
-        order.parent = cell.orders.get(terms.parentId());
+        order.follow(cell.orders.get(terms.parentId()));
         order.promisedLots = order.parent == null ? event.quantityLots() : 0;
         final Order partner = cell.orders.get(terms.partnerId());
         if (partner != null) { pair(order, partner); }

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.stops;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.lockstep.codecs.outbox.OrderType;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ final class Order {
     /** The part of the promise that covers unowned coins (rule 5). */
     long walletLots;
     @Nullable Order parent;
-    @Nullable Order partner;
+    @Nullable Order partner; final List<Order> children = new ArrayList<>();
     /** Whether a command has allowed it to end. */
     boolean isReleased;
     boolean isTriggered;
@@ -57,12 +59,14 @@ final class Order {
     void succeed(Order ended) {
         triggerBy = ended.triggerBy; triggerTicks = ended.triggerTicks; trailingPpm = ended.trailingPpm; limitTicks = ended.limitTicks;
         expiresNs = ended.expiresNs; promisedLots = ended.promisedLots; entryLots = ended.entryLots; walletLots = ended.walletLots;
-        parent = ended.parent; isTriggered = ended.isTriggered; partner = ended.partner;
+        follow(ended.parent); isTriggered = ended.isTriggered; partner = ended.partner;
         if (partner != null) { partner.partner = this; }
         ended.isReleased = true;
     }
 
-    boolean isExit() { return role != Role.PLAIN; }
+    void follow(@Nullable Order entry) { parent = entry; if (entry != null) { entry.children.add(this); } }
+
+boolean isExit() { return role != Role.PLAIN; }
 
     boolean isShardClose() { return role == Role.PLAIN && holding.isOperator() && terms.type() == OrderType.MARKET && terms.isReduceOnly(); }
 

@@ -18,8 +18,9 @@ record Ownership(CellRecord cell) {
         final int side = CellRecord.sign(fill.side());
         final long feeUnits = shard.isSpot && side > 0 && cell.setup.rules().isBuyFeeInBase() ? fill.feeUnits() : 0;
         final long units = side * fill.quantityLots() * LOT - feeUnits;
-        final Order order = cell.orders.get(fill.orderId());
-        if (order == null) {
+        final Order lost = cell.lost.onFill(fill);
+final Order order = lost != null ? lost : cell.orders.get(fill.orderId());
+if (lost != null) { onRecovered(lost, shard.holding(lost.holding.owner), units, view); } else if (order == null) {
             onOutsideTrade(shard, units, view);
         } else {
             order.liveLots -= fill.attempt() == order.attempt ? Math.min(order.liveLots, fill.quantityLots()) : 0;
@@ -50,14 +51,18 @@ record Ownership(CellRecord cell) {
         }
     }
 
-    private void onPlain(Order order, long units, UserView view) {
+    private void onRecovered(Order lost, Holding holding, long units, UserView view) {
+if (lost.isExit()) { holding.spareLots += Math.abs(units) / LOT; }
+take(holding, holding.isOperator() && !lost.isExit() && lost.children.isEmpty() ? reduce(holding.shard, units, view) : units); }
+
+private void onPlain(Order order, long units, UserView view) {
         final Holding holding = order.holding;
-        final List<Order> children = cell.orders.values().stream().filter(each -> each.parent == order).toList();
+        
         final long before = holding.against(-order.side);
-        take(holding, holding.isOperator() && children.isEmpty() ? reduce(holding.shard, units, view) : units);
+        take(holding, holding.isOperator() && order.children.isEmpty() ? reduce(holding.shard, units, view) : units);
         final long added = holding.against(-order.side) - before;
         holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
-        for (Order child : children) {
+        for (Order child : order.children) {
             child.promisedLots += Math.min(added, Math.abs(units) / LOT);
         }
     }
@@ -136,7 +141,7 @@ record Ownership(CellRecord cell) {
         listed.forEach(position -> shard.holding(position.owner()));
         for (Holding holding : shard.holdings) {
             final long lots = listedLots(holding, listed);
-            if (lots == 0 ? shard.inSteps(holding.lots()) != 0 : Math.abs(lots * LOT - holding.units) >= LOT) {
+            if (shard.inSteps(lots) != shard.inSteps(holding.lots())) {
                 cell.verdicts.fail(Checker.OWNED, holding + " is listed with " + lots + " lots, but holds " + holding.lots() + " (rules 1 to 3)");
                 take(holding, lots * LOT - holding.units);
             }

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import io.lockstep.codecs.log.TriggerBy;
 /** A shard's owners, wallet and prices, and whether orders can reach its venue. */
 final class ShardRecord {
-    final int id;
+    private static final int SAMPLES_TO_CONFIRM = 3;
+
+final int id;
     final int instrumentId;
     final boolean isSpot;
     final boolean isHedged;
@@ -26,7 +28,8 @@ final class ShardRecord {
     boolean isSynced;
     boolean hasGateway;
     boolean hasKillFile;
-    boolean isUnconfirmed;
+    /** How many more balance samples the venue's confirmation may take, after a restore or a difference. */
+ int samplesToConfirm;
     private long lowestTicks = Long.MAX_VALUE;
 
     ShardRecord(int id, Setup setup) {
@@ -53,7 +56,11 @@ final class ShardRecord {
         return holders.size() == 1 && operator.orders.stream().allMatch(each -> each.isExit() || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
     }
 
-    Stream<Order> orders() { return holdings.stream().flatMap(holding -> holding.orders.stream()); }
+    boolean isUnconfirmed() { return samplesToConfirm > 0; }
+
+ void awaitConfirmation() { samplesToConfirm = SAMPLES_TO_CONFIRM; }
+
+Stream<Order> orders() { return holdings.stream().flatMap(holding -> holding.orders.stream()); }
 
     long netUnits() { return holdings.stream().mapToLong(holding -> holding.units).sum(); }
 

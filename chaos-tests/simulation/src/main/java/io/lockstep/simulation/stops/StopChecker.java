@@ -1,5 +1,7 @@
 package io.lockstep.simulation.stops;
 
+import java.util.function.Consumer;
+import io.lockstep.simulation.world.Exemption;
 import java.util.List;
 import io.lockstep.simulation.world.Violation;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
@@ -9,7 +11,6 @@ import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.codecs.outbox.FeedState;
 import io.lockstep.codecs.outbox.FeedChangedDecoder;
 import java.util.Objects;
-import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import java.util.Set;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
@@ -90,8 +91,8 @@ public final class StopChecker {
         }
         afterOutputs.run();
         if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) { review(view); }
-        if (!cell.verdicts.isEnforcing() && outputs(LevelChangedDecoder.TEMPLATE_ID).stream().anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
-            cell.verdicts.enforce();
+        if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing() && outputs(LevelChangedDecoder.TEMPLATE_ID).stream().anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
+            cell.verdicts.setEnforcing(true); cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
         }
         outputs.clear();
     }
@@ -139,7 +140,7 @@ public final class StopChecker {
             // The trigger of a portfolio's trailing stop is its activation price.
             order.triggerTicks = order.terms.type() == OrderType.TRAILING_STOP ? 0 : order.terms.triggerTicks();
             if (order.role == Role.STOP && order.triggerTicks > 0 && !order.isEnded && !order.isReleased && order.closableLots() > 0) {
-                order.holding.wantsStop = true;
+                order.holding.wantsStop = true; order.holding.hadStop = true;
                 order.holding.isStopCancelled = false;
             }
         }
@@ -154,14 +155,9 @@ public final class StopChecker {
     }
 
     private void onState(TradingStateChangedDecoder change) {
-        final Restrictions.Area area = new Restrictions.Area(change.scopeKind(), change.scopeId());
-        cell.restrictions.onState(area, change.state(), change.cause());
-        if ((change.cause() == StateCause.DAILY_LOSS || change.cause() == StateCause.DRAWDOWN) && cell.restrictions.closesOnLoss(area)) {
-            cell.holdings().filter(area::covers).forEach(holding -> holding.toCloseLots = Math.abs(holding.lots()));
-        }
-    }
+        cell.onState(new Restrictions.Area(change.scopeKind(), change.scopeId()), change.state(), change.cause()); }
 
-    private void onLease(LeaseChangedDecoder lease) {
+ private void onLease(LeaseChangedDecoder lease) {
         final boolean isHeld = lease.gatewayId() != LeaseChangedDecoder.gatewayIdNullValue();
         cell.ofAccount(lease.accountId()).forEach(shard -> { shard.hasGateway = isHeld; shard.hasKillFile = false; });
         if (!isHeld && isCancellingBackstop) { cell.verdicts.mark(Mark.FAILOVER_DURING_REPLACEMENT); }
@@ -187,7 +183,25 @@ public final class StopChecker {
         cell.verdicts.endReview();
     }
 
-    /** Whether the backstop of an open position is being cancelled. */
+    /**
+ * The checker for a restored log.
+ *
+ * @param replay passes that log to it
+ */
+public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay) {
+final StopChecker next = new StopChecker(cell.setup, observer); next.cell.lost.inherit(cell.lost);
+next.cell.verdicts.setEnforcing(false); replay.accept(next); next.cell.lost.onRestore(cell, next.cell); return next; }
+
+/** Until the loss is reported, no gateway is admitted, so nothing that the engine sends has an effect. */
+public void onLossReported() { cell.verdicts.setEnforcing(true); }
+
+/** A quarantine is handled like a restore, even during a halt. */
+public void onQuarantine() { cell.shards.forEach(ShardRecord::awaitConfirmation); }
+
+/** The backstops from before the last restore whose protection is missing. No user may have acted since. */
+public List<Violation> lostBackstops() { return cell.lost.lostBackstops(cell); }
+
+/** Whether the backstop of an open position is being cancelled. */
     public boolean isCancellingBackstop() { return isCancellingBackstop; }
 
     /** A shard's net position; 0 if the venue would not accept an order for it. */

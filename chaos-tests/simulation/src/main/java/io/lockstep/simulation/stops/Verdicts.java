@@ -56,11 +56,7 @@ long nowNs() { return logNs; }
 
     boolean isEnforcing() { return isEnforcing; }
 
-    void enforce() {
-        isEnforcing = true;
-        deadlines.clear();
-        exempt(Exemption.EARLIER_LEVEL);
-    }
+    void setEnforcing(boolean isOn) { isEnforcing = isOn; deadlines.clear(); }
 
     void fail(Checker checker, String what) {
         if (isEnforcing) { observer.onViolation(checker, what); }

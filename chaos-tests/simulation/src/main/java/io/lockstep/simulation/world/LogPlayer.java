@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -22,9 +23,11 @@ public final class LogPlayer {
         this(SimulatedStrategies::create);
     }
 
-    public LogPlayer(StrategyFactory strategies) {
+    public LogPlayer(StrategyFactory strategies) { this(strategies, (_, _, _, _) -> {}); }
+
+ public LogPlayer(StrategyFactory strategies, OutputSink outputs) {
         this.strategies = strategies;
-        host = new EngineHost(strategies, (_, _, _, _) -> {}, new HashGuard(-1), (_, _, _) -> {});
+        host = new EngineHost(strategies, outputs, new HashGuard(-1), (_, _, _) -> {});
     }
 
     /** One that goes on behind a snapshot. */

@@ -1,0 +1,59 @@
+package io.lockstep.simulation.stops;
+
+import java.util.Map;
+import java.util.HashMap;
+import io.lockstep.simulation.world.Violation;
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import java.util.List;
+import java.util.Set;
+import io.lockstep.simulation.world.Checker;
+import java.util.HashSet;
+/** What the venue has seen, but a restored log lacks. Rules 1 and 6 hold for it too. */
+final class LostHistory {
+    private record Trade(int shardId, long tradeId) {}
+
+    private final Set<Trade> booked = new HashSet<>();
+    private final Set<Trade> unbooked = new HashSet<>();
+    /** The orders with an attempt that this log lacks, as the lost history last knew them. */
+    private final Map<Long, Order> orders = new HashMap<>();
+    private List<Order> backstops = List.of();
+
+    void onRestore(CellRecord before, CellRecord restored) {
+        unbooked.addAll(before.lost.unbooked);
+        unbooked.addAll(before.lost.booked);
+        unbooked.removeAll(booked);
+        before.orders.forEach((id, order) -> {
+            final Order kept = restored.orders.get(id);
+            if (order.attempt > (kept == null ? 0 : kept.attempt)) { orders.putIfAbsent(id, order); }
+        });
+        backstops = before.shards.stream().flatMap(ShardRecord::orders).filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling).toList();
+    }
+
+    /** A replay books the fills that earlier restores have recovered. */
+    void inherit(LostHistory before) { orders.putAll(before.orders); }
+
+    /** Returns the fill's order if it was lost. */
+    @Nullable Order onFill(FillAppliedDecoder fill) {
+        final Trade trade = new Trade(fill.shardId(), fill.tradeId());
+        booked.add(trade);
+        unbooked.remove(trade);
+        return orders.get(fill.orderId());
+    }
+
+    boolean hasUnbookedFills(ShardRecord shard) { return unbooked.stream().anyMatch(trade -> trade.shardId == shard.id); }
+
+    List<Violation> lostBackstops(CellRecord cell) {
+        final List<Violation> found = new ArrayList<>();
+        for (Order backstop : backstops) {
+            final int side = backstop.side;
+            final Holding holding = cell.shards.get(backstop.holding.shard.id).holding(backstop.holding.owner);
+            final long closedLots = Math.max(0, backstop.holding.against(side) - holding.against(side));
+            final long lots = holding.shard.inSteps(Math.min(backstop.liveLots - closedLots, holding.against(side)));
+            final long stopLots = holding.sum(side, each -> each.isDue() || (each.role == Order.Role.STOP && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)), each -> each.leavesLots);
+            if (stopLots < lots) { found.add(new Violation(Checker.RECOVERED, backstop + " covered " + lots + " lots, but stops at its price cover " + stopLots + " (rule 6)")); }
+        }
+        return found;
+    }
+}
