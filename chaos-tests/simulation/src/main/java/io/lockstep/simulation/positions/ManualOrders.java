@@ -103,7 +103,7 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         return oneIn(2, " price=" + TradedWorld.price(bid() + side * random.nextLong(-bid() / 10_000, bid() / 10_000)));
     }
 
-    private String trigger() { return oneIn(3, random.nextInt(3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE"); }
+    private String trigger() { return oneIn(3, random.nextInt(TradedWorld.isSpot(shardId) ? 30 : 3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE"); }
 
     /** Sometimes just above the venue's minimum value. */
     long lots() {

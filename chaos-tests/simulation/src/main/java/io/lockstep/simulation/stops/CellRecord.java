@@ -43,7 +43,7 @@ restrictions.onState(area, state, cause);
 if (cause == StateCause.LOG_LOSS || cause == StateCause.SEND_JOURNAL_LOSS || cause == StateCause.DIFFERENCE) {
 shards.stream().filter(shard -> area.covers(shard.holding(Holding.OPERATOR))).forEach(ShardRecord::awaitConfirmation);
 } else if ((cause == StateCause.DAILY_LOSS || cause == StateCause.DRAWDOWN) && restrictions.closesOnLoss(area)) {
-holdings().filter(area::covers).forEach(holding -> holding.toCloseLots = Math.abs(holding.lots())); } }
+holdings().filter(area::covers).forEach(holding -> { holding.toCloseLots = Math.abs(holding.lots()); holding.isClosingOnLoss = true; }); } }
 
 Set<Exemption> obstacles(Holding holding) { return restrictions.obstacles(holding, verdicts.nowNs()); }
 

@@ -15,7 +15,7 @@ record ExitRules(CellRecord cell) {
     private static final Duty COVER = new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
     private static final Duty ALERT = new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
     private static final Duty EXECUTE = new Duty(Checker.EXITED, SOON_NS, "has triggered, but does not fill (rule 8)");
-    private static final Duty CLOSE = new Duty(Checker.CLOSED, SOON_NS, "is not closed, despite a command or a loss limit (rule 7)");
+    private static final Duty CLOSE = new Duty(Checker.CLOSED, SOON_NS, "is not closed, despite a command"); private static final Duty CLOSE_ON_LOSS = new Duty(Checker.CLOSED, SOON_NS, "is not closed by its loss limit (rule 7)");
     private static final Duty END = new Duty(Checker.OUTLIVED, SOON_NS, "stays, although its position was flat (rule 6)");
     private static final Duty SHRINK = new Duty(Checker.EXITED, SOON_NS, "rests at the venue for more than its position (rule 4)");
     private static final Duty LEAVE = new Duty(Checker.HALT, SOON_NS, "rests at the venue despite a halt (rule 7)");
@@ -31,7 +31,7 @@ record ExitRules(CellRecord cell) {
         if (holding.wantsStop && holding.sum(side, each -> each.role == Role.STOP && each.terms.type() == OrderType.STOP_MARKET, each -> each.leavesLots) < heldLots) {
             cell.verdicts.owe(holding, COVER, causes(holding, side, heldLots));
         }
-        if (holding.shard.inSteps(holding.toCloseLots) > 0) { cell.verdicts.owe(holding, CLOSE, causes(holding, side, holding.toCloseLots)); }
+        if (holding.shard.inSteps(holding.toCloseLots) > 0) { cell.verdicts.owe(holding, holding.isClosingOnLoss ? CLOSE_ON_LOSS : CLOSE, causes(holding, side, holding.toCloseLots)); }
         if (needsAlert && heldLots > 0 && listed.stream().noneMatch(each -> each.owner() == holding.owner && each.hasAlert())) {
             cell.verdicts.owe(holding, ALERT, Set.of());
         }

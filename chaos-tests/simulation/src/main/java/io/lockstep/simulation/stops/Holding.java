@@ -26,7 +26,7 @@ final class Holding {
     /** Whether an operator has cancelled a portfolio's stop, which then may also be missing for the entry in progress. */
     boolean isStopCancelled;
     /** What a command or a loss limit has ordered to be closed. */
-    long toCloseLots;
+    long toCloseLots; boolean isClosingOnLoss;
     /** By how much the owner's stops may shrink, where the rules leave it to the engine which of them does. */
     long spareLots;
     /** When each kind of failure last happened, in the running time of {@link Verdicts}. */

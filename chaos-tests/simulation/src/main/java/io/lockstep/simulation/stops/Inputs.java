@@ -98,8 +98,8 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
         final Order order = cell.orders.get(request.orderId());
         if (order == null || !order.isExit()) { return; }
         if (request.triggerTicks() > 0 && order.trailingPpm == 0) { order.triggerTicks = request.triggerTicks(); }
-        if (request.quantityLots() > 0) {
-            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly() || order.parent != null);
+        if (request.quantityLots() > 0 && order.parent != null) { order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots); } else if (request.quantityLots() > 0) {
+            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly() );
             if (order.role == Role.CLOSE) { order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots); }
         }
     }
@@ -111,7 +111,7 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
 
     private void onClose(TradeCloseRequestedDecoder request) {
         final Holding holding = holding(request.shardId(), request.strategyId());
-        holding.toCloseLots = holding.shard.inSteps(request.quantityLots() + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
+        holding.isClosingOnLoss = false; holding.toCloseLots = holding.shard.inSteps(request.quantityLots() + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
     }
 
     private void onSetStop(TradeStopSetDecoder request) {

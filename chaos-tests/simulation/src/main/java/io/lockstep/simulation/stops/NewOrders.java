@@ -61,8 +61,8 @@ record NewOrders(CellRecord cell) {
     void onFirstEvent(OrderChangedDecoder event, UserView.Terms terms, List<Order> ended) {
         final Holding holding = cell.shards.get(event.shardId()).holding(event.strategyId());
         final int side = CellRecord.sign(event.side());
-        final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT ? Role.BACKSTOP
-            : terms.type() == OrderType.MARKET && terms.isReduceOnly() ? Role.CLOSE
+        final boolean continuesShardClose = ended.stream().anyMatch(each -> each.holding == holding && each.isShardClose() && each.liveLots == 0 && each.leavesLots == event.quantityLots()); final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT ? Role.BACKSTOP
+            : terms.type() == OrderType.MARKET && terms.isReduceOnly() && !continuesShardClose ? Role.CLOSE
             : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
         final Optional<Order> before = ended.stream().filter(each -> each.holding == holding && each.side == side && !each.isReleased && !each.isObsolete
@@ -73,7 +73,7 @@ record NewOrders(CellRecord cell) {
             return;
         }
         order.follow(cell.orders.get(terms.parentId()));
-        order.promisedLots = order.parent == null ? event.quantityLots() : 0;
+        if (order.parent == null) { promise(order, event.quantityLots(), terms.isReduceOnly()); }
         final Order partner = cell.orders.get(terms.partnerId());
         if (partner != null) { pair(order, partner); }
     }

@@ -112,9 +112,9 @@ private void onPlain(Order order, long units, UserView view) {
     /** Takes a trade from the owners in the order of rule 2, and returns the rest, which opens a position. */
     private long reduce(ShardRecord shard, long units, UserView view) {
         final int side = Long.signum(units);
-        final long reducing = shard.isSpot ? units : within(units, -shard.netUnits());
+        
         final List<Holding> holders = shard.holdings.stream().filter(each -> side * each.units < 0).toList();
-        long rest = reducing;
+        long rest = units;
         if (holders.size() > 1 && holders.stream().anyMatch(each -> each.orders.stream().anyMatch(order -> isClosing(order, side)))) {
             cell.verdicts.exempt(Exemption.REDUCED_WHILE_CLOSING);
             for (Holding holder : holders) {
@@ -122,7 +122,7 @@ private void onPlain(Order order, long units, UserView view) {
             }
         }
         for (Holding holder : holders) { rest -= take(holder, within(rest, -holder.units)); }
-        return units - reducing + rest;
+        return rest;
     }
 
     private static boolean isClosing(Order order, int side) {

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.Strategies;
@@ -44,7 +45,7 @@ public final class SimulatedStrategies {
         };
     }
 
-    /** A tick strategy that enters with brackets, and sometimes closes a part of the position on a signal, or faults. */
+    /** A tick strategy that enters with brackets, and sometimes adds a stop, closes a part of its position, or faults. */
     private record RandomBrackets(StrategyContext context) implements Strategy {
         @Override
         public void onQuote(Shard shard) {
@@ -59,13 +60,10 @@ public final class SimulatedStrategies {
                 context.submit(shard, held > 0 ? Side.SELL : Side.BUY, Math.min(lots, Math.abs(held)))
                         .market()
                         .reduceOnly(true);
-            } else if (draw < 40) {
+            } else if (draw < 14 && held != 0) { context.submit(shard, held > 0 ? Side.SELL : Side.BUY, Math.abs(held)).stop(ticks - Long.signum(held) * random.nextLong(ticks / 1_000, ticks / 100)); } else if (draw < 40) {
                 final Side side = shard.instrument().kind().isSpot() || random.nextBoolean() ? Side.BUY : Side.SELL;
                 final long distance = side.sign() * random.nextLong(ticks / 1_000, ticks / 100);
-                context.submit(shard, side, lots)
-                        .market()
-                        .stopAt(ticks - distance)
-                        .takeAt(ticks + distance);
+                final Proposal entry = context.submit(shard, side, lots).market().stopAt(ticks - distance); if (draw > 20) { entry.takeAt(ticks + distance); }
             }
         }
     }
