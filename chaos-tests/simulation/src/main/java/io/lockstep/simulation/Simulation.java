@@ -1,5 +1,7 @@
 package io.lockstep.simulation;
 
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import java.util.EnumMap;
 import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.positions.Users;
@@ -198,7 +200,7 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
         audit.duplicates().forEach(each -> onViolation(Checker.DUPLICATE, each));
         audit.lost().forEach(each -> onViolation(Checker.LOST, each));
         audit.invented().forEach(each -> onViolation(Checker.INVENTED, each));
-        LedgerComparison.differences(world.engine(), world.venue()).forEach(each -> onViolation(Checker.LEDGER, each));
+        LedgerComparison.differences(world).forEach(each -> onViolation(Checker.LEDGER, each));
         if (modelWatch != null) {
             modelWatch.finish();
         }
@@ -225,7 +227,7 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
     @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
         narrator.onOutput(entry, buffer, offset, length);
-        committed.onOutput(buffer, offset);
+        if (positions == null || !isOutsideFill(buffer, offset)) { committed.onOutput(buffer, offset); }
         doubts.onOutput(buffer, offset);
         if (positions == null) {
             haltWatch.onOutput(buffer, offset); } else { positions.onOutput(buffer, offset, length); }
@@ -275,6 +277,10 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
     @Override public void onExemption(Exemption exemption) { exemptions.merge(exemption, 1L, Long::sum); }
 
 @Override public void onAction(String description) { narrator.onAction(description); }
+
+/** LEDGER checks these. If it was the cell's own trade, LOST misses it in the log. */
+private static boolean isOutsideFill(DirectBuffer buffer, int offset) { final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+return header.templateId() == FillAppliedDecoder.TEMPLATE_ID && new FillAppliedDecoder().wrapAndApplyHeader(buffer, offset, header).orderId() == 0; }
 
 private boolean isAnyOnTheWay() {
         final SyntheticOrders orders = world.engine().orders();

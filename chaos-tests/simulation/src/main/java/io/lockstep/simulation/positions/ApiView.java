@@ -15,7 +15,7 @@ public record ApiView(EngineState state) implements UserView {
     @Override
     public Terms order(long orderId) {
         final SyntheticOrder order = Objects.requireNonNull(state.orders().find(orderId));
-        return new Terms(OrderType.valueOf(order.terms().type().name()), order.terms().triggerTicks(), order.terms().isReduceOnly(), order.parentId(), order.partnerId());
+        return new Terms(OrderType.valueOf(order.terms().type().name()), order.terms().triggerTicks(), order.terms().isReduceOnly(), order.parentId(), order.partnerId(), order.ownerId());
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class Drill {
         if (!await(HEAL_SECONDS, this::cancelAll)) {
             observer.onViolation(Checker.SETTLED, world.condition());
         }
-        await(EXIT_SECONDS, () -> LedgerComparison.differences(world.engine(), world.venue()).isEmpty());
+        await(EXIT_SECONDS, () -> LedgerComparison.differences(world).isEmpty());
     }
 
     private boolean isHealed() { return world.cluster().isUpToDate() && world.isCalm() && world.isAnswered(); }

@@ -93,7 +93,7 @@ private static final long SCRIPT_MS = 120_000; private static final int DISASTER
             trade(10 * SECOND, () -> false);
             restoreWithBackstops();
             new Drill(world, recovered, users, stops).run(random.split(), Levels.NEWEST);
-LedgerComparison.differences(world.engine(), world.venue()).forEach(each -> onViolation(Checker.RECOVERED, each)); reader.finish();
+LedgerComparison.differences(world).forEach(each -> onViolation(Checker.RECOVERED, each)); reader.finish();
             sends.check(VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), this::onViolation);
             replayWithRestores();
         }
@@ -148,7 +148,7 @@ for (final LogEntry entry : log) { player.play(entry); checker.onApplied(entry, 
         world.setGatewayClock(0, 0);
     }
 
-    private boolean isReconciled() { return world.isCalm() && LedgerComparison.differences(world.engine(), world.venue()).isEmpty(); }
+    private boolean isReconciled() { return world.isCalm() && LedgerComparison.differences(world).isEmpty(); }
 
 private void replayWithRestores() {
         LogPlayer player = new LogPlayer();

@@ -25,7 +25,7 @@ record Attempts(CellRecord cell) {
         if (order.isExit()) { checkExit(order, place.flags().reduceOnly()); }
         checkRestrictions(order);
         final Holding holding = order.holding;
-        if (holding.shard.isSpot && order.side < 0 && !holding.isOperator() && order.liveLots > order.closableLots() + holding.shard.unownedLots()) {
+        if (holding.shard.isSpot && order.side < 0 && !holding.isOperator() && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
             cell.verdicts.fail(Checker.OWNED, order + " offers another owner's coins (rule 1)");
         }
     }
@@ -36,7 +36,7 @@ record Attempts(CellRecord cell) {
         final boolean isBackstop = order.role == Role.BACKSTOP;
         if (isBackstop) { order.walletLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.walletLots); }
         final long closingLots = isBackstop ? 0 : holding.sum(order.side, each -> each != order && each.isExit() && each.role != Role.BACKSTOP && !each.isOvertaken, each -> Math.max(0, each.liveLots - each.entryLots - each.walletLots));
-        final long allowedLots = Math.max(0, order.closableLots() - closingLots) + order.entryLots;
+        final long allowedLots = Math.max(0, order.maxLots() - closingLots) + order.entryLots;
         if (order.liveLots > allowedLots) {
             cell.verdicts.fail(isBackstop ? Checker.BACKSTOPPED : Checker.EXITED, order + " is sent for " + order.liveLots + " lots, but may trade only " + allowedLots + " (rule 4)");
         }
@@ -49,7 +49,7 @@ record Attempts(CellRecord cell) {
     /** No risk service runs in these worlds, so a cell that needs a budget has none. */
     private void checkRestrictions(Order order) {
         final Holding holding = order.holding;
-        final boolean reduces = order.liveLots <= order.closableLots();
+        final boolean reduces = order.liveLots <= order.maxLots();
         final boolean reducesShard = order.liveLots <= holding.shard.against(order.side);
         final boolean isClose = order.isShardClose() || (holding.isOperator() && order.terms.type() == OrderType.MARKET && reducesShard) || (order.role == Role.CLOSE && reduces);
         if (order.role == Role.BACKSTOP || isClose) { return; }

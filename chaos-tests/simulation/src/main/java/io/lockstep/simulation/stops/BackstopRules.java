@@ -27,7 +27,7 @@ record BackstopRules(CellRecord cell) {
         for (Order order : holding.orders) {
             if (order.role != Role.BACKSTOP || order.liveLots == 0 || order.isCancelling) { continue; }
             coveredLots += order.isAccepted && order.side == holding.exitSide() ? order.liveLots : 0;
-            if (order.liveLots > order.closableLots()) {
+            if (order.liveLots > order.maxLots()) {
                 cell.verdicts.owe(order, SHRINK, delays(holding));
             } else if (!stops.isEmpty() && stops.stream().allMatch(stop -> !stop.isTriggered && stop.side * (order.sentTicks - ticks(stop, ppm + ppm / 3)) > 0)) {
                 cell.verdicts.owe(order, FOLLOW, causes(holding, stops, ppm, 0));

@@ -42,9 +42,9 @@ record ExitRules(CellRecord cell) {
         final Set<Exemption> causes = order.holding.shard.hasGateway || order.liveLots == 0 ? Set.of() : Set.of(Exemption.NO_GATEWAY);
         if (order.isObsolete) {
             cell.verdicts.owe(order, END, causes);
-        } else if (order.liveLots > 0 && order.isExit() && order.liveLots > order.closableLots() + order.entryLots) {
+        } else if (order.liveLots > 0 && order.isExit() && order.liveLots > order.maxLots() + order.entryLots) {
             cell.verdicts.owe(order, SHRINK, causes);
-        } else if (order.liveLots > 0 && (order.liveLots <= order.closableLots() ? cell.restrictions.isKilled(order.holding) : cell.restrictions.isHalted(order.holding))) {
+        } else if (order.liveLots > 0 && (order.liveLots <= order.maxLots() ? cell.restrictions.isKilled(order.holding) : cell.restrictions.isHalted(order.holding))) {
             cell.verdicts.owe(order, LEAVE, causes);
         }
     }
@@ -55,7 +55,8 @@ record ExitRules(CellRecord cell) {
         if (holding.isPortfolio || stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
             stop.promisedLots = holding.isPortfolio ? stop.leavesLots : Math.min(stop.promisedLots, stop.leavesLots);
         }
-        checkSize(stop);
+        checkSize(stop); if (stop.isTriggered) { stop.promisedLots = stop.owedLots(); // its maximum lasts only until it triggers
+ }
         if (stop.owedLots() == 0 || stop.isReleased) { return false; }
         if (!stop.isTriggered) { return !cell.obstacles(holding).isEmpty(); }
         final Set<Exemption> causes = causes(holding, stop.side, stop.owedLots());

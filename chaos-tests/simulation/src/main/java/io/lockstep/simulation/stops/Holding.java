@@ -61,7 +61,7 @@ final class Holding {
         toCloseLots = Math.max(0, toCloseLots - Math.max(0, before - against(side)));
         if (shard.inSteps(before) > 0 && shard.inSteps(against(side)) == 0) { onFlat(side); }
         for (Order order : orders) {
-            final long absorbed = Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
+            final long absorbed = order.isTriggered ? 0 : Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
             order.entryLots -= absorbed;
             order.promisedLots += absorbed;
         }

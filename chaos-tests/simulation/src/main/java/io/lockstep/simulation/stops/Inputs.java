@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.outbox.StateCause;
@@ -45,10 +46,11 @@ final class Inputs {
             case TradeDecoder.TEMPLATE_ID -> once(input, new TradeDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.LAST, m.priceTicks()));
             case MarkPriceDecoder.TEMPLATE_ID -> once(input, new MarkPriceDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.MARK, m.markTicks()));
             case HoldingsSampledDecoder.TEMPLATE_ID -> once(input, new HoldingsSampledDecoder(), m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.samplesToConfirm--));
+case BalanceReportDecoder.TEMPLATE_ID -> once(input, new BalanceReportDecoder(), this::onBalance);
 case LogLossReportDecoder.TEMPLATE_ID -> { return () -> cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS); }
 case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
             case TransferReportDecoder.TEMPLATE_ID -> once(input, new TransferReportDecoder(), m -> ownership.onTransfer(m, view));
-            case PositionAssignedDecoder.TEMPLATE_ID -> once(input, new PositionAssignedDecoder(), ownership::onAssign);
+            case PositionAssignedDecoder.TEMPLATE_ID -> once(input, new PositionAssignedDecoder(), m -> ownership.onAssign(m, view));
             case CancelOrderDecoder.TEMPLATE_ID -> once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
             case CancelAllDecoder.TEMPLATE_ID -> once(input, new CancelAllDecoder(), this::onCancelAll);
             case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), this::onAmend);
@@ -70,7 +72,9 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
 
     private void onPrice(int instrumentId, TriggerBy kind, long ticks) { cell.ofInstrument(instrumentId).forEach(shard -> shard.onPrice(kind, ticks, ticks)); }
 
-    private void onKillFiles(LeaseRenewDecoder renewal) {
+    private void onBalance(BalanceReportDecoder report) { if (report.isSettled() != 0 && report.asset().equals("USDT")) { cell.ofAccount(report.accountId()).forEach(shard -> shard.samplesToConfirm--); } }
+
+private void onKillFiles(LeaseRenewDecoder renewal) {
         final Set<Integer> blocked = new HashSet<>();
         if (renewal.limit() < renewal.buffer().capacity()) { renewal.killFiles().forEach(file -> blocked.add(file.shardId())); }
         cell.ofAccount(renewal.accountId()).forEach(shard -> shard.hasKillFile = blocked.contains(WHOLE_ACCOUNT) || blocked.contains(shard.id));
@@ -87,7 +91,7 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
     private static void release(@Nullable Order order) {
         if (order == null) { return; }
         order.isReleased = true;
-        if (order.partner != null) { order.partner.isReleased = true; }
+        
         if (order.isDue()) { order.holding.toCloseLots = 0; }
         if (order.role == Role.STOP) { releaseStop(order.holding); }
     }

@@ -38,7 +38,7 @@ record NewOrders(CellRecord cell) {
             if (role == Role.STOP && shard.isSpot && order.triggerBy == TriggerBy.MARK) {
                 cell.verdicts.fail(Checker.PROTECTED, order + " was accepted, but can never trigger (rule 10)");
             }
-            list.add(cell.add(order));
+            if (order.terms.holder() != order.holding.owner) { cell.verdicts.fail(Checker.OWNED, order + " was given to another owner (rule 2)"); } list.add(cell.add(order));
         }
         if (kind == ListKind.BRACKET || kind == ListKind.OCO) { pair(list.get(list.size() - 2), list.getLast()); }
     }
@@ -58,15 +58,15 @@ record NewOrders(CellRecord cell) {
     }
 
     /** @param ended the orders that end in the same log entry, of which it may continue one */
-    void onFirstEvent(OrderChangedDecoder event, UserView.Terms terms, List<Order> ended) {
-        final Holding holding = cell.shards.get(event.shardId()).holding(event.strategyId());
+    void onFirstEvent(OrderChangedDecoder event, UserView view, List<Order> ended) { final UserView.Terms terms = view.order(event.orderId());
+        final Holding holding = cell.shards.get(event.shardId()).holding(event.strategyId() == Holding.OPERATOR || !cell.verdicts.isEnforcing() ? terms.holder() : event.strategyId());
         final int side = CellRecord.sign(event.side());
-        final boolean continuesShardClose = ended.stream().anyMatch(each -> each.holding == holding && each.isShardClose() && each.liveLots == 0 && each.leavesLots == event.quantityLots()); final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT ? Role.BACKSTOP
-            : terms.type() == OrderType.MARKET && terms.isReduceOnly() && !continuesShardClose ? Role.CLOSE
+         final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT ? Role.BACKSTOP
+            : terms.type() == OrderType.MARKET && terms.isReduceOnly() && !terms.isForShard() ? Role.CLOSE
             : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
-        final Optional<Order> before = ended.stream().filter(each -> each.holding == holding && each.side == side && !each.isReleased && !each.isObsolete
-            && each.role == role && each.terms.type() == terms.type() && each.terms.triggerTicks() == terms.triggerTicks()).findFirst();
+        final Optional<Order> before = ended.stream().filter(each -> !each.isContinued).filter(each -> each.holding == holding && each.side == side 
+            && each.role == role && continues(terms, view.order(each.id))).findFirst();
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) { return; }
         if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
@@ -78,7 +78,9 @@ record NewOrders(CellRecord cell) {
         if (partner != null) { pair(order, partner); }
     }
 
-    private static Role role(OrderType type, boolean isLinked) {
+    private static boolean continues(UserView.Terms next, UserView.Terms ended) { return next.type() == ended.type() && next.triggerTicks() == ended.triggerTicks(); }
+
+private static Role role(OrderType type, boolean isLinked) {
         return switch (type) {
             case STOP_MARKET, STOP_LIMIT, TRAILING_STOP -> Role.STOP;
             case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> Role.TARGET;

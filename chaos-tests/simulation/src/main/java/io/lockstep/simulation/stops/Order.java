@@ -33,7 +33,7 @@ final class Order {
     @Nullable Order partner; final List<Order> children = new ArrayList<>();
     /** Whether a command has allowed it to end. */
     boolean isReleased;
-    boolean isTriggered;
+    boolean isContinued; boolean isTriggered;
     /** Whether its position has been flat, so that it must end (rule 6). */
     boolean isObsolete;
 
@@ -61,10 +61,13 @@ final class Order {
         expiresNs = ended.expiresNs; promisedLots = ended.promisedLots; entryLots = ended.entryLots; walletLots = ended.walletLots;
         follow(ended.parent); isTriggered = ended.isTriggered; partner = ended.partner;
         if (partner != null) { partner.partner = this; }
-        ended.isReleased = true;
+        isReleased = ended.isReleased; ended.isReleased = true; ended.isContinued = true;
     }
 
     void follow(@Nullable Order entry) { parent = entry; if (entry != null) { entry.children.add(this); } }
+
+/** An assignment or a level raise can give it to another owner. */
+void readOwner(UserView view) { holding.orders.remove(this); holding = holding.shard.holding(view.order(id).holder()); holding.orders.add(this); }
 
 boolean isExit() { return role != Role.PLAIN; }
 
@@ -78,7 +81,10 @@ boolean isExit() { return role != Role.PLAIN; }
     /** What its owner holds against it. */
     long closableLots() { return holding.against(side) + Math.min(walletLots, holding.shard.unownedLots()); }
 
-    long owedLots() { return holding.shard.inSteps(Math.min(promisedLots, closableLots())); }
+    /** The most that it may trade without opening a position. */
+long maxLots() { return holding.against(side) + (walletLots > 0 ? holding.shard.freeLots() : 0); }
+
+long owedLots() { return holding.shard.inSteps(Math.min(promisedLots, closableLots())); }
 
     void deduct(long lots) {
         entryLots = Math.max(0, entryLots - Math.max(0, lots - promisedLots));

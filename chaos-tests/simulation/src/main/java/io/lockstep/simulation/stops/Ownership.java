@@ -26,14 +26,16 @@ if (lost != null) { onRecovered(lost, shard.holding(lost.holding.owner), units, 
             order.liveLots -= fill.attempt() == order.attempt ? Math.min(order.liveLots, fill.quantityLots()) : 0;
             if (order.isExit()) { onExit(order, fill.quantityLots(), units, view); } else { onPlain(order, units, view); }
         }
-        shard.walletUnits += units;
+        shard.walletUnits += units; overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
         shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
         if ((order == null || order.isShardClose()) && !shard.isSpot && shard.netUnits() == 0) {
             shard.holdings.forEach(holding -> take(holding, -holding.units));
             if (!view.positions(shard.id).isEmpty()) {
                 cell.verdicts.fail(Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)");
             }
-        }
+        } if (shard.dustUnits > 0) { compare(shard, view.positions(shard.id)); } }
+
+private static void overtakeWalletExits(ShardRecord shard, long units) { shard.orders().forEach(each -> each.isOvertaken |= units < 0 && each.walletLots > 0);
     }
 
     private void onOutsideTrade(ShardRecord shard, long units, UserView view) {
@@ -69,7 +71,7 @@ private void onPlain(Order order, long units, UserView view) {
 
     private void onExit(Order order, long lots, long units, UserView view) {
         final Holding holding = order.holding;
-        final long excess = lots - order.closableLots() - order.entryLots;
+        final long excess = lots - order.maxLots() - order.entryLots;
         if (excess > 0 && order.isOvertaken) {
             cell.verdicts.exempt(Exemption.OVERTAKEN);
         } else if (excess > 0) {
@@ -83,26 +85,29 @@ private void onPlain(Order order, long units, UserView view) {
         holding.add(own);
         if (order.role == Role.BACKSTOP && !holding.shard.isSpot) {
             take(holding.shard.holding(Holding.OPERATOR), reduce(holding.shard, units - own, view));
-        } else {
-            holding.add(units - own);
+        } else if (!holding.shard.isSpot || order.side > 0) { holding.add(units - own);
         }
     }
 
     void onTransfer(TransferReportDecoder transfer, UserView view) {
         cell.ofAccount(transfer.accountId()).filter(shard -> shard.isSpot && TradedWorld.base(shard.id).equals(transfer.asset())).forEach(shard -> {
             reduce(shard, Math.min(0, transfer.amountUnits() + shard.unownedUnits()), view);
-            shard.walletUnits += transfer.amountUnits();
+            shard.walletUnits += transfer.amountUnits(); overtakeWalletExits(shard, transfer.amountUnits());
             shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
         });
     }
 
-    void onAssign(PositionAssignedDecoder request) {
+    void onAssign(PositionAssignedDecoder request, UserView view) {
         final ShardRecord shard = cell.shards.get(request.shardId());
         final Holding from = shard.holding(request.fromStrategyId());
         final Holding to = shard.holding(request.toStrategyId());
         final long units = request.quantityLots() == 0 ? from.units : -from.exitSide() * request.quantityLots() * LOT;
         if (from != to) {
-            from.spareLots += Math.abs(units) / LOT;
+            final int side = from.exitSide();
+final boolean hasStop = from.sum(side, each -> each.role == Role.STOP && each.triggerTicks > 0 && !each.isTriggered, Order::owedLots) > 0;
+if (hasStop && view.positions(shard.id).stream().anyMatch(each -> each.owner() == to.owner && side * each.lots() < 0 && each.state().equals("NONE"))) {
+cell.verdicts.fail(Checker.PROTECTED, to + " was assigned a position without its stop (rule 1)"); }
+from.spareLots += Math.abs(units) / LOT; List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             take(from, -units);
             take(to, units);
         }
@@ -114,7 +119,7 @@ private void onPlain(Order order, long units, UserView view) {
         final int side = Long.signum(units);
         
         final List<Holding> holders = shard.holdings.stream().filter(each -> side * each.units < 0).toList();
-        long rest = units;
+        long rest = units; shard.dustUnits = Math.max(shard.dustUnits, holders.isEmpty() ? 0 : shard.remainderUnits());
         if (holders.size() > 1 && holders.stream().anyMatch(each -> each.orders.stream().anyMatch(order -> isClosing(order, side)))) {
             cell.verdicts.exempt(Exemption.REDUCED_WHILE_CLOSING);
             for (Holding holder : holders) {
@@ -136,14 +141,26 @@ private void onPlain(Order order, long units, UserView view) {
         return units;
     }
 
-    /** After a difference, the checker continues from the listed position. */
+    /** Before level 9 the operator and the tick strategies shared a position. The raise divides it, and must keep its stops. */
+void onLevelRaised(ShardRecord shard, UserView view) {
+view.positions(shard.id).forEach(position -> shard.holding(position.owner()));
+for (Holding holding : shard.holdings) {
+if (!holding.isPortfolio) { holding.units = listedLots(holding, view) * LOT; }
+holding.toCloseLots = 0; }
+shard.suspenseUnits = 0; shard.dustUnits += shard.isSpot && cell.setup.rules().isBuyFeeInBase() ? shard.stepUnits() : 0;
+for (Order order : shard.orders().toList()) { order.readOwner(view); order.isObsolete = false; order.isOvertaken = true;
+if (order.isExit() && order.parent == null && !order.isEnded) { NewOrders.promise(order, order.leavesLots, order.terms.isReduceOnly() || (!shard.isSpot && order.holding.against(order.side) > 0)); } } }
+
+/** After a difference, the checker continues from the listed position. */
     void compare(ShardRecord shard, List<UserView.Position> listed) {
         listed.forEach(position -> shard.holding(position.owner()));
         for (Holding holding : shard.holdings) {
             final long lots = listedLots(holding, listed);
             if (shard.inSteps(lots) != shard.inSteps(holding.lots())) {
-                cell.verdicts.fail(Checker.OWNED, holding + " is listed with " + lots + " lots, but holds " + holding.lots() + " (rules 1 to 3)");
-                take(holding, lots * LOT - holding.units);
+                final long least = lots > 0 ? lots * LOT : lots * LOT - shard.stepUnits() + 1; final long most = lots < 0 ? lots * LOT : lots * LOT + shard.stepUnits() - 1;
+final long difference = Math.clamp(holding.units, least, most) - holding.units;
+if (shard.dustUnits > 0 && Math.abs(difference) <= shard.dustUnits + LOT) { cell.verdicts.exempt(Exemption.DUST); take(holding, difference); } else { cell.verdicts.fail(Checker.OWNED, holding + " is listed with " + lots + " lots, but holds " + holding.lots() + " (rules 1 to 3)");
+                take(holding, lots * LOT - holding.units); }
             }
         }
     }

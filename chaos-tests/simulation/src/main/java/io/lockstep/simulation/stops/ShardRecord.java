@@ -21,7 +21,8 @@ final int id;
     long walletUnits;
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
-    long bidTicks;
+    /** The remainders of less than a step whose owner the rules leave open. */
+ long dustUnits; long bidTicks;
     long askTicks;
     long lastTicks;
     long quotedNs;
@@ -71,7 +72,14 @@ Stream<Order> orders() { return holdings.stream().flatMap(holding -> holding.ord
 
     long unownedLots() { return unownedUnits() / TradedWorld.UNITS_PER_LOT; }
 
-    long inSteps(long lots) { return lots - lots % setup.rules().stepLots(); }
+    long stepUnits() { return setup.rules().stepLots() * TradedWorld.UNITS_PER_LOT; }
+
+long remainderUnits() { return holdings.stream().mapToLong(holding -> Math.abs(holding.units) % stepUnits()).sum(); }
+
+/** The unowned coins, and the remainders that count as flat. */
+long freeLots() { return (unownedUnits() + remainderUnits() + dustUnits) / TradedWorld.UNITS_PER_LOT; }
+
+long inSteps(long lots) { return lots - lots % setup.rules().stepLots(); }
 
     long quoteTicks(int side) { return side > 0 ? askTicks : bidTicks; }
 

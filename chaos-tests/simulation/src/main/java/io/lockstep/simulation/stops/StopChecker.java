@@ -90,10 +90,10 @@ public final class StopChecker {
             outputs.forEach(output -> apply(output, view));
         }
         afterOutputs.run();
-        if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) { review(view); }
+        
         if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing() && outputs(LevelChangedDecoder.TEMPLATE_ID).stream().anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
-            cell.verdicts.setEnforcing(true); cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
-        }
+            cell.verdicts.setEnforcing(true); cell.shards.forEach(shard -> ownership.onLevelRaised(shard, view)); cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
+        } if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) { review(view); }
         outputs.clear();
     }
 
@@ -108,7 +108,7 @@ public final class StopChecker {
         final List<OrderChangedDecoder> events = outputs(OrderChangedDecoder.TEMPLATE_ID).stream().map(each -> each.as(new OrderChangedDecoder())).toList();
         final List<Order> ended = events.stream().filter(each -> Attempts.ENDS.contains(each.state())).flatMap(each -> Stream.ofNullable(cell.orders.get(each.orderId()))).toList();
         for (OrderChangedDecoder event : events) {
-            if (!cell.orders.containsKey(event.orderId())) { newOrders.onFirstEvent(event, view.order(event.orderId()), ended); }
+            if (!cell.orders.containsKey(event.orderId())) { newOrders.onFirstEvent(event, view, ended); }
         }
     }
 

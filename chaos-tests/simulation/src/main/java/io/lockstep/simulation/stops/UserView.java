@@ -4,8 +4,14 @@ import java.util.List;
 import io.lockstep.codecs.outbox.OrderType;
 /** What a user can read between two log entries, beyond the engine's outputs. */
 public interface UserView {
-    /** The further fields of an order's event. An absent number is 0. */
-    record Terms(OrderType type, long triggerTicks, boolean isReduceOnly, long parentId, long partnerId) {}
+    /** The further fields of an order's event. An absent number is 0. The owner is that in the client order id. */
+    record Terms(OrderType type, long triggerTicks, boolean isReduceOnly, long parentId, long partnerId, int owner) {
+private static final int ALL_OWNERS = 65_534;
+
+/** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
+boolean isForShard() { return owner == ALL_OWNERS; }
+
+int holder() { return isForShard() ? Holding.OPERATOR : owner; } }
 
     /** @param hasAlert whether the condition of the alert for unprotected positions holds */
     record Position(int owner, long lots, long stopTicks, String state, boolean hasAlert) {}

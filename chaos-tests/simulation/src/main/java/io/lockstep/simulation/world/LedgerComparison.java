@@ -1,6 +1,7 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.codecs.ClientOrderId;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -27,12 +28,15 @@ public final class LedgerComparison {
     }
 
     /** @return what differs, each with both numbers */
-    public static List<String> differences(EngineState engine, ModelledVenue venue) {
+    public static List<String> differences(EngineState engine, ModelledVenue venue) { return differences(engine, venue, _ -> true); }
+
+/** In a position world, unowned coins and fees part a spot position from the sum of its trades. OWNED checks it there. */
+public static List<String> differences(World world) { return differences(world.engine(), world.venue(), id -> !world.settings().hasPositions() || !TradedWorld.isSpot(id)); }
+
+private static List<String> differences(EngineState engine, ModelledVenue venue, IntPredicate shards) {
         final LedgerComparison comparison = new LedgerComparison(engine, venue);
         comparison.compareWallets();
-        for (int id = 0; id < TradedWorld.SHARDS; id++) {
-            comparison.compareShard(id);
-        }
+        IntStream.range(0, TradedWorld.SHARDS).filter(shards).forEach(comparison::compareShard);
         return comparison.differences;
     }
 
@@ -89,29 +93,22 @@ public final class LedgerComparison {
         final PositionSide side =
                 PositionSide.valueOf(shard.positionSide().name().replace("NET", "BOTH"));
         final String name = market(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
-        // Outside sales, withdrawals and fees can part a spot position from the sum of the trades. OWNED checks it then.
-if (!TradedWorld.isSpot(id) || hasOnlyOwnTrades(account, holding)) { compare(
+        compare(
                 name + " position in lots",
                 side == PositionSide.BOTH
                         ? holding.positionLots()
                         : holding.position(side).lots(),
-                shard.position().lots()); }
-        if (hasOnlyQuoteFees(holding)) { compare(
+                shard.position().lots());
+        compare(
                 name + " fees",
                 holding.trades().stream()
                         .filter(trade -> trade.positionSide() == side)
                         .mapToLong(PaperTrade::feeUnits)
                         .sum(),
-                shard.position().feesUnits()); }
+                shard.position().feesUnits());
     }
 
-    private static boolean hasOnlyOwnTrades(PaperAccount account, Holding holding) {
-return hasOnlyQuoteFees(holding) && account.transfers().stream().noneMatch(transfer -> transfer.market() == Market.SPOT)
- && holding.all().stream().allMatch(order -> ClientOrderId.isOurs(order.clientOrderId().replace('X', '-'))); }
-
-private static boolean hasOnlyQuoteFees(Holding holding) { return holding.trades().stream().allMatch(trade -> trade.feeAsset().equals("USDT")); }
-
-private void compare(String what, long atVenue, long inEngine) {
+    private void compare(String what, long atVenue, long inEngine) {
         if (atVenue != inEngine) {
             differences.add(what + ": " + atVenue + " at the venue, " + inEngine + " in the engine");
         }
