@@ -1,5 +1,10 @@
 package io.lockstep.simulation;
 
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import java.util.EnumMap;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.positions.Users;
 import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
@@ -44,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation implements ClusterObserver {
     private static final int MOST_VIOLATIONS = 20;
-    private static final int QUARANTINE_DIGIT = 8;
+    
     private static final long CAUGHT_UP_WITHIN_NS = 120 * VirtualTime.SECOND;
 
     private final long seed;
@@ -60,10 +65,10 @@ final class Simulation implements ClusterObserver {
     private final Set<Checker> checkers;
     private final CommittedOrders committed = new CommittedOrders(ModelledGateway.CELL);
     private final DoubtEvidence doubts = new DoubtEvidence();
-    private final World world;
+    private final World world; private final SplittableRandom random; private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     private final Nemesis nemesis;
     private final @Nullable PositionTrading positions;
-    private final @Nullable Story story;
+    private final Narrator narrator;
     private boolean isRunning;
     /** In a position world, when the next timer is due. It may open orders during any input, even a repeated one. */
     private long dueNs = Long.MAX_VALUE;
@@ -81,18 +86,19 @@ final class Simulation implements ClusterObserver {
         this.knobs = knobs;
         this.directory = directory;
         this.checkers = checkers;
-        this.story = story;
-        // The model knows only the newest behaviour, and no portfolios.
-        final boolean isManual = Knobs.isManual(seed);
-        final boolean isModelled =
-                !knobs.world().isUpgradable() && (isManual || !knobs.world().hasPositions());
+        
+        // The model knows only the newest behaviour, and no exits.
+ final boolean isModelled = !knobs.world().isUpgradable() && !knobs.world().hasPositions();
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
-        final SplittableRandom random = new SplittableRandom(~seed);
+        random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
-        nemesis = new Nemesis(
-                world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), this::tell);
-        positions = knobs.world().hasPositions() ? new PositionTrading(world, this, random.split(), isManual) : null;
-    }
+        narrator = new Narrator(world, story); nemesis = new Nemesis(
+                world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), narrator::tell);
+        positions = knobs.world().hasPositions() ? newPositions() : null; }
+
+private PositionTrading newPositions() {
+if (Knobs.hasBackstops(seed) && seed % 2 != 0) { world.hedge(); }
+return new PositionTrading(world, this, new Users(world, this, knobs.actions(), Knobs.busyShard(seed), random.split()), knobs.isLevelFixed()); }
 
     Outcome run() throws IOException {
         try (world) {
@@ -100,14 +106,14 @@ final class Simulation implements ClusterObserver {
                 if (!RecoverySimulation.CHECKERS.containsAll(checkers)) {
                     live();
                 }
-                if (violations.isEmpty() && positions == null && checkers.contains(Checker.BUDGET)) {
+                final boolean hasMoreWorlds = positions == null && !knobs.isLevelFixed();
+if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) {
                     new FirmSimulation(seed, this).run();
                 }
                 if (violations.isEmpty()
-                        && positions == null
-                        && Knobs.hasRecovery(seed)
+                        && hasMoreWorlds && Knobs.hasRecovery(seed)
                         && !Collections.disjoint(checkers, RecoverySimulation.CHECKERS)) {
-                    new RecoverySimulation(seed, knobs.world().exchange(), directory.resolve("recovery"), this).run();
+                    new RecoverySimulation(seed, knobs.world().exchange(), directory.resolve("recovery"), this, other -> new Narrator(other, narrator.story())).run();
                 }
             } catch (RuntimeException | Error e) {
                 onViolation(
@@ -120,16 +126,14 @@ final class Simulation implements ClusterObserver {
 
     private void live() throws IOException {
         final boolean hasBackstops = positions != null && Knobs.hasBackstops(seed);
-        if (hasBackstops && seed % 2 != 0) {
-            world.hedge();
-        }
-        world.start();
+        
+        world.start(); if (positions != null) { onAction(knobs.world().exchange().name() + ", level " + knobs.world().firstLevel() + ", " + knobs.world().rules() + (hasBackstops ? ", backstops" : "") + (world.market().isHedged() ? ", hedge mode" : "")); }
         if (hasBackstops) {
-            world.useBackstops(new SplittableRandom(seed).nextLong(200, 3_000));
+            world.useBackstops(new SplittableRandom(seed).nextLong(200, 10_000));
         }
         isRunning = true;
         if (positions != null) {
-            positions.start(Math.floorMod(seed, 10) == QUARANTINE_DIGIT);
+            positions.start(random.split());
         }
         nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {
@@ -142,7 +146,7 @@ final class Simulation implements ClusterObserver {
             if (positions == null) {
                 world.operator().poll(knobs.world().tickNs());
             } else {
-                positions.poll(knobs.world().tickNs());
+                positions.poll();
             }
             world.tick();
             world.checkAcknowledged(sources, this);
@@ -158,7 +162,7 @@ final class Simulation implements ClusterObserver {
         world.venue().setFaults(false);
         world.cluster().setLossy(false);
         if (positions != null) {
-            positions.drill();
+            positions.drill(random.split());
 
             checkAll();
             return;
@@ -196,7 +200,7 @@ final class Simulation implements ClusterObserver {
         audit.duplicates().forEach(each -> onViolation(Checker.DUPLICATE, each));
         audit.lost().forEach(each -> onViolation(Checker.LOST, each));
         audit.invented().forEach(each -> onViolation(Checker.INVENTED, each));
-        LedgerComparison.differences(world.engine(), world.venue()).forEach(each -> onViolation(Checker.LEDGER, each));
+        LedgerComparison.differences(world).forEach(each -> onViolation(Checker.LEDGER, each));
         if (modelWatch != null) {
             modelWatch.finish();
         }
@@ -204,21 +208,9 @@ final class Simulation implements ClusterObserver {
         Replays.differences(world.cluster().agreed()).forEach(each -> onViolation(Checker.REPLAY, each));
     }
 
-    private long nowMs() {
-        return (world.time().nowNs() - VirtualTime.START_NS) / VirtualTime.MS;
-    }
-
-    private void tell(String what) {
-        if (story != null) {
-            story.say(nowMs(), what);
-        }
-    }
-
     @Override
     public void onEntry(LogEntry entry) {
-        if (story != null) {
-            story.onEntry(nowMs(), entry, world.engine());
-        }
+        narrator.onEntry(entry);
         if (entry.kind() == LogEntry.Kind.MESSAGE) {
             committed.onInput(entry.bytes(), 0, entry.bytes().capacity());
             doubts.onInput(entry.bytes(), 0);
@@ -234,14 +226,11 @@ final class Simulation implements ClusterObserver {
 
     @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
-        if (story != null) {
-            story.onOutput(nowMs(), buffer, offset, world.engine());
-        }
-        committed.onOutput(buffer, offset);
+        narrator.onOutput(entry, buffer, offset, length);
+        if (positions == null || !isOutsideFill(buffer, offset)) { committed.onOutput(buffer, offset); }
         doubts.onOutput(buffer, offset);
         if (positions == null) {
-            haltWatch.onOutput(buffer, offset); // position worlds have RestrictionWatch
-        }
+            haltWatch.onOutput(buffer, offset); } else { positions.onOutput(buffer, offset, length); }
         sources.onOutput(buffer, offset);
         onceWatch.onOutput(
                 sources.isAgain()
@@ -271,9 +260,7 @@ final class Simulation implements ClusterObserver {
     @Override
     public void onViolation(Checker checker, String what) {
         if (checkers.contains(checker) && violations.size() < MOST_VIOLATIONS) {
-            final Violation violation = new Violation(checker, what);
-            tell("VIOLATION " + violation);
-            violations.add(violation);
+            narrator.onViolation(checker, what); violations.add(new Violation(checker, what));
         }
     }
 
@@ -287,7 +274,15 @@ final class Simulation implements ClusterObserver {
         }
     }
 
-    private boolean isAnyOnTheWay() {
+    @Override public void onExemption(Exemption exemption) { exemptions.merge(exemption, 1L, Long::sum); }
+
+@Override public void onAction(String description) { narrator.onAction(description); }
+
+/** LEDGER checks these. If it was the cell's own trade, LOST misses it in the log. */
+private static boolean isOutsideFill(DirectBuffer buffer, int offset) { final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+return header.templateId() == FillAppliedDecoder.TEMPLATE_ID && new FillAppliedDecoder().wrapAndApplyHeader(buffer, offset, header).orderId() == 0; }
+
+private boolean isAnyOnTheWay() {
         final SyntheticOrders orders = world.engine().orders();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             final OrderState state = order.attempt().state();
@@ -317,9 +312,9 @@ final class Simulation implements ClusterObserver {
                 committed.fills().size(),
                 doubts.attempts(),
                 world.cluster().leaderChanges(),
-                nowMs(),
+                narrator.nowMs(),
                 faults,
-                marks,
+                marks, exemptions,
                 world.cluster().agreed().lastHash());
     }
 }
