@@ -64,7 +64,7 @@ final class Attribution implements ExitPolicy.Trades {
         final long soldUnits = Math.max(
                 0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
         if (order == null) {
-            return lost.includes(shard, fill, shard.position().units()) ? 0 : Coins.unownedPart(shard, soldUnits);
+            return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
         }
         return Coins.unownedPart(order, soldUnits);
     }
@@ -73,7 +73,7 @@ final class Attribution implements ExitPolicy.Trades {
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
         filledLots = fill.quantityLots();
-        final boolean isLost = order == null && lost.includes(shard, fill, trade.unitsBefore());
+        final boolean isLost = order == null && LostFills.includes(fill);
         recovered = isLost ? lost.order(shard, fill) : null;
         final SyntheticOrder known = order == null ? recovered : order;
         if (known != null) {

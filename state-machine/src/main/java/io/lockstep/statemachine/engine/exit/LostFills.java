@@ -23,14 +23,9 @@ final class LostFills {
         this.state = state;
     }
 
-    /** Some venues rename a triggered stop, so during a recovery a foreign reduction may be a lost backstop too. */
-    boolean includes(Shard shard, ExecutionReport fill, long netUnitsBefore) {
-        return fill.fillOrigin() == FillOrigin.ORDER
-                && (fill.orderId() != 0
-                        || (state.recovery().awaitsComparison(shard.account().accountId())
-                                && (shard.backstops().hasState()
-                                        || state.scopes().backstopPpm(shard, Owner.OPERATOR) > 0)
-                                && fill.side().sign() * netUnitsBefore < 0));
+    /** Whether a fill that matches no attempt is the cell's own. */
+    static boolean includes(ExecutionReport fill) {
+        return fill.fillOrigin() == FillOrigin.ORDER && fill.orderId() != 0;
     }
 
     /** The fill's order, if the log has lost only a later attempt of it. */
