@@ -34,7 +34,7 @@ record Attempts(CellRecord cell) {
         final Holding holding = order.holding;
         final ShardRecord shard = holding.shard;
         final boolean isBackstop = order.role == Role.BACKSTOP;
-        if (isBackstop) { order.walletLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.walletLots); }
+        if (isBackstop) { order.walletLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.walletLots); order.promisedLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.promisedLots); }
         final long closingLots = isBackstop ? 0 : holding.sum(order.side, each -> each != order && each.isExit() && each.role != Role.BACKSTOP && !each.isOvertaken, each -> Math.max(0, each.liveLots - each.entryLots - each.walletLots));
         final long allowedLots = Math.max(0, order.maxLots() - closingLots) + order.entryLots;
         if (order.liveLots > allowedLots) {

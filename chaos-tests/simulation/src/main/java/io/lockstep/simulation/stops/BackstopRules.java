@@ -56,7 +56,7 @@ record BackstopRules(CellRecord cell) {
     }
 
     private static long wantedLots(Holding holding, List<Order> stops) {
-        return stops.isEmpty() ? 0 : holding.shard.inSteps(Math.min(Math.abs(holding.lots()), stops.stream().mapToLong(Order::owedLots).sum()));
+        return stops.isEmpty() ? 0 : holding.shard.inSteps(Math.min(Math.abs(holding.lots()), stops.stream().mapToLong(Order::owedPositionLots).sum()));
     }
 
     /** What remains for this owner if the others' backstops and the resting sales come first. */

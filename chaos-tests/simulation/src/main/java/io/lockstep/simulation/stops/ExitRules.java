@@ -26,7 +26,7 @@ record ExitRules(CellRecord cell) {
         boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
         for (Order order : holding.orders) {
             reviewEnd(order);
-            if (order.role == Role.STOP) { needsAlert |= reviewStop(order); }
+            if (order.role == Role.STOP) { needsAlert |= reviewStop(order) && holding.shard.inSteps(order.owedPositionLots()) > 0; }
         }
         if (holding.wantsStop && holding.sum(side, each -> each.role == Role.STOP && each.terms.type() == OrderType.STOP_MARKET, each -> each.leavesLots) < heldLots) {
             cell.verdicts.owe(holding, COVER, causes(holding, side, heldLots));
@@ -52,10 +52,10 @@ record ExitRules(CellRecord cell) {
     /** Returns whether it needs an alert. */
     private boolean reviewStop(Order stop) {
         final Holding holding = stop.holding;
-        if (holding.isPortfolio || stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
-            stop.promisedLots = holding.isPortfolio ? stop.leavesLots : Math.min(stop.promisedLots, stop.leavesLots);
+        if (holding.isPortfolio) { stop.promisedLots = stop.leavesLots; } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
+            stop.limitTo(stop.leavesLots);
         }
-        checkSize(stop); if (stop.isTriggered) { stop.promisedLots = stop.owedLots(); // its maximum lasts only until it triggers
+        checkSize(stop); if (stop.isTriggered) { stop.promisedLots = holding.sum(-stop.side, each -> !each.isExit(), each -> each.leavesLots) > 0 ? stop.promisedLots : stop.owedPositionLots(); // its maximum lasts only until it triggers
  }
         if (stop.owedLots() == 0 || stop.isReleased) { return false; }
         if (!stop.isTriggered) { return !cell.obstacles(holding).isEmpty(); }
@@ -67,14 +67,12 @@ record ExitRules(CellRecord cell) {
 
     private void checkSize(Order stop) {
         final Holding holding = stop.holding;
-        final long missingLots = stop.owedLots() - stop.leavesLots;
+        final long missingLots = (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots()) - stop.leavesLots;
         if (missingLots <= 0) { return; }
         if (missingLots <= holding.spareLots) {
             holding.spareLots -= missingLots;
         } else {
-            cell.verdicts.fail(Checker.PROTECTED, stop + (stop.isEnded ? " has ended" : " has shrunk") + (cell.restrictions.isHalted(holding) ? " in a halt" : "") + ", and leaves " + missingLots + " lots unprotected (rule 6)");
-        }
-        stop.promisedLots = stop.leavesLots;
+            cell.verdicts.fail(Checker.PROTECTED, stop + (stop.isEnded ? " has ended" : " has shrunk") + (cell.restrictions.isHalted(holding) ? " in a halt" : "") + ", and leaves " + missingLots + " lots unprotected (rule 6)"); } stop.limitTo(stop.leavesLots);
     }
 
     static boolean isLimitPassed(Order stop) { return stop.limitTicks > 0 && stop.side * (stop.holding.shard.quoteTicks(stop.side) - stop.limitTicks) > 0; }

@@ -70,10 +70,10 @@ final class Holding {
     private void onFlat(int side) {
         wantsStop = false; hadStop = false; toCloseLots = 0; spareLots = 0;
         for (Order order : orders) {
-            if (order.side != side || !order.isExit() || shard.inSteps(order.closableLots()) > 0) { continue; }
+            if (order.side != side || !order.isExit() ) { continue; }
             order.promisedLots = 0;
             final boolean awaitsEntry = order.parent != null && !order.parent.isEnded;
-            if (!awaitsEntry && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
+            if (!awaitsEntry && shard.inSteps(order.owedWalletLots()) == 0 && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
                 order.entryLots = 0;
                 order.isObsolete = true;
             }

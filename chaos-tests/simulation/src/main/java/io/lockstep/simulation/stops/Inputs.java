@@ -125,7 +125,7 @@ private void onKillFiles(LeaseRenewDecoder renewal) {
             if (order.role == Role.STOP && order.side == holding.exitSide() && order.terms.triggerTicks() == request.stopTicks()) {
                 order.triggerTicks = request.stopTicks();
                 coveredLots += order.leavesLots;
-                if (order.parent == null || order.promisedLots > 0) { order.promisedLots = Math.max(order.promisedLots, order.leavesLots - order.entryLots); }
+                if (order.parent == null || order.promisedLots > 0) { order.promisedLots = Math.max(order.promisedLots, order.leavesLots - order.entryLots - order.walletLots); }
             }
         }
         holding.wantsStop = holding.isPortfolio;

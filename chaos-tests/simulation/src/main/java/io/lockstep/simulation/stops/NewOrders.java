@@ -54,7 +54,7 @@ record NewOrders(CellRecord cell) {
         } else if (holding.shard.holdings.stream().noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {
             order.entryLots = beyond;
         }
-        order.promisedLots = lots - order.entryLots;
+        order.promisedLots = lots - order.entryLots - order.walletLots;
     }
 
     /** @param ended the orders that end in the same log entry, of which it may continue one */

@@ -27,7 +27,7 @@ final class Order {
     long promisedLots;
     /** The further quantity that it may open (rule 5). */
     long entryLots;
-    /** The part of the promise that covers unowned coins (rule 5). */
+    /** The further quantity that covers unowned coins (rule 5). */
     long walletLots;
     @Nullable Order parent;
     @Nullable Order partner; final List<Order> children = new ArrayList<>();
@@ -79,20 +79,24 @@ boolean isExit() { return role != Role.PLAIN; }
     boolean awaitsVenue() { return liveLots > 0 && (!isAccepted || isCancelling || sentTicks == 0); }
 
     /** What its owner holds against it. */
-    long closableLots() { return holding.against(side) + Math.min(walletLots, holding.shard.unownedLots()); }
+    long heldLots() { return holding.against(side); }
+
+ long owedWalletLots() { return walletLots == 0 ? 0 : Math.min(walletLots, holding.shard.unownedLots()); }
+
+ long owedPositionLots() { return Math.min(promisedLots, heldLots()); }
 
     /** The most that it may trade without opening a position. */
 long maxLots() { return holding.against(side) + (walletLots > 0 ? holding.shard.freeLots() : 0); }
 
-long owedLots() { return holding.shard.inSteps(Math.min(promisedLots, closableLots())); }
+long owedLots() { return holding.shard.inSteps(owedPositionLots() + owedWalletLots()); }
 
-    void deduct(long lots) {
-        entryLots = Math.max(0, entryLots - Math.max(0, lots - promisedLots));
-        promisedLots = Math.max(0, promisedLots - lots);
-    }
+    /** A fill takes the position's part first. */
+void deduct(long ofPosition, long beyond) { promisedLots = Math.max(0, promisedLots - ofPosition); entryLots = Math.max(0, entryLots - beyond); walletLots = Math.max(0, walletLots - beyond); }
+
+void limitTo(long lots) { promisedLots = Math.min(promisedLots, lots); walletLots = Math.min(walletLots, Math.max(0, lots - owedPositionLots())); }
 
     void onPrice(long ticks) {
-        if (isTriggered || (parent != null && promisedLots == 0)) { return; }
+        if (isTriggered || (parent != null && promisedLots + entryLots + walletLots == 0)) { return; }
         if (trailingPpm > 0) {
             final long trailed = ticks + side * (ticks * trailingPpm / 1_000_000 + 1);
             triggerTicks = triggerTicks == 0 || side * (trailed - triggerTicks) < 0 ? trailed : triggerTicks;

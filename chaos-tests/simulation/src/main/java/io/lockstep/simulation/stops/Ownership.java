@@ -28,8 +28,8 @@ if (lost != null) { onRecovered(lost, shard.holding(lost.holding.owner), units, 
         }
         shard.walletUnits += units; overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
         shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
-        if ((order == null || order.isShardClose()) && !shard.isSpot && shard.netUnits() == 0) {
-            shard.holdings.forEach(holding -> take(holding, -holding.units));
+        if ((order == null ? !shard.isSpot : order.isShardClose()) && Math.abs(shard.netUnits()) < shard.stepUnits()) {
+            shard.dustUnits = Math.max(shard.dustUnits, shard.remainderUnits()); shard.holdings.forEach(holding -> take(holding, -holding.units));
             if (!view.positions(shard.id).isEmpty()) {
                 cell.verdicts.fail(Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)");
             }
@@ -66,7 +66,7 @@ private void onPlain(Order order, long units, UserView view) {
         holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
         for (Order child : order.children) {
             child.promisedLots += Math.min(added, Math.abs(units) / LOT);
-        }
+if (child.partner == null) { child.entryLots += Math.abs(units) / LOT - Math.min(added, Math.abs(units) / LOT); } }
     }
 
     private void onExit(Order order, long lots, long units, UserView view) {
@@ -79,17 +79,21 @@ private void onPlain(Order order, long units, UserView view) {
         }
         if (order.role == Role.BACKSTOP && holding.orders.stream().anyMatch(each -> each.role == Role.STOP && each.isTriggered)) { cell.verdicts.mark(Mark.BOTH_STOPS_FIRED); }
         if (order.role == Role.BACKSTOP || (order.role == Role.CLOSE && !holding.isOperator())) { holding.spareLots += lots; }
-        order.deduct(lots);
-        if (order.partner != null) { order.partner.deduct(lots); }
-        final long own = within(units, -holding.units);
-        holding.add(own);
-        if (order.role == Role.BACKSTOP && !holding.shard.isSpot) {
-            take(holding.shard.holding(Holding.OPERATOR), reduce(holding.shard, units - own, view));
-        } else if (!holding.shard.isSpot || order.side > 0) { holding.add(units - own);
-        }
-    }
+        final long ownLots = Math.min(lots, order.walletLots > 0 ? order.owedPositionLots() : order.heldLots());
+final boolean sellsUnowned = holding.shard.isSpot && order.side < 0 && (holding.isOperator() || order.role == Role.BACKSTOP);
+order.deduct(ownLots, lots - ownLots);
+if (order.partner != null) { order.partner.deduct(ownLots, lots - ownLots); }
+if (excess > 0) { bookExcess(holding, units, view); } else { holding.add(sellsUnowned ? -ownLots * LOT : units); }
+if (sellsUnowned && ownLots < lots) { holding.shard.dustUnits = Math.max(holding.shard.dustUnits, holding.shard.remainderUnits()); } }
 
-    void onTransfer(TransferReportDecoder transfer, UserView view) {
+/** What an overtaken exit trades beyond its position closes other owners' positions, or reverses its own. */
+private void bookExcess(Holding holding, long units, UserView view) {
+final long own = within(units, -holding.units); holding.add(own);
+long rest = units - own;
+for (Holding each : holding.shard.holdings) { rest -= take(each, within((listedLots(each, view) - each.shard.inSteps(each.lots())) * LOT, rest)); }
+if (!holding.shard.isSpot) { holding.add(rest); } }
+
+void onTransfer(TransferReportDecoder transfer, UserView view) {
         cell.ofAccount(transfer.accountId()).filter(shard -> shard.isSpot && TradedWorld.base(shard.id).equals(transfer.asset())).forEach(shard -> {
             reduce(shard, Math.min(0, transfer.amountUnits() + shard.unownedUnits()), view);
             shard.walletUnits += transfer.amountUnits(); overtakeWalletExits(shard, transfer.amountUnits());
@@ -123,7 +127,7 @@ from.spareLots += Math.abs(units) / LOT; List.copyOf(from.orders).forEach(order 
         if (holders.size() > 1 && holders.stream().anyMatch(each -> each.orders.stream().anyMatch(order -> isClosing(order, side)))) {
             cell.verdicts.exempt(Exemption.REDUCED_WHILE_CLOSING);
             for (Holding holder : holders) {
-                rest -= take(holder, within(within((listedLots(holder, view) - holder.lots()) * LOT, -holder.units), rest));
+                rest -= take(holder, within(within((listedLots(holder, view) - shard.inSteps(holder.lots())) * LOT, -holder.units), rest));
             }
         }
         for (Holding holder : holders) { rest -= take(holder, within(rest, -holder.units)); }

@@ -139,7 +139,7 @@ public final class StopChecker {
         if (order.holding.isPortfolio) {
             // The trigger of a portfolio's trailing stop is its activation price.
             order.triggerTicks = order.terms.type() == OrderType.TRAILING_STOP ? 0 : order.terms.triggerTicks();
-            if (order.role == Role.STOP && order.triggerTicks > 0 && !order.isEnded && !order.isReleased && order.closableLots() > 0) {
+            if (order.role == Role.STOP && order.triggerTicks > 0 && !order.isEnded && !order.isReleased && order.heldLots() > 0) {
                 order.holding.wantsStop = true; order.holding.hadStop = true;
                 order.holding.isStopCancelled = false;
             }
@@ -174,7 +174,7 @@ public final class StopChecker {
                     exits.review(holding, listed);
                     holding.orders.removeIf(order -> order.isEnded);
                     backstops.review(holding);
-                    isCancellingBackstop |= holding.sum(holding.exitSide(), each -> each.role == Role.BACKSTOP && each.isCancelling, Order::closableLots) > 0;
+                    isCancellingBackstop |= holding.sum(holding.exitSide(), each -> each.role == Role.BACKSTOP && each.isCancelling, Order::heldLots) > 0;
                 }
             }
         }
