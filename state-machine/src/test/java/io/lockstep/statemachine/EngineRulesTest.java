@@ -93,4 +93,12 @@ final class EngineRulesTest {
                 .resideInAPackage("io.lockstep.statemachine.wire..")
                 .check(CLASSES);
     }
+
+    @Test
+    void shouldKeepTheExitRulesFreeOfLevelsAndCycles() {
+        noClasses().that().resideInAPackage("..engine.exit").should().dependOnClassesThat().haveNameMatching(".*\\.(Levels|Behaviour)").check(CLASSES);
+        for (String rules : new String[] {"..engine.exit", "..engine.legacy"}) {
+            noClasses().that().resideInAPackage(ENGINE).and().resideOutsideOfPackage(rules).should().dependOnClassesThat().resideInAPackage(rules).check(CLASSES);
+        }
+    }
 }

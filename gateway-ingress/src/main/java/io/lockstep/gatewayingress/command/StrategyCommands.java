@@ -126,7 +126,7 @@ final class StrategyCommands {
     @Command(
             name = "assign",
             description =
-                    "Gives a position that was recovered after a restore or log loss (UNOWNED) to its owner. Nothing is traded.")
+                    "Moves a position to another owner, such as one that is UNOWNED after a restore. Nothing is traded.")
     static final class Assign extends Subcommand.Binding {
         @Option(
                 names = "--shard",

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
@@ -51,12 +52,22 @@ final class MarketDigest {
             final Shard shard = state.shards().find(id);
             if (shard != null) {
                 digest.add(shard.position().costUnits());
+                addOwners(shard);
                 if (shard.isMarginReported()) {
                     addMargin(shard);
                 }
             }
         }
         return digest.value();
+    }
+
+    private void addOwners(Shard shard) {
+        for (Owner owner = shard.owners().operator(); owner != null && shard.owners().areSeparate(); owner = owner.next()) {
+            if (owner.position().units() != 0) {
+                digest.add(owner.id());
+                digest.add(owner.position().units());
+            }
+        }
     }
 
     private void addMargin(Shard shard) {

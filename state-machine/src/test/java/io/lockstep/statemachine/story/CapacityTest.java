@@ -127,6 +127,25 @@ final class CapacityTest {
     }
 
     @Test
+    void shouldContinueAStopThatHasUsedAllItsAttempts() {
+        say("submit 0 BUY 1@100");
+        say("fill 1/EA-1 1@100 trade=1");
+        say("submit 0 SELL 1 STOP_MARKET trigger=95 QUOTE");
+        List<String> retry = say("quote 0 50@93 50@94");
+        for (int attempt = 1; attempt < Attempt.BACKSTOP; attempt++) {
+            say("report 2/EA-" + attempt + " REJECTED");
+            final long pauseMs = 1_000L << Math.min(3, attempt - 1);
+            say("time +" + pauseMs / 2 + "ms");
+            say("renew 0 1 0");
+            say("time +" + (pauseMs / 2 - 1) + "ms");
+            say("renew 0 1 0");
+            say("quote 0 50@93 50@94");
+            retry = say("time +1ms");
+        }
+        assertThat(retry).anyMatch(said -> said.contains("place 3/EA-1 BTCUSDT.spot#0 SELL 1@0 MARKET"));
+    }
+
+    @Test
     void shouldForgetTheWorstLevelsOfABook() {
         final StringBuilder levels = new StringBuilder("depth 0 snapshot bid");
         for (int i = 0; i < 200; i++) {

@@ -154,7 +154,7 @@ final class StrategyValidator {
                 .withRemedy(RejectReason.INVALID_VALUE, "The quantity must not exceed the holder's position.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,
-                        "The shard must have an UNOWNED position, and no order at the venue that closes it.");
+                        "The holder needs a position that no order is closing. Below behaviour level 9, it must be UNOWNED.");
     }
 
     ValidCommand parameter(SetParameter set) {
