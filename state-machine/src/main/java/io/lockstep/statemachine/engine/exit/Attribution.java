@@ -241,6 +241,7 @@ final class Attribution implements ExitPolicy.Trades {
     public void onCorrection(Shard shard, long priceTicks, long unitsBefore) {
         transfers.begin(shard.position().units() - unitsBefore, priceTicks);
         attributeOutside(shard, priceTicks, false);
+        transfers.give(shard, Owner.OPERATOR, transfers.restUnits(), 0);
         Transfers.finish(shard);
         out.positionChanged(shard);
         reconciler.add(shard);

@@ -185,13 +185,10 @@ final class OrderAdmission implements ExitPolicy.Admission {
         return true;
     }
 
-    /** An operator's close also follows orders in flight that may leave a rest: they are smaller, or a kill ends their retries. */
-    private boolean isBlockedByOrders(Proposal close, int ownerId) {
+    /** An operator's close also follows the orders in flight, because any of them may leave a rest. */
+    private static boolean isBlockedByOrders(Proposal close, int ownerId) {
         final Shard shard = close.shard();
-        final long heldLots = Holdings.lots(shard, ownerId, close.side());
-        final long restLots = heldLots - Claims.inFlightLots(shard, ownerId, close.side());
-        final boolean follows = ExitRules.isOperatorClose(shard, close.strategyId(), close.terms())
-                && (restLots > 0 || risk.exitRules().areSuspended(shard, close.strategyId()));
-        return close.quantityLots() > 0 && close.quantityLots() <= (follows ? heldLots : restLots);
+        final long inFlightLots = ExitRules.isOperatorClose(shard, close.strategyId(), close.terms()) ? 0 : Claims.inFlightLots(shard, ownerId, close.side());
+        return close.quantityLots() > 0 && close.quantityLots() <= Holdings.lots(shard, ownerId, close.side()) - inFlightLots;
     }
 }
