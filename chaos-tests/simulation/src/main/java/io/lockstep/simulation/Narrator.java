@@ -12,7 +12,7 @@ import io.lockstep.simulation.world.VirtualTime;
 record Narrator(World world, @Nullable Story story) implements ClusterObserver {
 long nowMs() { return (world.time().nowNs() - VirtualTime.START_NS) / VirtualTime.MS; }
 
-void tell(String what) { if (story != null) { story.say(nowMs(), what); } }
+@Override public void onNote(String what) { if (story != null) { story.say(nowMs(), what); } }
 
 @Override public void onEntry(LogEntry entry) { if (story != null) { story.onEntry(nowMs(), entry, world.engine()); } }
 
@@ -20,5 +20,5 @@ void tell(String what) { if (story != null) { story.say(nowMs(), what); } }
 
 @Override public void onAction(String description) { if (story != null) { story.onAction(nowMs(), description); } }
 
-@Override public void onViolation(Checker checker, String what) { tell("VIOLATION " + new Violation(checker, what)); if (story != null) { story.end(); } }
+@Override public void onViolation(Checker checker, String what) { onNote("VIOLATION " + new Violation(checker, what)); if (story != null) { story.end(); } }
 }

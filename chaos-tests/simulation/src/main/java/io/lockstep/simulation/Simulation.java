@@ -93,7 +93,7 @@ final class Simulation implements ClusterObserver {
         random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
         narrator = new Narrator(world, story); nemesis = new Nemesis(
-                world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), narrator::tell);
+                world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), narrator::onNote);
         positions = knobs.world().hasPositions() ? newPositions() : null; }
 
 private PositionTrading newPositions() {
@@ -275,6 +275,8 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
     }
 
     @Override public void onExemption(Exemption exemption) { exemptions.merge(exemption, 1L, Long::sum); }
+
+@Override public void onNote(String line) { narrator.onNote(line); }
 
 @Override public void onAction(String description) { narrator.onAction(description); }
 

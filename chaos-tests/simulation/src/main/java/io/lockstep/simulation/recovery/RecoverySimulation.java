@@ -188,6 +188,8 @@ private void replayWithRestores() {
 private final class Recovered implements ClusterObserver {
 @Override public void onViolation(Checker checker, String what) { RecoverySimulation.this.onViolation(Checker.RECOVERED, what); }
 
+@Override public void onNote(String line) { narrator.onNote(line); }
+
 @Override public void onExemption(Exemption exemption) { observer.onExemption(exemption); }
 
 @Override public void onAction(String description) { narrator.onAction(description); } }

@@ -22,8 +22,8 @@ record Attempts(CellRecord cell) {
         order.sentTicks = place.priceTicks();
         order.isAccepted = false; order.isCancelling = false; order.isOvertaken = false;
         order.isTriggered |= order.isExit() && order.role != Role.BACKSTOP && order.terms.type() != OrderType.LIMIT;
-        if (order.isExit()) { checkExit(order, place.flags().reduceOnly()); }
-        checkRestrictions(order);
+        order.sellsWallet = order.walletLots > 0 && order.liveLots > order.owedPositionLots(); if (order.isExit()) { checkExit(order, place.flags().reduceOnly()); }
+        order.wasReducing = order.liveLots <= order.maxLots(); order.wasForWallet |= order.walletLots > 0; checkRestrictions(order);
         final Holding holding = order.holding;
         if (holding.shard.isSpot && order.side < 0 && !holding.isOperator() && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
             cell.verdicts.fail(Checker.OWNED, order + " offers another owner's coins (rule 1)");
@@ -34,9 +34,9 @@ record Attempts(CellRecord cell) {
         final Holding holding = order.holding;
         final ShardRecord shard = holding.shard;
         final boolean isBackstop = order.role == Role.BACKSTOP;
-        if (isBackstop) { order.walletLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.walletLots); order.promisedLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.promisedLots); }
-        final long closingLots = isBackstop ? 0 : holding.sum(order.side, each -> each != order && each.isExit() && each.role != Role.BACKSTOP && !each.isOvertaken, each -> Math.max(0, each.liveLots - each.entryLots - each.walletLots));
-        final long allowedLots = Math.max(0, order.maxLots() - closingLots) + order.entryLots;
+        
+        final long closingLots = isBackstop ? 0 : holding.sum(order.side, each -> each != order && each.isExit() && each.role != Role.BACKSTOP && !each.isOvertaken, each -> each.sellsWallet ? 0 : Math.max(0, each.liveLots - each.entryLots));
+        final long allowedLots = order.sellsWallet ? Math.min(order.walletLots + order.promisedLots, shard.freeLots()) : Math.max(0, order.maxLots() - closingLots) + order.entryLots;
         if (order.liveLots > allowedLots) {
             cell.verdicts.fail(isBackstop ? Checker.BACKSTOPPED : Checker.EXITED, order + " is sent for " + order.liveLots + " lots, but may trade only " + allowedLots + " (rule 4)");
         }

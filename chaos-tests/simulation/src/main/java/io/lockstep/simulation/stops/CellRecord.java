@@ -22,9 +22,12 @@ final class CellRecord {
 
     CellRecord(Setup setup, ClusterObserver observer) {
         this.setup = setup;
-        verdicts = new Verdicts(observer, setup.checksFromStart());
-        shards = IntStream.range(0, TradedWorld.SHARDS).mapToObj(id -> new ShardRecord(id, setup)).toList();
-    }
+        
+        shards = IntStream.range(0, TradedWorld.SHARDS).mapToObj(id -> new ShardRecord(id, setup)).toList(); verdicts = new Verdicts(observer, setup.checksFromStart(), () -> describe(observer)); }
+
+private void describe(ClusterObserver observer) { holdings().filter(holding -> holding.units != 0 || !holding.orders.isEmpty()).forEach(holding -> {
+observer.onNote("checker: " + holding + " holds " + holding.lots() + " lots; unowned " + holding.shard.unownedLots() + ", bid " + holding.shard.bidTicks);
+holding.orders.forEach(order -> observer.onNote("checker:   " + order.details())); }); }
 
     Stream<Holding> holdings() { return shards.stream().flatMap(shard -> shard.holdings.stream()); }
 

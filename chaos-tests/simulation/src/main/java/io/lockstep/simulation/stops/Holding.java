@@ -13,7 +13,10 @@ import java.util.function.ToLongFunction;
 final class Holding {
     static final int OPERATOR = OrderChangedDecoder.strategyIdNullValue();
 
-    final ShardRecord shard;
+    /** In place of an owner: the whole shard. */
+static final int ALL_OWNERS = OPERATOR - 1;
+
+final ShardRecord shard;
     final int owner;
     final boolean isPortfolio;
     final List<Order> orders = new ArrayList<>();
@@ -73,7 +76,7 @@ final class Holding {
             if (order.side != side || !order.isExit() ) { continue; }
             order.promisedLots = 0;
             final boolean awaitsEntry = order.parent != null && !order.parent.isEnded;
-            if (!awaitsEntry && shard.inSteps(order.owedWalletLots()) == 0 && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
+            if (!awaitsEntry && (order.walletLots == 0 || shard.freeLots() == 0) && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
                 order.entryLots = 0;
                 order.isObsolete = true;
             }

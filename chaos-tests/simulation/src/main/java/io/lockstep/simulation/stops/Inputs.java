@@ -45,7 +45,7 @@ final class Inputs {
             case BestQuoteDecoder.TEMPLATE_ID -> once(input, new BestQuoteDecoder(), m -> cell.ofInstrument(m.instrumentId()).forEach(shard -> shard.onQuote(m.bidTicks(), m.askTicks(), m.receiveTimeNs())));
             case TradeDecoder.TEMPLATE_ID -> once(input, new TradeDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.LAST, m.priceTicks()));
             case MarkPriceDecoder.TEMPLATE_ID -> once(input, new MarkPriceDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.MARK, m.markTicks()));
-            case HoldingsSampledDecoder.TEMPLATE_ID -> once(input, new HoldingsSampledDecoder(), m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.samplesToConfirm--));
+            case HoldingsSampledDecoder.TEMPLATE_ID -> once(input, new HoldingsSampledDecoder(), m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())));
 case BalanceReportDecoder.TEMPLATE_ID -> once(input, new BalanceReportDecoder(), this::onBalance);
 case LogLossReportDecoder.TEMPLATE_ID -> { return () -> cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS); }
 case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
@@ -54,7 +54,7 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
             case CancelOrderDecoder.TEMPLATE_ID -> once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
             case CancelAllDecoder.TEMPLATE_ID -> once(input, new CancelAllDecoder(), this::onCancelAll);
             case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), this::onAmend);
-            case TradeCloseRequestedDecoder.TEMPLATE_ID -> once(input, new TradeCloseRequestedDecoder(), this::onClose);
+            case TradeCloseRequestedDecoder.TEMPLATE_ID -> once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
             case TradeStopSetDecoder.TEMPLATE_ID -> { return () -> once(input, new TradeStopSetDecoder(), this::onSetStop); }
             default -> {}
         }
@@ -72,7 +72,7 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
 
     private void onPrice(int instrumentId, TriggerBy kind, long ticks) { cell.ofInstrument(instrumentId).forEach(shard -> shard.onPrice(kind, ticks, ticks)); }
 
-    private void onBalance(BalanceReportDecoder report) { if (report.isSettled() != 0 && report.asset().equals("USDT")) { cell.ofAccount(report.accountId()).forEach(shard -> shard.samplesToConfirm--); } }
+    private void onBalance(BalanceReportDecoder report) { if (report.isSettled() != 0 ) { cell.ofAccount(report.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())); } }
 
 private void onKillFiles(LeaseRenewDecoder renewal) {
         final Set<Integer> blocked = new HashSet<>();
@@ -113,7 +113,7 @@ private void onKillFiles(LeaseRenewDecoder renewal) {
         return owner == Holding.OPERATOR ? shard.defaultHolding() : shard.holding(owner);
     }
 
-    private void onClose(TradeCloseRequestedDecoder request) {
+    private void onClose(TradeCloseRequestedDecoder request, UserView view) { if (request.strategyId() == Holding.ALL_OWNERS) { ownership.flatten(cell.shards.get(request.shardId()), view); return; }
         final Holding holding = holding(request.shardId(), request.strategyId());
         holding.isClosingOnLoss = false; holding.toCloseLots = holding.shard.inSteps(request.quantityLots() + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
     }

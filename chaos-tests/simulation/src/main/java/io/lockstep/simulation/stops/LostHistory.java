@@ -18,7 +18,8 @@ final class LostHistory {
     private final Set<Trade> unbooked = new HashSet<>();
     /** The orders with an attempt that this log lacks, as the lost history last knew them. */
     private final Map<Long, Order> orders = new HashMap<>();
-    private List<Order> backstops = List.of();
+    /** The confirmed backstops whose protection has not been seen since the restore. */
+private final List<Order> backstops = new ArrayList<>();
 
     void onRestore(CellRecord before, CellRecord restored) {
         unbooked.addAll(before.lost.unbooked);
@@ -28,7 +29,7 @@ final class LostHistory {
             final Order kept = restored.orders.get(id);
             if (order.attempt > (kept == null ? 0 : kept.attempt)) { orders.putIfAbsent(id, order); }
         });
-        backstops = before.shards.stream().flatMap(ShardRecord::orders).filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling).toList();
+        before.shards.stream().flatMap(ShardRecord::orders).filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling).forEach(backstops::add);
     }
 
     /** A replay books the fills that earlier restores have recovered. */
@@ -44,16 +45,16 @@ final class LostHistory {
 
     boolean hasUnbookedFills(ShardRecord shard) { return unbooked.stream().anyMatch(trade -> trade.shardId == shard.id); }
 
-    List<Violation> lostBackstops(CellRecord cell) {
-        final List<Violation> found = new ArrayList<>();
-        for (Order backstop : backstops) {
+    void review(CellRecord cell) { backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell)); }
+
+List<Violation> lostBackstops() { return backstops.stream().map(each -> new Violation(Checker.RECOVERED, each + " has no stop at its price or nearer after the restore (rule 6)")).toList(); }
+
+private static boolean isKept(Order backstop, CellRecord cell) {
             final int side = backstop.side;
             final Holding holding = cell.shards.get(backstop.holding.shard.id).holding(backstop.holding.owner);
             final long closedLots = Math.max(0, backstop.holding.against(side) - holding.against(side));
             final long lots = holding.shard.inSteps(Math.min(backstop.liveLots - closedLots, holding.against(side)));
             final long stopLots = holding.sum(side, each -> each.isDue() || (each.role == Order.Role.STOP && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)), each -> each.leavesLots);
-            if (stopLots < lots) { found.add(new Violation(Checker.RECOVERED, backstop + " covered " + lots + " lots, but stops at its price cover " + stopLots + " (rule 6)")); }
-        }
-        return found;
+            return stopLots >= lots;
     }
 }

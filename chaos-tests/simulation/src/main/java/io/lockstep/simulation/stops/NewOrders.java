@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.OrderState;
 import java.util.List;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.ClientOrderId;
@@ -24,7 +25,7 @@ record NewOrders(CellRecord cell) {
             final ShardRecord shard = cell.shards.get(leg.shardId());
             final int side = CellRecord.sign(leg.side());
             final Holding other = shard.defaultHolding();
-            final boolean isForOther = role != Role.PLAIN && !hasEntry && other.against(side) >= (leg.flags().reduceOnly() ? 1 : leg.quantityLots());
+            final boolean isForOther = role != Role.PLAIN && !hasEntry && other.against(side) >= (leg.flags().reduceOnly() || shard.isHedged ? 1 : leg.quantityLots());
             final Order order = new Order(id, side, role, isForOther ? other : shard.holding(Holding.OPERATOR), view.order(id));
             if (leg.orderType() != io.lockstep.codecs.log.OrderType.LIMIT) {
                 order.triggerBy = leg.triggerBy();
@@ -46,11 +47,11 @@ record NewOrders(CellRecord cell) {
     /** Divides an exit's quantity into the parts of rule 5. */
     static void promise(Order order, long lots, boolean isReduceOnly) {
         final Holding holding = order.holding;
-        final long beyond = isReduceOnly ? 0 : Math.max(0, lots - holding.against(order.side));
+        final long beyond = isReduceOnly || holding.isPortfolio ? 0 : Math.max(0, lots - holding.against(order.side));
         order.entryLots = 0;
         if (holding.shard.isSpot && order.side < 0) {
             final long rest = beyond - holding.sum(1, each -> !each.isExit(), each -> each.leavesLots);
-            order.walletLots = rest > lots / 100 ? rest : 0;
+            order.walletLots = rest > lots / 100 ? Math.min(rest, holding.shard.unownedLots()) : 0;
         } else if (holding.shard.holdings.stream().noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {
             order.entryLots = beyond;
         }
@@ -65,8 +66,9 @@ record NewOrders(CellRecord cell) {
             : terms.type() == OrderType.MARKET && terms.isReduceOnly() && !terms.isForShard() ? Role.CLOSE
             : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
-        final Optional<Order> before = ended.stream().filter(each -> !each.isContinued).filter(each -> each.holding == holding && each.side == side 
-            && each.role == role && continues(terms, view.order(each.id))).findFirst();
+        if (role == Role.BACKSTOP && event.state() == OrderState.IN_DOUBT) { // adopted after a restore
+order.attempt = event.attempt(); order.liveLots = event.quantityLots(); order.sentTicks = terms.triggerTicks(); order.isOvertaken = true; } final Optional<Order> before = ended.stream().filter(each -> !each.isContinued).filter(each -> each.holding == holding && each.side == side 
+            && each.role == role && terms.triggerTicks() == view.order(each.id).triggerTicks()).findFirst();
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) { return; }
         if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
@@ -78,7 +80,7 @@ record NewOrders(CellRecord cell) {
         if (partner != null) { pair(order, partner); }
     }
 
-    private static boolean continues(UserView.Terms next, UserView.Terms ended) { return next.type() == ended.type() && next.triggerTicks() == ended.triggerTicks(); }
+    
 
 private static Role role(OrderType type, boolean isLinked) {
         return switch (type) {

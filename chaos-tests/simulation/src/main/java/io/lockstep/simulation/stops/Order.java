@@ -33,7 +33,9 @@ final class Order {
     @Nullable Order partner; final List<Order> children = new ArrayList<>();
     /** Whether a command has allowed it to end. */
     boolean isReleased;
-    boolean isContinued; boolean isTriggered;
+    boolean isContinued;
+/** Whether a fill of this entry has added to a position. */
+boolean hasAdded; boolean isTriggered;
     /** Whether its position has been flat, so that it must end (rule 6). */
     boolean isObsolete;
 
@@ -45,7 +47,10 @@ final class Order {
     /** What its attempt can still trade at the venue. */
     long liveLots;
     long sentTicks;
-    boolean isAccepted;
+    /** Whether its attempt opened nothing when it was sent. */
+boolean wasReducing; boolean wasForWallet;
+/** Whether its attempt is for the wallet's part, which follows the position's. */
+boolean sellsWallet; boolean isAccepted;
     boolean isCancelling;
     /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
     boolean isOvertaken;
@@ -104,7 +109,9 @@ void limitTo(long lots) { promisedLots = Math.min(promisedLots, lots); walletLot
         isTriggered = triggerTicks > 0 && (role == Role.STOP ? side : -side) * (ticks - triggerTicks) >= 0;
     }
 
-    @Override
+    String details() { return String.format("%s: %s %+d at %d, promises %d + %d entry + %d wallet, %d at the venue%s", this, terms.type(), side * leavesLots, triggerTicks, promisedLots, entryLots, walletLots, liveLots, isTriggered ? ", triggered" : ""); }
+
+@Override
     public String toString() {
         final String kind = walletLots > 0 ? "wallet " : parent != null ? (partner == null ? "OTO " : "bracket ") : partner != null ? "OCO " : "";
         return kind + (role == Role.PLAIN ? "order" : role.name().toLowerCase(Locale.ROOT)) + " " + id + " of " + holding;

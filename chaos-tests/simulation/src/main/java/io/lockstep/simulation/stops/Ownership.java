@@ -29,11 +29,11 @@ if (lost != null) { onRecovered(lost, shard.holding(lost.holding.owner), units, 
         shard.walletUnits += units; overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
         shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
         if ((order == null ? !shard.isSpot : order.isShardClose()) && Math.abs(shard.netUnits()) < shard.stepUnits()) {
-            shard.dustUnits = Math.max(shard.dustUnits, shard.remainderUnits()); shard.holdings.forEach(holding -> take(holding, -holding.units));
-            if (!view.positions(shard.id).isEmpty()) {
-                cell.verdicts.fail(Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)");
-            }
+            flatten(shard, view);
         } if (shard.dustUnits > 0) { compare(shard, view.positions(shard.id)); } }
+
+void flatten(ShardRecord shard, UserView view) { shard.poolRemainders(); shard.holdings.forEach(holding -> take(holding, -holding.units));
+if (!view.positions(shard.id).isEmpty()) { cell.verdicts.fail(Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)"); } }
 
 private static void overtakeWalletExits(ShardRecord shard, long units) { shard.orders().forEach(each -> each.isOvertaken |= units < 0 && each.walletLots > 0);
     }
@@ -55,18 +55,20 @@ private static void overtakeWalletExits(ShardRecord shard, long units) { shard.o
 
     private void onRecovered(Order lost, Holding holding, long units, UserView view) {
 if (lost.isExit()) { holding.spareLots += Math.abs(units) / LOT; }
-take(holding, holding.isOperator() && !lost.isExit() && lost.children.isEmpty() ? reduce(holding.shard, units, view) : units); }
+if (holding.isOperator() && !lost.isExit() && lost.children.isEmpty()) { take(holding, reduce(holding.shard, units, view));
+} else if (lost.wasForWallet || (lost.wasReducing && within(units, -holding.units) != units)) { cell.verdicts.exempt(Exemption.RECOVERED_EXCESS);
+bookExcess(holding, lost.wasForWallet ? 0 : within(units, -holding.units), units, view); } else { take(holding, units); } }
 
 private void onPlain(Order order, long units, UserView view) {
         final Holding holding = order.holding;
         
-        final long before = holding.against(-order.side);
-        take(holding, holding.isOperator() && order.children.isEmpty() ? reduce(holding.shard, units, view) : units);
+        final long before = holding.against(-order.side); order.children.forEach(child -> child.entryLots = 0);
+        take(holding, holding.isOperator() && (order.children.isEmpty() || holding.shard.isHedged) ? reduce(holding.shard, units, view) : units);
         final long added = holding.against(-order.side) - before;
-        holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
+        order.hasAdded |= added > 0; holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
         for (Order child : order.children) {
             child.promisedLots += Math.min(added, Math.abs(units) / LOT);
-if (child.partner == null) { child.entryLots += Math.abs(units) / LOT - Math.min(added, Math.abs(units) / LOT); } }
+child.entryLots = child.partner == null && !order.hasAdded ? order.filledLots + Math.abs(units) / LOT : 0; }
     }
 
     private void onExit(Order order, long lots, long units, UserView view) {
@@ -79,16 +81,16 @@ if (child.partner == null) { child.entryLots += Math.abs(units) / LOT - Math.min
         }
         if (order.role == Role.BACKSTOP && holding.orders.stream().anyMatch(each -> each.role == Role.STOP && each.isTriggered)) { cell.verdicts.mark(Mark.BOTH_STOPS_FIRED); }
         if (order.role == Role.BACKSTOP || (order.role == Role.CLOSE && !holding.isOperator())) { holding.spareLots += lots; }
-        final long ownLots = Math.min(lots, order.walletLots > 0 ? order.owedPositionLots() : order.heldLots());
+        final long ownLots = order.sellsWallet ? Math.clamp(lots - holding.shard.freeLots(), 0, order.heldLots()) : Math.min(lots, order.heldLots());
 final boolean sellsUnowned = holding.shard.isSpot && order.side < 0 && (holding.isOperator() || order.role == Role.BACKSTOP);
 order.deduct(ownLots, lots - ownLots);
 if (order.partner != null) { order.partner.deduct(ownLots, lots - ownLots); }
-if (excess > 0) { bookExcess(holding, units, view); } else { holding.add(sellsUnowned ? -ownLots * LOT : units); }
-if (sellsUnowned && ownLots < lots) { holding.shard.dustUnits = Math.max(holding.shard.dustUnits, holding.shard.remainderUnits()); } }
+if (excess > 0) { bookExcess(holding, within(units, -holding.units), units, view); } else { holding.add(sellsUnowned ? -ownLots * LOT : units); }
+if (sellsUnowned && ownLots < lots) { holding.shard.poolRemainders(); } }
 
 /** What an overtaken exit trades beyond its position closes other owners' positions, or reverses its own. */
-private void bookExcess(Holding holding, long units, UserView view) {
-final long own = within(units, -holding.units); holding.add(own);
+private void bookExcess(Holding holding, long own, long units, UserView view) {
+holding.shard.poolRemainders(); take(holding, own);
 long rest = units - own;
 for (Holding each : holding.shard.holdings) { rest -= take(each, within((listedLots(each, view) - each.shard.inSteps(each.lots())) * LOT, rest)); }
 if (!holding.shard.isSpot) { holding.add(rest); } }
@@ -108,7 +110,7 @@ void onTransfer(TransferReportDecoder transfer, UserView view) {
         final long units = request.quantityLots() == 0 ? from.units : -from.exitSide() * request.quantityLots() * LOT;
         if (from != to) {
             final int side = from.exitSide();
-final boolean hasStop = from.sum(side, each -> each.role == Role.STOP && each.triggerTicks > 0 && !each.isTriggered, Order::owedLots) > 0;
+final boolean hasStop = from.sum(side, each -> each.role == Role.STOP && each.triggerTicks > 0 && !each.isTriggered, each -> shard.inSteps(each.owedPositionLots())) > 0;
 if (hasStop && view.positions(shard.id).stream().anyMatch(each -> each.owner() == to.owner && side * each.lots() < 0 && each.state().equals("NONE"))) {
 cell.verdicts.fail(Checker.PROTECTED, to + " was assigned a position without its stop (rule 1)"); }
 from.spareLots += Math.abs(units) / LOT; List.copyOf(from.orders).forEach(order -> order.readOwner(view));
@@ -123,7 +125,7 @@ from.spareLots += Math.abs(units) / LOT; List.copyOf(from.orders).forEach(order 
         final int side = Long.signum(units);
         
         final List<Holding> holders = shard.holdings.stream().filter(each -> side * each.units < 0).toList();
-        long rest = units; shard.dustUnits = Math.max(shard.dustUnits, holders.isEmpty() ? 0 : shard.remainderUnits());
+        long rest = units; if (!holders.isEmpty()) { shard.poolRemainders(); }
         if (holders.size() > 1 && holders.stream().anyMatch(each -> each.orders.stream().anyMatch(order -> isClosing(order, side)))) {
             cell.verdicts.exempt(Exemption.REDUCED_WHILE_CLOSING);
             for (Holding holder : holders) {
@@ -153,7 +155,7 @@ if (!holding.isPortfolio) { holding.units = listedLots(holding, view) * LOT; }
 holding.toCloseLots = 0; }
 shard.suspenseUnits = 0; shard.dustUnits += shard.isSpot && cell.setup.rules().isBuyFeeInBase() ? shard.stepUnits() : 0;
 for (Order order : shard.orders().toList()) { order.readOwner(view); order.isObsolete = false; order.isOvertaken = true;
-if (order.isExit() && order.parent == null && !order.isEnded) { NewOrders.promise(order, order.leavesLots, order.terms.isReduceOnly() || (!shard.isSpot && order.holding.against(order.side) > 0)); } } }
+if (order.parent != null) { order.promisedLots = Math.min(order.leavesLots, Math.min(order.parent.filledLots, order.heldLots())); } else if (order.isExit() && !order.isEnded) { NewOrders.promise(order, order.leavesLots, order.terms.isReduceOnly() || (!shard.isSpot && order.holding.against(order.side) > 0)); } } }
 
 /** After a difference, the checker continues from the listed position. */
     void compare(ShardRecord shard, List<UserView.Position> listed) {

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.simulation.world.VirtualTime;
 import java.util.List;
 import java.util.stream.Stream;
 import io.lockstep.simulation.world.TradedWorld;
@@ -30,7 +31,9 @@ final int id;
     boolean hasGateway;
     boolean hasKillFile;
     /** How many more balance samples the venue's confirmation may take, after a restore or a difference. */
- int samplesToConfirm;
+ private int samplesToConfirm;
+
+ private long sampledNs;
     private long lowestTicks = Long.MAX_VALUE;
 
     ShardRecord(int id, Setup setup) {
@@ -54,10 +57,13 @@ final int id;
     Holding defaultHolding() {
         final Holding operator = holding(Holding.OPERATOR);
         final List<Holding> holders = holdings.stream().filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0).toList();
-        return holders.size() == 1 && operator.orders.stream().allMatch(each -> (each.isExit() && each.entryLots == 0) || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
+        return holders.size() == 1 && operator.orders.stream().allMatch(each -> (each.isExit() && (each.entryLots == 0 || each.liveLots == 0)) || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
     }
 
-    boolean isUnconfirmed() { return samplesToConfirm > 0; }
+    /** One sample can consist of several reports. */
+void onSample(long nowNs) { if (nowNs - sampledNs > 5 * VirtualTime.SECOND) { sampledNs = nowNs; samplesToConfirm--; } }
+
+boolean isUnconfirmed() { return samplesToConfirm > 0; }
 
  void awaitConfirmation() { samplesToConfirm = SAMPLES_TO_CONFIRM; }
 
@@ -74,7 +80,9 @@ Stream<Order> orders() { return holdings.stream().flatMap(holding -> holding.ord
 
     long stepUnits() { return setup.rules().stepLots() * TradedWorld.UNITS_PER_LOT; }
 
-long remainderUnits() { return holdings.stream().mapToLong(holding -> Math.abs(holding.units) % stepUnits()).sum(); }
+void poolRemainders() { dustUnits = Math.max(dustUnits, remainderUnits()); }
+
+private long remainderUnits() { return holdings.stream().mapToLong(holding -> Math.abs(holding.units) % stepUnits()).sum(); }
 
 /** The unowned coins, and the remainders that count as flat. */
 long freeLots() { return (unownedUnits() + remainderUnits() + dustUnits) / TradedWorld.UNITS_PER_LOT; }

@@ -136,7 +136,8 @@ public final class StopChecker {
         order.isEnded = Attempts.ENDS.contains(event.state());
         order.filledLots = event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
-        if (order.holding.isPortfolio) {
+        if (order.role == Role.TARGET) { order.triggerTicks = order.terms.triggerTicks(); // a resting target may move into the engine
+ } else if (order.holding.isPortfolio) {
             // The trigger of a portfolio's trailing stop is its activation price.
             order.triggerTicks = order.terms.type() == OrderType.TRAILING_STOP ? 0 : order.terms.triggerTicks();
             if (order.role == Role.STOP && order.triggerTicks > 0 && !order.isEnded && !order.isReleased && order.heldLots() > 0) {
@@ -179,7 +180,7 @@ public final class StopChecker {
             }
         }
         cancelledBackstops.forEach(backstops::onCancel);
-        cancelledBackstops.clear();
+        cancelledBackstops.clear(); cell.lost.review(cell);
         cell.verdicts.endReview();
     }
 
@@ -199,7 +200,7 @@ public void onLossReported() { cell.verdicts.setEnforcing(true); }
 public void onQuarantine() { cell.shards.forEach(ShardRecord::awaitConfirmation); }
 
 /** The backstops from before the last restore whose protection is missing. No user may have acted since. */
-public List<Violation> lostBackstops() { return cell.lost.lostBackstops(cell); }
+public List<Violation> lostBackstops() { return cell.lost.lostBackstops(); }
 
 /** Whether the backstop of an open position is being cancelled. */
     public boolean isCancellingBackstop() { return isCancellingBackstop; }

@@ -6,10 +6,10 @@ import io.lockstep.codecs.outbox.OrderType;
 public interface UserView {
     /** The further fields of an order's event. An absent number is 0. The owner is that in the client order id. */
     record Terms(OrderType type, long triggerTicks, boolean isReduceOnly, long parentId, long partnerId, int owner) {
-private static final int ALL_OWNERS = 65_534;
+
 
 /** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
-boolean isForShard() { return owner == ALL_OWNERS; }
+boolean isForShard() { return owner == Holding.ALL_OWNERS; }
 
 int holder() { return isForShard() ? Holding.OPERATOR : owner; } }
 

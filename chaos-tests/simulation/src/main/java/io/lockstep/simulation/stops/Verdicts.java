@@ -33,13 +33,13 @@ private static final Set<Exemption> FAILURES = EnumSet.of(Exemption.FAILED_ATTEM
         boolean isRenewed;
     }
 
-    private final ClusterObserver observer;
+    private final ClusterObserver observer; private final Runnable beforeViolation;
     private final Map<Key, Deadline> deadlines = new LinkedHashMap<>();
     private boolean isEnforcing;
     private long logNs;
     private long runningNs;
 
-    Verdicts(ClusterObserver observer, boolean isEnforcing) { this.observer = observer; this.isEnforcing = isEnforcing; }
+    Verdicts(ClusterObserver observer, boolean isEnforcing, Runnable beforeViolation) { this.beforeViolation = beforeViolation; this.observer = observer; this.isEnforcing = isEnforcing; }
 
     void advance(long timeNs) {
         runningNs += Math.clamp(timeNs - logNs, 0, MAX_STEP_NS);
@@ -59,7 +59,7 @@ long nowNs() { return logNs; }
     void setEnforcing(boolean isOn) { isEnforcing = isOn; deadlines.clear(); }
 
     void fail(Checker checker, String what) {
-        if (isEnforcing) { observer.onViolation(checker, what); }
+        if (isEnforcing) { beforeViolation.run(); observer.onViolation(checker, what); }
     }
 
     void exempt(Exemption cause) {

@@ -24,4 +24,7 @@ default void onExemption(Exemption exemption) {}
 
 /** A user or the market has acted in a position world. */
 default void onAction(String description) {}
+
+/** A line that helps to understand the next violation. */
+default void onNote(String line) {}
 }
