@@ -106,7 +106,7 @@ final class TradesApiTest {
         run(600);
         stopStrategies();
         for (final JsonNode trade : get("trades").get("open")) {
-            send("POST", "trade-closes", "'shard': " + trade.get("shard"));
+            send("POST", "trade-closes", "'shard': " + trade.get("shard") + ", 'owner': " + trade.get("owner"));
         }
 
         assertThat(get("closed-trades?shard=1&limit=1000").findValuesAsText("pnl"))

@@ -1,5 +1,11 @@
 package io.lockstep.compatibility;
 
+import io.lockstep.codecs.log.FeedState;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.commands.PlaceOrder;
+import io.lockstep.codecs.Decimals;
+import io.lockstep.strategies.JarBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.archivetools.history.Replay;
@@ -46,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Behaviour level 9 keeps the stops of a released cell, and the decisions of released tick strategies. */
 final class OwnedPositionsUpgradeTest {
     private static final int LEVEL = Behaviour.OWNED_POSITIONS.level();
-    private static final int OPERATOR = 60_000;
+    private static final int OPERATOR = 250;
 
     @TempDir
     private Path directory;
@@ -130,13 +136,7 @@ final class OwnedPositionsUpgradeTest {
                                 .toString()),
                 List.of());
         final StrategyJars jars = StrategyJars.of(StoredFolder.file("7392738b/strategies/" + name + ".jar"));
-        final Plan plan = new Plan(
-                PlainCell.of(market.instruments(), jars.resolve(name), name, isPair, market.pauseNs()),
-                Map.of(),
-                jars,
-                new Fees(1_000, 1_000, 200, 500),
-                new Latency.Bounds(3_000_000, 0, 3_000_000, 0),
-                Map.of("USDT", 10_000_000_000_000L));
+        final Plan plan = plan(market, jars, name);
 
         final Result released = play(market, plan, LEVEL - 1);
         final Result current = play(market, plan, LEVEL);
@@ -146,13 +146,23 @@ final class OwnedPositionsUpgradeTest {
         assertThat(current.money()).isEqualTo(released.money());
     }
 
-    private static Result play(PastMarket market, Plan plan, int level) throws IOException {
+    private static Plan plan(PastMarket market, StrategyJars jars, String name) { return new Plan(
+                PlainCell.of(market.instruments(), jars.resolve(name), name, market.instruments().size() == 2, market.pauseNs()),
+                Map.of(),
+                jars,
+                new Fees(1_000, 1_000, 200, 500),
+                new Latency.Bounds(3_000_000, 0, 3_000_000, 0),
+                Map.of("USDT", 10_000_000_000_000L));}
+
+private static Result play(PastMarket market, Plan plan, int level) throws IOException {
         final Cell.Opener opener = (startNs, settings, strategies) -> {
             final PaperCell cell = new PaperCell(startNs, settings, strategies);
             cell.engine().levels().restore(level);
             return cell;
         };
-        return Backtest.play(market, opener, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
+        return play(market, plan, opener); }
+
+private static Result play(PastMarket market, Plan plan, Cell.Opener opener) throws IOException { return Backtest.play(market, opener, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
                 .getFirst();
     }
 
@@ -178,4 +188,35 @@ final class OwnedPositionsUpgradeTest {
         }
         return Files.write(directory.resolve(symbol + "-1h-futures.csv"), rows).toString();
     }
+
+@ParameterizedTest @ValueSource(strings = {"c.shard().position()", "((Reader) Shard::position).of(c.shard())"})
+void shouldShowAJarOnlyItsOwnPosition(String position) throws IOException {
+final String source = """
+                import io.lockstep.statemachine.engine.Shard;
+                import io.lockstep.statemachine.engine.ledger.Position;
+                import io.lockstep.statemachine.engine.strategy.*;
+                public final class Looker implements Strategy {
+                    interface Reader { Position of(Shard shard); }
+                    final StrategyContext c;
+                    public Looker(StrategyContext c) { this.c = c; c.bars("1 h"); }
+                    public void onBar(Bars bar) {
+                        if (%s.lots() == 0) c.buy(c.lotsWorth(3000_00000000L, bar.closeTicks())).market();
+                    }
+                }
+                """.formatted(position);
+final StrategyJars jars = StrategyJars.of(JarBuilder.build("Looker", source, directory));
+final PastMarket market = Sources.open(List.of(perpetual("BTCUSDT")), List.of());
+final List<Shard> shards = new ArrayList<>();
+play(market, plan(market, jars, "looker"), (startNs, settings, strategies) -> {
+final PaperCell cell = new PaperCell(startNs, settings, strategies);
+shards.add(cell.engine().shards().get(0));
+final long ticks = Decimals.parse("3000", settings.instruments().getFirst().priceExponent());
+cell.market().feedState(0, FeedState.SYNCED);
+cell.market().bestQuote(startNs, 0, 0, ticks - 1, 1_000_000_000, ticks, 1_000_000_000);
+cell.commands().execute(PlaceOrder.limit("0", Side.BUY, "2", "3100"));
+return cell; });
+
+assertThat(shards.getFirst().owners().units(Owner.OPERATOR)).isEqualTo(200_000_000);
+assertThat(shards.getFirst().owners().units(0)).as("one purchase").isBetween(90_000_000L, 110_000_000L); }
+
 }

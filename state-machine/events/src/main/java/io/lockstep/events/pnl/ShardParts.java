@@ -28,7 +28,7 @@ public final class ShardParts {
     }
 
     private final Shard shard;
-    private final boolean areSeparate;
+    
     private final Pnl ledger;
     private final long units;
     private final long costUnits;
@@ -39,7 +39,7 @@ public final class ShardParts {
 
     private ShardParts(Shard shard, Pnl ledger, long units, long costUnits) {
         this.shard = shard;
-        areSeparate = shard.owners().areSeparate();
+        
         this.ledger = ledger;
         this.units = units;
         this.costUnits = costUnits;
@@ -165,7 +165,7 @@ public final class ShardParts {
 
     /** The value at which a booking has changed an owner's position; 0 if it is unknown. */
     public long tradedValueUnits(ShardParts before, int ownerId) {
-        if (ownerId == SHARED && areSeparate && units(SHARED) - before.units(SHARED) == units - before.units) {
+        if (ownerId == SHARED && shard.owners().areSeparate() && units(SHARED) - before.units(SHARED) == units - before.units) {
             return costUnits - before.costUnits - ledger.minus(before.ledger).realisedUnits();
         }
         return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
@@ -192,9 +192,8 @@ public final class ShardParts {
     public @Nullable String newSharedTrader(ShardParts before, @Nullable SyntheticOrder order, Names names) {
         if (units(SHARED) == before.units(SHARED)) {
             return null;
-        } else if (areSeparate) {
-            // Raising the level divides the part at its cost, which realises nothing.
-            return before.areSeparate || units != before.units ? PnlKey.MANUAL : null;
+        } else if (shard.owners().areSeparate()) {
+            return order != null || before.units(SHARED) == 0 ? PnlKey.MANUAL : null;
         } else if (order == null) {
             return shard.owners().unowned().exists() && before.units(SHARED) == 0 ? PnlKey.MANUAL : null;
         } else if (order.strategyId() == SyntheticOrder.NO_STRATEGY) {
