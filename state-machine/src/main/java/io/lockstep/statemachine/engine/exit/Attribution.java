@@ -46,11 +46,13 @@ final class Attribution implements ExitPolicy.Trades {
         this.reconciler = reconciler;
     }
 
-    /** A strategy that sells the wallet's coins tracks them as a short position, and so does an operator's plain sale. */
+    /** A strategy that sells the wallet's coins tracks them as a short position. A plain order does what the venue makes of it. */
     private static boolean onlyCloses(SyntheticOrder order) {
-        final boolean sellsWallet =
-                order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
-        return order.isBackstop() || (order.role().reduces() && (order.purpose().extraLots() == 0 || sellsWallet));
+        if (order.role() == OrderRole.REDUCTION) {
+            return order.attempt().isReduceOnly() || Roles.mustReduce(order.shard(), order.strategyId(), order.terms());
+        }
+        final boolean sellsWallet = order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
+        return order.isBackstop() || (order.role().isExit() && (order.purpose().extraLots() == 0 || sellsWallet));
     }
 
     @Override
@@ -62,19 +64,16 @@ final class Attribution implements ExitPolicy.Trades {
         final long soldUnits = Math.max(
                 0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
         if (order == null) {
-            return lost.includes(shard, fill, shard.position().units()) ? 0 : Coins.unownedPart(shard, soldUnits);
+            return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
         }
-        final long heldUnits = order.ownerId() == Owner.ANY
-                ? Holdings.grossUnits(shard, Side.SELL)
-                : shard.owners().units(order.ownerId());
-        return soldUnits - Math.clamp(heldUnits, 0, soldUnits);
+        return Coins.unownedPart(order, soldUnits);
     }
 
     @Override
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
         filledLots = fill.quantityLots();
-        final boolean isLost = order == null && lost.includes(shard, fill, trade.unitsBefore());
+        final boolean isLost = order == null && LostFills.includes(fill);
         recovered = isLost ? lost.order(shard, fill) : null;
         final SyntheticOrder known = order == null ? recovered : order;
         if (known != null) {
