@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The PnL of each owner of a shard must equal the sum of its closed trades. */
 final class OwnerPnlTest {
-    private HookCell hook; private int shard = 1;
+    private HookCell hook;
+    private int shard = 1;
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException, InterruptedException {
@@ -99,29 +100,34 @@ final class OwnerPnlTest {
         assertAgreement("chart", "by hand");
     }
 
-@ParameterizedTest @ValueSource(booleans = {false, true})
-void shouldCrossOffsettingOwnersWithoutAFill(boolean isKill) throws IOException, InterruptedException {
-post("orders", ", 'side': 'SELL', 'quantity': 0.01");
-post("assignments", ", 'to': 'taker-btc-usdm'");
-target("0.01");
-assertThat(get("trades").findValuesAsText("owner")).containsExactlyInAnyOrder("chart", "taker-btc-usdm");
-post(isKill ? "halts" : "closing-orders", isKill ? ", 'flatten': true" : "");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCrossOffsettingOwnersWithoutAFill(boolean isKill) throws IOException, InterruptedException {
+        post("orders", ", 'side': 'SELL', 'quantity': 0.01");
+        post("assignments", ", 'to': 'taker-btc-usdm'");
+        target("0.01");
+        assertThat(get("trades").findValuesAsText("owner")).containsExactlyInAnyOrder("chart", "taker-btc-usdm");
+        post(isKill ? "halts" : "closing-orders", isKill ? ", 'flatten': true" : "");
 
-assertAgreement("chart", "taker-btc-usdm", "by hand"); }
+        assertAgreement("chart", "taker-btc-usdm", "by hand");
+    }
 
-@ParameterizedTest @ValueSource(strings = {"unassigned", "maker-btc-spot"})
-void shouldFollowCoinsThatLeaveFromOutside(String owner) throws IOException, InterruptedException {
-shard = 0;
-hook.cell.atVenue(venue -> venue.balance("BTC", 3_000_000));
-post("orders", ", 'side': 'BUY', 'quantity': 0.02");
-post("assignments", ", 'to': '" + owner + "'");
-for (final String left : new String[] {"0.02", "0.01"}) {
-hook.cell.atVenue(venue -> venue.outsideSale(2_000));
-hook.settle();
-assertThat(new BigDecimal(get("trades").at("/open/0/quantity").asText())).isEqualByComparingTo(left); }
-hook.cell.atVenue(venue -> venue.withdraw("BTC", 1_000_000));
-hook.settle();
+    @ParameterizedTest
+    @ValueSource(strings = {"unassigned", "maker-btc-spot"})
+    void shouldFollowCoinsThatLeaveFromOutside(String owner) throws IOException, InterruptedException {
+        shard = 0;
+        hook.cell.atVenue(venue -> venue.balance("BTC", 3_000_000));
+        post("orders", ", 'side': 'BUY', 'quantity': 0.02");
+        post("assignments", ", 'to': '" + owner + "'");
+        for (final String left : new String[] {"0.02", "0.01"}) {
+            hook.cell.atVenue(venue -> venue.outsideSale(2_000));
+            hook.settle();
+            assertThat(new BigDecimal(get("trades").at("/open/0/quantity").asText()))
+                    .isEqualByComparingTo(left);
+        }
+        hook.cell.atVenue(venue -> venue.withdraw("BTC", 1_000_000));
+        hook.settle();
 
-assertAgreement(owner.equals("unassigned") ? new String[] {"by hand"} : new String[] {"by hand", owner}); }
-
+        assertAgreement(owner.equals("unassigned") ? new String[] {"by hand"} : new String[] {"by hand", owner});
+    }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.edge;
 
-import io.lockstep.codecs.log.TransferReportEncoder;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
@@ -9,6 +8,7 @@ import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.TransferReportEncoder;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
@@ -118,15 +118,29 @@ final class PlayVenue {
     }
 
     /** Reports a sale on shard 0 at the bid price, made in the exchange's app. */
-void outsideSale(long lots) {
-writer.commit(writer.begin(new ExecutionReportEncoder()).kind(ExecutionKind.FILL).side(Side.SELL).liquidity(Liquidity.TAKER).tradeId(++trades).priceTicks(Objects.requireNonNull(quotes.get(0))[0]).quantityLots(lots).feeUnits(1_000_000).fillOrigin(FillOrigin.ORDER));
-cell.send(writer, ingress); }
+    void outsideSale(long lots) {
+        writer.commit(writer.begin(new ExecutionReportEncoder())
+                .kind(ExecutionKind.FILL)
+                .side(Side.SELL)
+                .liquidity(Liquidity.TAKER)
+                .tradeId(++trades)
+                .priceTicks(Objects.requireNonNull(quotes.get(0))[0])
+                .quantityLots(lots)
+                .feeUnits(1_000_000)
+                .fillOrigin(FillOrigin.ORDER));
+        cell.send(writer, ingress);
+    }
 
-void withdraw(String asset, long units) {
-writer.commit(writer.begin(new TransferReportEncoder()).transactionId(++trades).amountUnits(-units).venueTimeNs(cell.nowNs()).asset(asset));
-cell.send(writer, ingress); }
+    void withdraw(String asset, long units) {
+        writer.commit(writer.begin(new TransferReportEncoder())
+                .transactionId(++trades)
+                .amountUnits(-units)
+                .venueTimeNs(cell.nowNs())
+                .asset(asset));
+        cell.send(writer, ingress);
+    }
 
-/** Reports a purchase on shard 1 at the ask price, by an order that the log has lost. */
+    /** Reports a purchase on shard 1 at the ask price, by an order that the log has lost. */
     void lostFill(long lots) {
         writer.commit(writer.begin(new ExecutionReportEncoder())
                 .shardId(1)

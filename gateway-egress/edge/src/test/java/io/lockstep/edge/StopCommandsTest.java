@@ -123,8 +123,8 @@ final class StopCommandsTest {
     @Test
     void shouldTightenLaterShardsAndRequestEachApprovalOnce() throws IOException {
         final PlayDesk desk = new PlayDesk(new PlayCell(1_700_000_000_000_000_000L, 1));
-        final CellConfig edited =
-                CellConfig.load(null, List.of("btc.max-position=0.6", "eth.max-position=5", "backstop=1%", "backstop-owners=1"));
+        final CellConfig edited = CellConfig.load(
+                null, List.of("btc.max-position=0.6", "eth.max-position=5", "backstop=1%", "backstop-owners=1"));
 
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> new CellApply(desk, edited, TIMEOUT_NS).apply())
@@ -135,8 +135,10 @@ final class StopCommandsTest {
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("BTCUSDT"));
         assertThat(command(desk, 1, "drop", "3")).contains("UNKNOWN_CHANGE");
-        command(desk, 0, "drop", "1"); assertThat(command(desk, 0, "show")).containsPattern("BACKSTOP_OWNERS +1\n");
-assertThatThrownBy(() -> CellConfig.load(null, List.of("backstop-owners=0"))).hasMessageContaining("backstop-owners must be");
+        command(desk, 0, "drop", "1");
+        assertThat(command(desk, 0, "show")).containsPattern("BACKSTOP_OWNERS +1\n");
+        assertThatThrownBy(() -> CellConfig.load(null, List.of("backstop-owners=0")))
+                .hasMessageContaining("backstop-owners must be");
     }
 
     @Test
@@ -146,9 +148,11 @@ assertThatThrownBy(() -> CellConfig.load(null, List.of("backstop-owners=0"))).ha
         command(desk, 0, "strategy", "PAUSE", "maker-btc-spot");
         runOneSecond(cell);
         command(desk, 0, "submit", "--shard", "0", "BUY", "0.05");
-        runOneSecond(cell); command(desk, 0, "assign", "--shard", "0", "--to", "maker-btc-spot");
+        runOneSecond(cell);
+        command(desk, 0, "assign", "--shard", "0", "--to", "maker-btc-spot");
 
-        assertThat(command(desk, 0, "exit", "maker-btc-spot")).contains("NOT CLOSED: 0.05", "close --shard 0 --owner maker-btc-spot");
+        assertThat(command(desk, 0, "exit", "maker-btc-spot"))
+                .contains("NOT CLOSED: 0.05", "close --shard 0 --owner maker-btc-spot");
         assertThat(command(desk, 0, "exit", "maker-btc-spot")).doesNotContain("NOT CLOSED");
     }
 

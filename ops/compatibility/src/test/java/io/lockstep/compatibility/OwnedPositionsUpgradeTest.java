@@ -1,11 +1,5 @@
 package io.lockstep.compatibility;
 
-import io.lockstep.codecs.log.FeedState;
-import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.commands.PlaceOrder;
-import io.lockstep.codecs.Decimals;
-import io.lockstep.strategies.JarBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.archivetools.history.Replay;
@@ -19,15 +13,22 @@ import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.Plan;
+import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.LevelRaisedEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.SourceHelloEncoder;
+import io.lockstep.commands.PlaceOrder;
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyJars;
 import io.lockstep.venue.exchange.order.Fees;
@@ -146,23 +147,32 @@ final class OwnedPositionsUpgradeTest {
         assertThat(current.money()).isEqualTo(released.money());
     }
 
-    private static Plan plan(PastMarket market, StrategyJars jars, String name) { return new Plan(
-                PlainCell.of(market.instruments(), jars.resolve(name), name, market.instruments().size() == 2, market.pauseNs()),
+    private static Plan plan(PastMarket market, StrategyJars jars, String name) {
+        return new Plan(
+                PlainCell.of(
+                        market.instruments(),
+                        jars.resolve(name),
+                        name,
+                        market.instruments().size() == 2,
+                        market.pauseNs()),
                 Map.of(),
                 jars,
                 new Fees(1_000, 1_000, 200, 500),
                 new Latency.Bounds(3_000_000, 0, 3_000_000, 0),
-                Map.of("USDT", 10_000_000_000_000L));}
+                Map.of("USDT", 10_000_000_000_000L));
+    }
 
-private static Result play(PastMarket market, Plan plan, int level) throws IOException {
+    private static Result play(PastMarket market, Plan plan, int level) throws IOException {
         final Cell.Opener opener = (startNs, settings, strategies) -> {
             final PaperCell cell = new PaperCell(startNs, settings, strategies);
             cell.engine().levels().restore(level);
             return cell;
         };
-        return play(market, plan, opener); }
+        return play(market, plan, opener);
+    }
 
-private static Result play(PastMarket market, Plan plan, Cell.Opener opener) throws IOException { return Backtest.play(market, opener, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
+    private static Result play(PastMarket market, Plan plan, Cell.Opener opener) throws IOException {
+        return Backtest.play(market, opener, List.of(plan), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})
                 .getFirst();
     }
 
@@ -189,9 +199,10 @@ private static Result play(PastMarket market, Plan plan, Cell.Opener opener) thr
         return Files.write(directory.resolve(symbol + "-1h-futures.csv"), rows).toString();
     }
 
-@ParameterizedTest @ValueSource(strings = {"c.shard().position()", "((Reader) Shard::position).of(c.shard())"})
-void shouldShowAJarOnlyItsOwnPosition(String position) throws IOException {
-final String source = """
+    @ParameterizedTest
+    @ValueSource(strings = {"c.shard().position()", "((Reader) Shard::position).of(c.shard())"})
+    void shouldShowAJarOnlyItsOwnPosition(String position) throws IOException {
+        final String source = """
                 import io.lockstep.statemachine.engine.Shard;
                 import io.lockstep.statemachine.engine.ledger.Position;
                 import io.lockstep.statemachine.engine.strategy.*;
@@ -204,19 +215,21 @@ final String source = """
                     }
                 }
                 """.formatted(position);
-final StrategyJars jars = StrategyJars.of(JarBuilder.build("Looker", source, directory));
-final PastMarket market = Sources.open(List.of(perpetual("BTCUSDT")), List.of());
-final List<Shard> shards = new ArrayList<>();
-play(market, plan(market, jars, "looker"), (startNs, settings, strategies) -> {
-final PaperCell cell = new PaperCell(startNs, settings, strategies);
-shards.add(cell.engine().shards().get(0));
-final long ticks = Decimals.parse("3000", settings.instruments().getFirst().priceExponent());
-cell.market().feedState(0, FeedState.SYNCED);
-cell.market().bestQuote(startNs, 0, 0, ticks - 1, 1_000_000_000, ticks, 1_000_000_000);
-cell.commands().execute(PlaceOrder.limit("0", Side.BUY, "2", "3100"));
-return cell; });
+        final StrategyJars jars = StrategyJars.of(JarBuilder.build("Looker", source, directory));
+        final PastMarket market = Sources.open(List.of(perpetual("BTCUSDT")), List.of());
+        final List<Shard> shards = new ArrayList<>();
+        play(market, plan(market, jars, "looker"), (startNs, settings, strategies) -> {
+            final PaperCell cell = new PaperCell(startNs, settings, strategies);
+            shards.add(cell.engine().shards().get(0));
+            final long ticks =
+                    Decimals.parse("3000", settings.instruments().getFirst().priceExponent());
+            cell.market().feedState(0, FeedState.SYNCED);
+            cell.market().bestQuote(startNs, 0, 0, ticks - 1, 1_000_000_000, ticks, 1_000_000_000);
+            cell.commands().execute(PlaceOrder.limit("0", Side.BUY, "2", "3100"));
+            return cell;
+        });
 
-assertThat(shards.getFirst().owners().units(Owner.OPERATOR)).isEqualTo(200_000_000);
-assertThat(shards.getFirst().owners().units(0)).as("one purchase").isBetween(90_000_000L, 110_000_000L); }
-
+        assertThat(shards.getFirst().owners().units(Owner.OPERATOR)).isEqualTo(200_000_000);
+        assertThat(shards.getFirst().owners().units(0)).as("one purchase").isBetween(90_000_000L, 110_000_000L);
+    }
 }

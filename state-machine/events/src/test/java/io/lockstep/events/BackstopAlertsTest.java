@@ -1,25 +1,25 @@
 package io.lockstep.events;
 
-import io.lockstep.codecs.log.LeaseRenewEncoder;
-import io.lockstep.codecs.log.FillOrigin;
-import io.lockstep.codecs.log.Liquidity;
-import io.lockstep.codecs.log.ExecutionReportEncoder;
-import io.lockstep.codecs.log.ExecutionKind;
-import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.log.RiskLimit;
-import io.lockstep.codecs.log.Scope;
-import io.lockstep.codecs.log.RiskLimitSetEncoder;
-import io.lockstep.events.alerts.Topic;
-import io.lockstep.events.alerts.Thresholds;
-import io.lockstep.events.alerts.Notification;
-import io.lockstep.events.alerts.MonitorState;
-import io.lockstep.events.alerts.AlertMonitor;
-import io.lockstep.events.stream.StreamStart;
-import io.lockstep.codecs.ClientOrderId;
 import static io.lockstep.events.ScriptedLog.GATEWAY;
 import static io.lockstep.events.ScriptedLog.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.log.ExecutionKind;
+import io.lockstep.codecs.log.ExecutionReportEncoder;
+import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.codecs.log.LeaseRenewEncoder;
+import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.RiskLimit;
+import io.lockstep.codecs.log.RiskLimitSetEncoder;
+import io.lockstep.codecs.log.Scope;
+import io.lockstep.codecs.log.Side;
+import io.lockstep.events.alerts.AlertMonitor;
+import io.lockstep.events.alerts.MonitorState;
+import io.lockstep.events.alerts.Notification;
+import io.lockstep.events.alerts.Thresholds;
+import io.lockstep.events.alerts.Topic;
+import io.lockstep.events.stream.StreamStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,39 +29,76 @@ import org.junit.jupiter.api.Test;
 
 /** A spot position with a stop, whose backstop has just been sent. */
 final class BackstopAlertsTest {
-private final ScriptedLog log = new ScriptedLog();
+    private final ScriptedLog log = new ScriptedLog();
 
-BackstopAlertsTest() {
-log.send(OPERATOR, log.begin(OPERATOR, new RiskLimitSetEncoder()).scopeKind(Scope.TOTAL).limitKind(RiskLimit.BACKSTOP_PPM).value(10_000));
-log.submit(Side.BUY, 6_000_000, 1_000);
-log.fill(1, 1, Side.BUY, 6_000_000, "USDT");
-log.stop(5_900_000, 1_000); }
+    BackstopAlertsTest() {
+        log.send(
+                OPERATOR,
+                log.begin(OPERATOR, new RiskLimitSetEncoder())
+                        .scopeKind(Scope.TOTAL)
+                        .limitKind(RiskLimit.BACKSTOP_PPM)
+                        .value(10_000));
+        log.submit(Side.BUY, 6_000_000, 1_000);
+        log.fill(1, 1, Side.BUY, 6_000_000, "USDT");
+        log.stop(5_900_000, 1_000);
+    }
 
-@Test void shouldWarnOfABackstopThatStaysMissing() {
-assertThat(after(29)).isEmpty();
-assertThat(after(3)).containsExactly("FIRING WARNING A position on SYMBOL0.spot#0 has no full backstop");
-report(ExecutionKind.ACCEPTED);
-assertThat(after(32)).hasSize(2).last().asString().startsWith("RESOLVED"); }
+    @Test
+    void shouldWarnOfABackstopThatStaysMissing() {
+        assertThat(after(29)).isEmpty();
+        assertThat(after(3)).containsExactly("FIRING WARNING A position on SYMBOL0.spot#0 has no full backstop");
+        report(ExecutionKind.ACCEPTED);
+        assertThat(after(32)).hasSize(2).last().asString().startsWith("RESOLVED");
+    }
 
-@Test void shouldWarnOfABackstopThatStaysPartial() {
-report(ExecutionKind.ACCEPTED);
-log.fill(0, 2, Side.BUY, 6_000_000, "USDT");
-assertThat(after(32)).singleElement().asString().endsWith("has no full backstop"); }
+    @Test
+    void shouldWarnOfABackstopThatStaysPartial() {
+        report(ExecutionKind.ACCEPTED);
+        log.fill(0, 2, Side.BUY, 6_000_000, "USDT");
+        assertThat(after(32)).singleElement().asString().endsWith("has no full backstop");
+    }
 
-@Test void shouldReportAnOutsideCancelOnce() {
-report(ExecutionKind.ACCEPTED);
-assertThat(after(40)).isEmpty();
-report(ExecutionKind.CANCELLED);
-assertThat(after(1)).containsExactly("EVENT WARNING A backstop on SYMBOL0.spot#0 (unassigned) was cancelled at the exchange");
-assertThat(after(310)).hasSize(1); }
+    @Test
+    void shouldReportAnOutsideCancelOnce() {
+        report(ExecutionKind.ACCEPTED);
+        assertThat(after(40)).isEmpty();
+        report(ExecutionKind.CANCELLED);
+        assertThat(after(1))
+                .containsExactly(
+                        "EVENT WARNING A backstop on SYMBOL0.spot#0 (unassigned) was cancelled at the exchange");
+        assertThat(after(310)).hasSize(1);
+    }
 
-private void report(ExecutionKind kind) {
-log.send(GATEWAY, log.begin(GATEWAY, new ExecutionReportEncoder()).orderId(3).attempt(ClientOrderId.STOP_ATTEMPT).kind(kind).side(Side.SELL).liquidity(Liquidity.MAKER).fillOrigin(FillOrigin.ORDER)); }
+    private void report(ExecutionKind kind) {
+        log.send(
+                GATEWAY,
+                log.begin(GATEWAY, new ExecutionReportEncoder())
+                        .orderId(3)
+                        .attempt(ClientOrderId.STOP_ATTEMPT)
+                        .kind(kind)
+                        .side(Side.SELL)
+                        .liquidity(Liquidity.MAKER)
+                        .fillOrigin(FillOrigin.ORDER));
+    }
 
-/** Lets time pass, and returns all notifications about backstops. */
-private List<String> after(int seconds) {
-for (int i = 0; i < seconds; i++) { log.elapse(Duration.ofSeconds(1)); log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1)); }
-final List<Notification> all = new ArrayList<>();
-log.replay(new AlertMonitor(Thresholds.DEFAULT, MonitorState.startingAt(Instant.EPOCH), Set::of, (found, _) -> all.addAll(found)), StreamStart.BEGINNING, 0);
-return all.stream().filter(each -> each.topic() == Topic.BACKSTOP).map(each -> each.status() + " " + each.severity() + " " + each.title()).toList(); }
+    /** Lets time pass, and returns all notifications about backstops. */
+    private List<String> after(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            log.elapse(Duration.ofSeconds(1));
+            log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1));
+        }
+        final List<Notification> all = new ArrayList<>();
+        log.replay(
+                new AlertMonitor(
+                        Thresholds.DEFAULT,
+                        MonitorState.startingAt(Instant.EPOCH),
+                        Set::of,
+                        (found, _) -> all.addAll(found)),
+                StreamStart.BEGINNING,
+                0);
+        return all.stream()
+                .filter(each -> each.topic() == Topic.BACKSTOP)
+                .map(each -> each.status() + " " + each.severity() + " " + each.title())
+                .toList();
+    }
 }

@@ -28,7 +28,7 @@ public final class ShardParts {
     }
 
     private final Shard shard;
-    
+
     private final Pnl ledger;
     private final long units;
     private final long costUnits;
@@ -39,7 +39,7 @@ public final class ShardParts {
 
     private ShardParts(Shard shard, Pnl ledger, long units, long costUnits) {
         this.shard = shard;
-        
+
         this.ledger = ledger;
         this.units = units;
         this.costUnits = costUnits;
@@ -165,7 +165,9 @@ public final class ShardParts {
 
     /** The value at which a booking has changed an owner's position; 0 if it is unknown. */
     public long tradedValueUnits(ShardParts before, int ownerId) {
-        if (ownerId == SHARED && shard.owners().areSeparate() && units(SHARED) - before.units(SHARED) == units - before.units) {
+        if (ownerId == SHARED
+                && shard.owners().areSeparate()
+                && units(SHARED) - before.units(SHARED) == units - before.units) {
             return costUnits - before.costUnits - ledger.minus(before.ledger).realisedUnits();
         }
         return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
