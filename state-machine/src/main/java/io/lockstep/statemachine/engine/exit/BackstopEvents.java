@@ -67,7 +67,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     private void shrinkStops(SyntheticOrder backstop, long lots) {
         long restLots = lots;
         for (SyntheticOrder stop = nearestStop(backstop); stop != null && restLots > 0; stop = nearestStop(backstop)) {
-            final long part = Math.clamp(Claims.leavesLots(stop), 0, restLots);
+            final long part = Math.min(Claims.leavesLots(stop) - stop.purpose().extraLots(), restLots);
             restLots -= part;
             links.shrink(stop, part);
             links.cancelEntryOf(stop);

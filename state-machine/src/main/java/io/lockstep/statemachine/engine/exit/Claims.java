@@ -28,13 +28,17 @@ final class Claims {
 
     /** An operator's plain order counts for the operator, and every order for {@link Owner#ANY}. */
     static boolean isOf(SyntheticOrder order, int ownerId, Side side) {
-        return order.side() == side && (ownerId == Owner.ANY || Protection.ownerOf(order) == ownerId);
+        return order.side() == side && (ownerId == Owner.ANY || Protection.ownerOf(order) == ownerId) && !Holdings.sellsWallet(order);
     }
 
     static long restingLots(Shard shard, int ownerId, Side side) {
+        return reservedLots(shard, ownerId, side, true);
+    }
+
+    private static long reservedLots(Shard shard, int ownerId, Side side, boolean areResting) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += rests(order) && isOf(order, ownerId, side) ? order.reservedLots() : 0;
+            lots += rests(order) == areResting && isOf(order, ownerId, side) ? order.reservedLots() : 0;
         }
         return lots;
     }
@@ -44,7 +48,7 @@ final class Claims {
         if (shard.exposure().workingLots(side) == 0) {
             return 0;
         } else if (ownerId == Owner.ANY) {
-            return shard.exposure().workingLots(side) - restingLots(shard, ownerId, side);
+            return reservedLots(shard, ownerId, side, false);
         }
         return ownInFlightLots(shard, ownerId, side)
                 + takenLots(shard, ownerId, side, ownInFlightLots(shard, Owner.ANY, side));
@@ -53,7 +57,7 @@ final class Claims {
     static long ownInFlightLots(Shard shard, int ownerId, Side side) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += order.ownerId() == ownerId && order.side() == side && !rests(order) ? order.reservedLots() : 0;
+            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order) ? order.reservedLots() : 0;
         }
         return lots;
     }
@@ -98,9 +102,24 @@ final class Claims {
         return enteringLots(exit.shard(), exit.ownerId(), exit.side()) > 0;
     }
 
+    /** Whether an operator's orders in flight close the net position, which makes every owner flat. */
+    static boolean isShardClosing(Shard shard) {
+        final Side side = Holdings.closingSide(shard, Owner.ANY);
+        return shard.exposure().workingLots(side) > 0 && ownInFlightLots(shard, Owner.ANY, side) >= Math.max(1, Holdings.lots(shard, Owner.ANY, side));
+    }
+
+    /** Whether another owner holds a position, or has an entry at the venue that may give it one on the same side. */
+    static boolean isShared(SyntheticOrder exit) {
+        final Shard shard = exit.shard();
+        return Holdings.holders(shard) > 1 || enteringLots(shard, Owner.ANY, exit.side()) > enteringLots(shard, exit.ownerId(), exit.side());
+    }
+
     /** The most that a new reduce-only attempt can close, because a venue counts the other reduce-only orders against it. */
     static long reduceOnlyLots(SyntheticOrder of) {
         final Shard shard = of.shard();
+        if (Holdings.grossLots(shard, of.side().opposite()) == 0) {
+            return Long.MAX_VALUE; // no owner offsets the position
+        }
         long lots = -of.side().sign() * shard.position().lots();
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order != of && order.side() == of.side() && order.attempt().isReduceOnly()) {

@@ -1,5 +1,8 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
@@ -12,12 +15,16 @@ import io.lockstep.statemachine.engine.order.Side;
 /** Rule 3: spot positions never have more coins than their wallet, and coins that leave from outside open no short. */
 final class Coins {
     private final Bookkeeper bookkeeper;
+    private final OrderWorker worker;
+    private final RoleClassifier classifier;
     private final Outputs out;
     private final Transfers transfers = new Transfers();
 
-    Coins(Bookkeeper bookkeeper, Outputs out) {
-        this.bookkeeper = bookkeeper;
-        this.out = out;
+    Coins(ExitPolicies.Parts parts, RoleClassifier classifier) {
+        bookkeeper = parts.bookkeeper();
+        worker = parts.desk().worker();
+        out = parts.out();
+        this.classifier = classifier;
     }
 
     /** How much of an outside sale reduces no position. To be called before it is booked. */
@@ -28,20 +35,11 @@ final class Coins {
         return Math.max(unownedUnits, soldUnits - Holdings.grossUnits(shard, Side.SELL));
     }
 
-    /** The same for an order that only closes. It takes from the position first, up to the part that it protects. */
+    /** The same for an order that only closes. */
     static long unownedPart(SyntheticOrder sale, long soldUnits) {
         final Shard shard = sale.shard();
         final long heldUnits = sale.ownerId() == Owner.ANY ? Holdings.grossUnits(shard, Side.SELL) : shard.owners().units(sale.ownerId());
-        long walletLots = 0;
-        long positionLots = 0;
-        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (sale.isBackstop() ? BackstopPlan.isStopOf(order, sale.ownerId(), Side.SELL) : order == sale) {
-                walletLots += order.purpose().extraLots();
-                positionLots += Protection.coveredLots(order);
-            }
-        }
-        final long maxUnits = walletLots == 0 ? heldUnits : Math.min(heldUnits, positionLots * shard.instrument().unitsPerLot());
-        return soldUnits - Math.clamp(maxUnits, 0, soldUnits);
+        return Holdings.sellsWallet(sale) ? soldUnits : soldUnits - Math.clamp(heldUnits, 0, soldUnits);
     }
 
     void review(Shard shard) {
@@ -55,6 +53,25 @@ final class Coins {
         final long missingUnits = shard.accounts().isHeldKnown() ? -Holdings.unownedUnits(shard) : 0;
         if (missingUnits > 0) {
             writeOff(shard, Math.min(missingUnits, Holdings.grossUnits(shard, Side.SELL)));
+        }
+        if (shard.accounts().isHeldKnown() && shard.exposure().workingLots(Side.SELL) > -missingUnits / shard.instrument().unitsPerLot()) {
+            cancelUncoveredSales(shard);
+        }
+    }
+
+    /** A sale was accepted for coins that have left since. It must not take those of other owners instead. */
+    private void cancelUncoveredSales(Shard shard) {
+        long spareLots = shard.accounts().heldUnits() / shard.instrument().unitsPerLot();
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            spareLots -= order.side() == Side.SELL && !Claims.isLeaving(order) ? order.reservedLots() : 0;
+        }
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.side() == Side.SELL && order.reservedLots() > 0 && order.ownerId() != Owner.ANY && !order.role().reduces()
+                    && !Claims.isLeaving(order) && Holdings.ownedUnits(shard) > Math.max(0, shard.owners().units(order.ownerId()))
+                    && classifier.withheldUnits(shard, order.strategyId(), order.terms()) / shard.instrument().unitsPerLot() > spareLots) {
+                spareLots += order.reservedLots();
+                worker.cancel(order, RejectReason.BALANCE);
+            }
         }
     }
 

@@ -51,7 +51,7 @@ final class ExitSender {
                 || limits.isBeyondBackstop(exit)
                 || !(mayRest || TriggerList.isMarketable(exit))) {
             worker.withdraw(exit);
-        } else if ((!mayRest || exit.isStop()) && exit.sliceTimerId() == Timers.NONE) {
+        } else if ((!mayRest || exit.role() == OrderRole.STOP) && exit.sliceTimerId() == Timers.NONE) {
             worker.wakeAfter(exit, SECOND_NS);
         }
     }
@@ -69,8 +69,8 @@ final class ExitSender {
         final long wantedLots = fit(exit, closableLots);
         final long lots = Room.availableLots(exit, wantedLots);
         final boolean needsAll = Room.rank(exit) == 0 || Holdings.openingLots(exit) > 0;
-        if (lots == 0
-                || Room.isAwaited(shard, exit.side(), Room.rank(exit))
+        final boolean awaitsClose = exit.ownerId() != Owner.ANY && !Holdings.sellsWallet(exit) && Claims.isShardClosing(shard);
+        if (lots == 0 || awaitsClose || Room.isAwaited(shard, exit.side(), Room.rank(exit))
                 || (lots < wantedLots && needsAll && Claims.inFlightLots(shard, exit.ownerId(), exit.side()) > 0)) {
             worker.setWaiting(exit, RejectReason.NONE);
         } else if (TriggerList.isMarketable(exit) || limits.mayRest(exit, lots)) {
@@ -89,10 +89,10 @@ final class ExitSender {
         final Shard shard = exit.shard();
         final long step = ExitRules.stepLots(shard);
         final long lots = Math.min(closableLots, Math.ceilDiv(Math.min(closableLots, exit.leavesLots()), step) * step);
-        final long wholeLots = lots + Holdings.openingLots(exit);
+        final long wholeLots = lots + (Holdings.sellsWallet(exit) ? 0 : exit.purpose().extraLots());
         // While an entry works, the exit keeps its size for further fills.
         if (wholeLots > exit.leavesLots() || !Claims.awaitsEntry(exit)) {
-            exit.purpose().setExtraLots(Holdings.walletLots(exit) + Holdings.openingLots(exit));
+            
             OrderEdits.setQuantityLots(exit, exit.filledLots() + wholeLots);
         }
         if (limits.isBeyondBackstop(exit)) {
@@ -130,6 +130,8 @@ final class ExitSender {
         } else if (lots < closingLots) {
             exit.terms().algorithm(Algorithm.NONE, 0, 0, 0); // its parts are too small
             send(exit);
+        } else if (isWhole && Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
+            exits.splitOff(exit, lots);
         } else if (isWhole) {
             onBelowMinimum(exit, lots, reason);
         } else {
@@ -185,8 +187,15 @@ final class ExitSender {
         }
     }
 
-    /** The reconciler sends it again within this input. */
+    /** The reconciler sends it again within this input. After two withdrawals in a row it pauses, so that an input always ends. */
     void resume(SyntheticOrder exit) {
+        if (exit.attempt().state() == OrderState.NOT_SENT) {
+            if (exit.purpose().failures() > 0) {
+                pause(exit, RejectReason.NONE, SECOND_NS);
+                return;
+            }
+            exit.purpose().setFailures(1);
+        }
         worker.cancelWake(exit);
         worker.setWaiting(exit, RejectReason.NONE);
     }

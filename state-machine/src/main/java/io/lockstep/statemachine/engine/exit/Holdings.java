@@ -34,21 +34,24 @@ final class Holdings {
         return shard.owners().units(ownerId) < 0 ? Side.BUY : Side.SELL;
     }
 
-    /** The most that an order may close: its owner's position, and the unowned coins that it protects. */
+    /** The most that an order's next attempt may close. That is either its owner's position or unowned coins, never both. */
     static long closableLots(SyntheticOrder order) {
         final Shard shard = order.shard();
-        final long heldLots = exactLots(shard, order.ownerId(), order.side());
-        final long lots = order.purpose().extraLots() > 0 && isSpotSale(shard, order.side())
-                ? Math.min(heldLots, Protection.coveredLots(order)) + walletLots(order)
-                : heldLots;
-        final boolean isPlainLimit =
-                !order.role().isExit() && !order.terms().type().isAtMarket();
+        final long lots = exactLots(shard, order.ownerId(), order.side());
+        if (hasWalletPart(order)) {
+            return toStep(shard, sellsWallet(order) ? unownedLots(shard, order.leavesLots()) : Math.min(lots, Protection.coveredLots(order)));
+        }
+        final boolean isPlainLimit = !order.role().isExit() && !order.terms().type().isAtMarket();
         return isPlainLimit ? lots - lots % shard.instrument().quantityStepLots() : toStep(shard, lots);
     }
 
-    static long walletLots(SyntheticOrder order) {
-        final long extraLots = order.purpose().extraLots();
-        return extraLots > 0 && isSpotSale(order.shard(), order.side()) ? unownedLots(order.shard(), extraLots) : 0;
+    static boolean hasWalletPart(SyntheticOrder order) {
+        return order.purpose().extraLots() > 0 && isSpotSale(order.shard(), order.side());
+    }
+
+    /** Whether only an exit's part for unowned coins is left. It then claims no position. */
+    static boolean sellsWallet(SyntheticOrder order) {
+        return hasWalletPart(order) && Protection.coveredLots(order) == 0;
     }
 
     /** The entry part of a stop-and-reverse. */
@@ -89,6 +92,10 @@ final class Holdings {
     /** The wallet's coins that are in no position; negative if it has fewer than the positions. */
     static long unownedUnits(Shard shard) {
         return Math.max(0, shard.accounts().heldUnits()) - ownedUnits(shard);
+    }
+
+    static long unownedLots(Shard shard) {
+        return unownedLots(shard, Long.MAX_VALUE / 2);
     }
 
     /** Up to a maximum, which also applies until the venue has reported the wallet. */

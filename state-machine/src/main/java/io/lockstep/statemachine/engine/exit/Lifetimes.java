@@ -35,7 +35,7 @@ final class Lifetimes {
         }
         final long heldLots = Holdings.lots(order);
         final long openingLots = Holdings.openingLots(order);
-        if (heldLots == 0 || (order.purpose().extraLots() > 0 && Holdings.closableLots(order) == 0)) {
+        if (Holdings.closableLots(order) == 0) {
             onFlat(order);
             return;
         }
@@ -59,9 +59,8 @@ final class Lifetimes {
 
     private void onFlat(SyntheticOrder exit) {
         final Purpose purpose = exit.purpose();
-        if (Holdings.closableLots(exit) > 0) {
-            if (purpose.hasPosition()) {
-                purpose.setHasPosition(false);
+        if (Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
+            if (purpose.hasPosition() || hasFired(exit) || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
                 limitToExtra(exit);
             }
         } else if (Holdings.openingLots(exit) > 0 && hasFired(exit)) {

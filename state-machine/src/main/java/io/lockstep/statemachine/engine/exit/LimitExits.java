@@ -23,14 +23,14 @@ final class LimitExits {
         if (exit.terms().isImmediate()) {
             return false;
         } else if (shard.instrument().kind().isSpot()) {
-            return exit.side() == Side.BUY || !hasBackstop(exit);
+            return exit.side() == Side.BUY || Holdings.sellsWallet(exit) || !hasBackstop(exit);
         } else if (Holdings.openingLots(exit) > 0) {
             return !hasBackstop(exit);
         }
-        return lots <= Claims.reduceOnlyLots(exit) && (Holdings.holders(shard) <= 1 || !hasBackstop(exit));
+        return lots <= Claims.reduceOnlyLots(exit) && (!hasBackstop(exit) || !Claims.isShared(exit));
     }
 
-    /** Whether its owner's stops need a backstop, and that would have no room beside the exit. */
+    /** Whether its owner's stops need a backstop. */
     private boolean hasBackstop(SyntheticOrder exit) {
         final Shard shard = exit.shard();
         if (scopes.backstopPpm(shard, exit.ownerId()) <= 0) {

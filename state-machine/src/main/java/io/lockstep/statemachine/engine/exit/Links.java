@@ -36,7 +36,7 @@ final class Links {
     /** Cancels the entry and the partner of an order that triggers. A stop stays, because the order may not fill. */
     void onTrigger(SyntheticOrder order) {
         final SyntheticOrder partner = open(order.partnerId());
-        if (partner != null && !(areExits(order, partner) && partner.isStop())) {
+        if (partner != null && !(areExits(order, partner) && partner.role() == OrderRole.STOP)) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
         }
         cancelEntryOf(order);

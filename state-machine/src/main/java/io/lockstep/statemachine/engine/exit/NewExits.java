@@ -65,6 +65,15 @@ final class NewExits {
         return open(shard, senderId, ownerId);
     }
 
+    /** Moves the position's part of a due exit to a close, so that it does not hold up the part for unowned coins. */
+    void splitOff(SyntheticOrder exit, long lots) {
+        if (exit.isStop()) {
+            close(exit.shard(), Owner.OPERATOR, exit.ownerId(), lots, false);
+            exit.shard().lostStops().remember(exit);
+        }
+        worker.resize(exit, exit.filledLots() + exit.purpose().extraLots());
+    }
+
     /** Continues a due exit under a new id. A portfolio does that itself. */
     void reissue(SyntheticOrder old, int senderId, RejectReason reason) {
         if (old.shard().owners().find(old.strategyId()) != null) {

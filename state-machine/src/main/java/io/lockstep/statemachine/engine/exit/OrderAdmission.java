@@ -135,7 +135,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
     private static boolean usesStop(Shard shard, Owner owner) {
         final PortfolioLeg leg = owner.leg();
         final boolean hasLevel = leg != null
-                && (leg.exits().level(ExitKind.STOP_LOSS) != 0 || leg.exits().level(ExitKind.TRAILING_STOP) != 0);
+                && leg.exits().hasStop();
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order.ownerId() == owner.id()
                     && (hasLevel || order.isStop() || order.role() == OrderRole.PROTECTED_ENTRY)) {

@@ -112,12 +112,12 @@ final class OwnerCommands implements ExitPolicy.Commands {
         return RejectReason.NONE;
     }
 
-    /** A stop that only protects unowned coins keeps its price. */
+    
     private static boolean isMovable(SyntheticOrder order, int ownerId, Side side) {
         return BackstopPlan.isStopOf(order, ownerId, side)
                 && order.isArmed()
                 && order.terms().type() == OrderType.STOP_MARKET
-                && Protection.coveredLots(order) > 0;
+                ;
     }
 
     /** Only a close of the whole position may follow another that is open. */

@@ -20,7 +20,7 @@ public final class OwnerExits {
         final Room room = new Room(state.orders(), worker);
         final ExitSender sender = new ExitSender(parts, links, room, exits);
         final Reconciler reconciler = new Reconciler(
-                new Coins(parts.bookkeeper(), parts.out()),
+                new Coins(parts, classifier),
                 lifetimes,
                 room,
                 sender,

@@ -35,7 +35,7 @@ final class OwnerPlan extends BackstopPlan {
         side = isSpot ? Side.SELL : Holdings.closingSide(shard, Owner.ANY);
         netLots = isSpot
                 ? Holdings.grossLots(shard, side)
-                        + (shard.accounts().isHeldKnown() ? Holdings.unownedLots(shard, Long.MAX_VALUE / 2) : 0)
+                        + (shard.accounts().isHeldKnown() ? Holdings.unownedLots(shard) : 0)
                 : Holdings.lots(shard, Owner.ANY, side);
         coverCount = 0;
         isMoving = false;
@@ -71,7 +71,7 @@ final class OwnerPlan extends BackstopPlan {
             isClosing |= order.side() == side && isLive && order.terms().isImmediate();
             isMoving |= order.terms().type() == OrderType.TRAILING_STOP
                     || order.attempt().isDeferred();
-            if (order.isStop() && !order.isHeld() && Holdings.closableLots(order) > 0) {
+            if (order.isStop() && !order.isHeld() && Holdings.lots(order) > 0) {
                 addCover(shard, order.ownerId());
             }
         }
@@ -98,19 +98,19 @@ final class OwnerPlan extends BackstopPlan {
 
     private long unclaimedLots(Shard shard, int ownerId) {
         long lots = Holdings.exactLots(shard, ownerId, side);
-        long walletLots = 0;
+        
         long shardLots = 0;
         for (int i = 0; i < orderCount; i++) {
             final SyntheticOrder order = ofShard.get(i);
             if (order.ownerId() == Owner.ANY && !Claims.rests(order)) {
                 shardLots += claimedLots(order);
-            } else if (Protection.ownerOf(order) == ownerId) {
+            } else if (Claims.isOf(order, ownerId, side)) {
                 lots -= claimedLots(order);
-                walletLots += isStopOf(order, ownerId, side) ? Holdings.walletLots(order) : 0;
+                
             }
         }
         return lots
-                + (walletLots == 0 ? 0 : Holdings.unownedLots(shard, walletLots))
+                
                 - Claims.takenLots(shard, ownerId, side, shardLots);
     }
 

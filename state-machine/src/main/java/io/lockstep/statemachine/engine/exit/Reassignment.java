@@ -97,8 +97,8 @@ final class Reassignment {
         long coveredLots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (BackstopPlan.isStopOf(order, ownerId, side) && order.isArmed()) {
-                coveredLots += order.leavesLots();
-                found = order.leavesLots() == lots ? order : found;
+                coveredLots += Protection.coveredLots(order);
+                found = order.leavesLots() == lots && order.purpose().extraLots() == 0 ? order : found;
             }
         }
         return lots < heldLots && coveredLots >= heldLots ? found : null;

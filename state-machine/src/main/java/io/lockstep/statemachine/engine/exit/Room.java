@@ -21,6 +21,8 @@ import org.agrona.collections.Long2LongHashMap;
 final class Room {
     static final int TOP_RANK = 3;
 
+    private static final long WALLET_KEY = Integer.MAX_VALUE;
+
     private final SyntheticOrders orders;
     private final OrderWorker worker;
     private final Long2LongHashMap claimedByOwner = new Long2LongHashMap(0);
@@ -63,7 +65,7 @@ final class Room {
                         && (order.role().reduces()
                                 || Holdings.isSpotSale(exit.shard(), exit.side())
                                 || (isRejected(exit) && yields(order, exit)))
-                : Claims.isOf(order, exit.ownerId(), exit.side());
+                : Holdings.sellsWallet(exit) ? Holdings.sellsWallet(order) : Claims.isOf(order, exit.ownerId(), exit.side());
     }
 
     /** A venue may count any resting order against a reduce-only one, so after two rejections those give way too. */
@@ -77,32 +79,16 @@ final class Room {
     private static long unclaimedLots(SyntheticOrder exit, boolean inPool) {
         final Shard shard = exit.shard();
         final Side side = exit.side();
-        if (!inPool) {
-            final long lots = Holdings.exactLots(shard, exit.ownerId(), side)
-                    + walletClaims(exit)
-                    - Claims.inFlightLots(shard, exit.ownerId(), side)
-                    - Claims.restingLots(shard, exit.ownerId(), side);
-            return Holdings.walletLots(exit) > 0 ? Math.max(0, lots) + Holdings.walletLots(exit) : lots;
+        if (!inPool && !Holdings.sellsWallet(exit)) {
+            return Claims.freeLots(shard, exit.ownerId(), side);
         }
-        long lots = Holdings.grossLots(shard, side)
-                + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard, Long.MAX_VALUE / 2) : 0);
+        long lots = (inPool ? Holdings.grossLots(shard, side) : 0) + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots -= competes(order, exit, true)
-                    ? order.reservedLots() - Math.min(order.reservedLots(), Holdings.openingLots(order))
-                    : 0;
+            lots -= competes(order, exit, inPool) ? Math.max(0, order.reservedLots() - Holdings.openingLots(order)) : 0;
         }
         return lots;
     }
 
-    /** The unowned coins in the attempts of an owner's other exits, which take nothing from the position. */
-    private static long walletClaims(SyntheticOrder exit) {
-        final Shard shard = exit.shard();
-        long lots = 0;
-        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += competes(order, exit, false) ? Math.min(order.reservedLots(), Holdings.walletLots(order)) : 0;
-        }
-        return lots;
-    }
 
     private static long yieldingLots(SyntheticOrder exit, boolean inPool) {
         final Shard shard = exit.shard();
@@ -175,17 +161,17 @@ final class Room {
     void trim(Shard shard) {
         claimedByOwner.clear();
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            final long keptLots = order.role().reduces() && order.reservedLots() > 0 ? keptLots(order) : 0;
-            if (keptLots > 0) {
-                final long key = order.side().sign() * (order.ownerId() + 1L);
+            if (order.role().reduces() && order.reservedLots() > 0 && keptLots(order) > 0) {
+                final boolean sellsWallet = Holdings.sellsWallet(order);
+                final long key = (sellsWallet ? WALLET_KEY : order.ownerId() + 1L) * order.side().sign();
+                final long heldLots = sellsWallet ? Holdings.unownedLots(shard) : Holdings.exactLots(shard, order.ownerId(), order.side());
+                final long openingLots = Holdings.openingLots(order);
                 final long claimedLots = claimedByOwner.get(key);
-                final long freeLots = Holdings.closableLots(order) + Holdings.openingLots(order) - claimedLots;
-                if (keptLots > freeLots) {
-                    limit(order, freeLots);
+                if (keptLots(order) - openingLots > heldLots - claimedLots) {
+                    limit(order, order.terms().type().isAtMarket() ? Holdings.toStep(shard, heldLots - claimedLots) : heldLots - claimedLots);
                 }
-                final long ownLots = keptLots(order) - order.purpose().extraLots();
-                if (ownLots > 0) {
-                    claimedByOwner.put(key, claimedLots + ownLots);
+                if (keptLots(order) > openingLots) {
+                    claimedByOwner.put(key, claimedLots + keptLots(order) - openingLots);
                 }
             }
         }

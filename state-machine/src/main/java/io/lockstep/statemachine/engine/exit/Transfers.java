@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.Owner;
@@ -37,9 +38,18 @@ final class Transfers {
             ownUnits -= Owner.closingPart(beyondUnits, shard.owners().suspenseUnits() - restUnits);
         }
         if (ownUnits != 0 || feeUnits != 0) {
-            owner.book(priceTicks, ownUnits, feeUnits);
+            book(owner, priceTicks, ownUnits, feeUnits);
         }
         restUnits -= units;
+    }
+
+    private static void book(Owner owner, long ticks, long units, long feeUnits) {
+        final PortfolioLeg leg = owner.leg();
+        final long lotsBefore = leg == null ? 0 : leg.lots();
+        owner.book(ticks, units, feeUnits);
+        if (leg != null) {
+            leg.dropPassedReduction(lotsBefore);
+        }
     }
 
     void reduce(Shard shard, int ownerId, long feeUnits) {
@@ -75,7 +85,7 @@ final class Transfers {
             longUnits -= Math.max(0, units);
             shortUnits -= Math.max(0, -units);
             if (units != 0) {
-                owner.book(ticks, Owner.closingPart(-units, owner.position().units()), 0);
+                book(owner, ticks, Owner.closingPart(-units, owner.position().units()), 0);
             }
         }
     }

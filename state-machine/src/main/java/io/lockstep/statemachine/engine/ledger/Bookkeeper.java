@@ -64,7 +64,8 @@ public final class Bookkeeper {
         final long units = Money.sum(Money.multiply(signedLots, instrument.unitsPerLot()), unownedUnits);
         exchange(accounts, instrument, priceTicks, units, false);
         if (unownedUnits > 0) {
-            exchangeCapital(shard, priceTicks, -unownedUnits);
+            // The difference of two rounded values, so that the wallet gets exactly the value of the whole sale.
+            exchangeCapital(shard, -unownedUnits, Money.sum(instrument.valueUnits(priceTicks, units - unownedUnits), -instrument.valueUnits(priceTicks, units)));
         }
         if (feeUnits == 0) {
             return post(shard);
@@ -90,18 +91,18 @@ public final class Bookkeeper {
         heldUnits = shard.position().units();
         costUnits = shard.position().costUnits();
         exchange(shard.accounts(), shard.instrument(), priceTicks, -units, false);
-        exchangeCapital(shard, priceTicks, units);
+        exchangeCapital(shard, units, -shard.instrument().valueUnits(priceTicks, -units));
         group.dropZeroes();
         return post(shard);
     }
 
-    private void exchangeCapital(Shard shard, long priceTicks, long boughtUnits) {
+    private void exchangeCapital(Shard shard, long boughtUnits, long valueUnits) {
         final Instrument instrument = shard.instrument();
         group.move(capital(shard, instrument.quantityAssetId()), shard.accounts().heldQuantity, boughtUnits);
         group.move(
                 shard.accounts().wallet,
                 capital(shard, instrument.settleAssetId()),
-                instrument.valueUnits(priceTicks, boughtUnits));
+                valueUnits);
     }
 
     private @Nullable LedgerAccount capital(Shard shard, int assetId) {

@@ -80,7 +80,7 @@ public abstract class BackstopPlan {
             final SyntheticOrder order = ofShard.get(i);
             final long ticks = order.terms.triggerTicks;
             if (isStopOf(order, cover.ownerId, side)) {
-                final long leavesLots = order.leavesLots() - claimedLots(order);
+                final long leavesLots = order.leavesLots() - order.purpose().extraLots() - claimedLots(order);
                 lots += Math.clamp(leavesLots, 0, availableLots - lots);
                 farthestTicks = farthestTicks == 0 || side.sign() * (ticks - farthestTicks) > 0 ? ticks : farthestTicks;
                 if ((leavesLots >= availableLots || (isUnowned && leavesLots > 0))
@@ -88,7 +88,7 @@ public abstract class BackstopPlan {
                     wholeTicks = ticks;
                 }
             } else if (order.ownerId() == cover.ownerId && order.terms.side == side && order.triggered && !order.held) {
-                isExiting |= order.terms.type.isAtMarket() && order.leavesLots() >= availableLots;
+                isExiting |= order.terms.type.isAtMarket() && order.leavesLots() - order.purpose().extraLots() >= availableLots;
             }
         }
         final boolean isDeclared = leg != null && leg.reliesOnStop();

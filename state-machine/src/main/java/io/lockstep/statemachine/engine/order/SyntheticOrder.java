@@ -382,8 +382,8 @@ public final class SyntheticOrder {
         return order;
     }
 
-    /** Whether it is a stop, and is not known to be an entry. */
+    /** Whether it is a stop with a part for its owner's position. Without a role, any stop order counts. */
     public boolean isStop() {
-        return role() == OrderRole.STOP || (role() == OrderRole.UNSPECIFIED && terms.type.isStop());
+        return role() == OrderRole.STOP ? wantedLots() - filledLots > purpose().extraLots() : role() == OrderRole.UNSPECIFIED && terms.type.isStop();
     }
 }

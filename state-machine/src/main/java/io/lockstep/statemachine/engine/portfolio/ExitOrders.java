@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderState;
@@ -157,18 +158,20 @@ final class ExitOrders {
         final Exits exits = leg.exits();
         final int side = protectedSide(leg);
         final int targetSide = Long.signum(leg.target().value());
-        final boolean hadStop = side != 0 && side == exits.side() && leg.reliesOnStop();
+        final SyntheticOrder working = orders.findOpen(leg.target().orderId());
+        final int boundSide = exits.side();
+        final boolean hadStop = side != 0 ? side == boundSide && leg.reliesOnStop() : isEnteringWithStop(leg, working);
         if (side == 0) {
             reportRemainder(leg); // before the levels are bound to the next position
         }
         exits.bindChanges(targetSide == 0 ? side : targetSide);
-        if (hadStop && side != exits.side() && risk.exitRules().apply()) {
+        if (hadStop && boundSide != exits.side() && risk.exitRules().apply()) {
             closeBeforeReversal(leg);
         }
         if (exits.side() == 0) {
             exits.setSide(side);
         }
-        final SyntheticOrder working = orders.findOpen(leg.target().orderId());
+        
         final boolean protects = side != 0 && side == exits.side();
         if (!protects) {
             exits.setBestTicks(0);
@@ -191,6 +194,10 @@ final class ExitOrders {
         if (leg.trade().review()) {
             update(leg);
         }
+    }
+
+    private static boolean isEnteringWithStop(PortfolioLeg leg, @Nullable SyntheticOrder working) {
+        return working != null && working.role() == OrderRole.ENTRY && working.side().sign() == leg.exits().side() && leg.exits().hasStop();
     }
 
     /** A position keeps its stop when a price, or another owner's trade, takes it below the venue's minimum. */

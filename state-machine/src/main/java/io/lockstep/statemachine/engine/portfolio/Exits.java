@@ -26,6 +26,10 @@ public final class Exits {
         return state[LEVELS + kind.ordinal()];
     }
 
+    public boolean hasStop() {
+        return level(ExitKind.STOP_LOSS) != 0 || level(ExitKind.TRAILING_STOP) != 0;
+    }
+
     void request(ExitKind kind, long level) {
         setLevel(kind, level);
         changed |= 1 << kind.ordinal();

@@ -136,6 +136,17 @@ public final class PortfolioLeg {
         markChanged();
     }
 
+    /** Drops a target that was a reduction, if trades that it did not send have gone beyond it. It would otherwise buy back. */
+    public void dropPassedReduction(long lotsBefore) {
+        final int side = Long.signum(lotsBefore);
+        final long wantedLots = side * target.value();
+        final SyntheticOrder working = portfolio.orders().findOpen(target.orderId());
+        final boolean isNewer = target.isClosingOut() || (working != null && !target.owns(working.orderId()));
+        if (target.kind() != Target.Kind.WEIGHT && !isNewer && wantedLots > 0 && wantedLots <= side * lotsBefore && wantedLots > side * lots()) {
+            target.drop();
+        }
+    }
+
     public void markChanged() {
         needsWork = true;
         portfolio.markChanged(this);
