@@ -64,7 +64,7 @@ final class Halts {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (OrderDesk.isWithin(order, scope) && !Claims.isLeaving(order)) {
                 dropEntryPart(order);
-                reconciler.onChange(order.shard());
+                reconciler.onChange(order);
             }
         }
         desk.cancelAll(scope, order -> !Claims.isLeaving(order) && kept.includes(order));

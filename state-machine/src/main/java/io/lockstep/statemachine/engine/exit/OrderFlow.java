@@ -119,7 +119,7 @@ final class OrderFlow implements ExitPolicy.Attempts {
 
     @Override
     public void onChange(SyntheticOrder order) {
-        reconciler.onChange(order.shard());
+        reconciler.onChange(order);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
@@ -31,8 +32,12 @@ final class Reconciler {
         this.backstops = backstops;
     }
 
-    /** An order has changed. */
-    void onChange(Shard shard) {
+    /** A stop entry that only waits for its price affects no other order. */
+    void onChange(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        if (order.role() == OrderRole.CONDITIONAL_ENTRY && order.isArmed() && Holdings.lots(order) == 0) {
+            return;
+        }
         if (shard.orders().followPosition()) {
             add(shard);
         }
