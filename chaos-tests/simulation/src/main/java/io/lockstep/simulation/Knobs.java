@@ -93,7 +93,10 @@ private static final long SHORTEST_MS = 20; private static final Set<FaultKind> 
 
     /** @param hasPositions whether the seed's faults strike a position world */
     static Knobs of(long seed, boolean hasPositions) {
-        return hasPositions ? of(seed).withPositions(seed) : of(seed); }
+        return hasPositions ? of(seed).shortened().withPositions(seed) : of(seed); }
+
+/** A position world costs more for each second than a world of plain orders. */
+private Knobs shortened() { return withAttackMs(attackMs * 2 / 3); }
 
 /** A third of the worlds have no faults. Only those have withdrawals, because one that no gateway sees is a ledger difference. */
 private Knobs withPositions(long seed) {

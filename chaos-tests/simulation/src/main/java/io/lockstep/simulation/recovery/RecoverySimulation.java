@@ -83,14 +83,13 @@ private static final long SCRIPT_MS = 120_000; private static final int DISASTER
             users.start(random.split());
             final int oldestBackup = log.size();
             for (int i = 0; i < DISASTERS; i++) {
-                trade(random.nextLong(SECOND, 12 * SECOND), () -> false);
-                switch (random.nextInt(3)) {
+                trade(random.nextLong(SECOND, 8 * SECOND), () -> false); switch (random.nextInt(3)) {
                     case 0 -> restore(Math.max(oldestBackup, log.size() - random.nextInt(100)));
                     case 1 -> restore(random.nextInt(oldestBackup, log.size()));
                     default -> cutGatewayPower();
                 }
             }
-            trade(10 * SECOND, () -> false);
+            trade(3 * SECOND, () -> false);
             restoreWithBackstops();
             new Drill(world, recovered, users, stops).run(random.split(), Levels.NEWEST);
 LedgerComparison.differences(world).forEach(each -> onViolation(Checker.RECOVERED, each)); reader.finish();

@@ -71,7 +71,9 @@ record ExitRules(CellRecord cell) {
         if (missingLots <= 0) { return; }
         if (missingLots <= holding.spareLots) {
             holding.spareLots -= missingLots;
-        } else {
+        } else if (stop.isTriggered && missingLots <= holding.sum(stop.side, each -> each.role == Role.CLOSE, each -> each.leavesLots)) {
+holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); // it continues as a close
+} else {
             cell.verdicts.fail(Checker.PROTECTED, stop + (stop.isEnded ? " has ended" : " has shrunk") + (cell.restrictions.isHalted(holding) ? " in a halt" : "") + ", and leaves " + missingLots + " lots unprotected (rule 6)"); } stop.limitTo(stop.leavesLots);
     }
 

@@ -63,7 +63,8 @@ private void onPlain(Order order, long units, UserView view) {
         final Holding holding = order.holding;
         
         final long before = holding.against(-order.side); order.children.forEach(child -> child.entryLots = 0);
-        take(holding, holding.isOperator() && (order.children.isEmpty() || holding.shard.isHedged) ? reduce(holding.shard, units, view) : units);
+        final long rest = holding.isOperator() && (order.children.isEmpty() || holding.shard.isHedged) ? reduce(holding.shard, units, view) : units;
+take(holding, holding.shard.isSpot && units < 0 && order.isShardClose() ? 0 : rest);
         final long added = holding.against(-order.side) - before;
         order.hasAdded |= added > 0; holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
         for (Order child : order.children) {
@@ -117,7 +118,7 @@ from.spareLots += Math.abs(units) / LOT; List.copyOf(from.orders).forEach(order 
             take(from, -units);
             take(to, units);
         }
-        shard.suspenseUnits -= from.isOperator() ? within(units, shard.suspenseUnits) : 0;
+        shard.suspenseUnits -= from.isOperator() && (from != to || request.quantityLots() == 0) ? within(units, shard.suspenseUnits) : 0;
     }
 
     /** Takes a trade from the owners in the order of rule 2, and returns the rest, which opens a position. */
