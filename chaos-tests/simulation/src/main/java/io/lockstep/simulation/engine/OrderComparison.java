@@ -23,6 +23,7 @@ final class OrderComparison {
     /** @param reported an order that the input was about, 0 for none */
     void compare(long reported) {
         differences.equal("number", "open orders", engine.state().orders().openCount(), model.open.size());
+        differences.equal("last id", "orders", engine.state().orders().nextOrderId() - 1, model.lastOrderId());
         final List<Long> areOpen = new ArrayList<>();
         SyntheticOrder order = engine.state().orders().firstOpen();
         while (order != null) {

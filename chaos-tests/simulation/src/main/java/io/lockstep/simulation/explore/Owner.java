@@ -55,7 +55,7 @@ final class Owner {
         }
         for (Exit exit : exits) {
             exit.dueLots = Math.min(exit.dueLots, held(exit.direction));
-            if (signedLots * exit.direction > 0) {
+            if (!isSpot && signedLots * exit.direction > 0) {
                 final long absorbed = Math.clamp(held(exit.direction) - exit.maxLots, 0, exit.excessLots);
                 exit.excessLots -= absorbed;
                 exit.grow(absorbed);
@@ -68,16 +68,23 @@ final class Owner {
         exits.removeIf(exit -> exit.direction == direction && (exit.excessLots == 0 || !(isSpot || exit.isTriggered)));
         for (Exit exit : exits) {
             if (exit.direction == direction) {
-                exit.minLots = 0;
+                exit.minLots = isSpot ? exit.excessLots : 0;
+                exit.maxLots = isSpot ? exit.excessLots : exit.maxLots;
             }
         }
     }
 
     /** Deducts a fill from the exits that may have caused it, first from that of its order. Returns what none of them explains. */
     long deduct(VenueOrder order, long filledLots) {
-        long rest = deduct(order, filledLots, exit -> exit.orderIds.contains(order.id));
-        rest = deduct(order, rest, exit -> exit.isStop == (order.type != VenueOrder.Type.MARKET));
+        long rest = deduct(order, filledLots, exit -> exit.orderIds.contains(order.id) && !protectsCoins(exit));
+        rest = deduct(
+                order, rest, exit -> exit.isStop == (order.type != VenueOrder.Type.MARKET) && !protectsCoins(exit));
+        rest = deduct(order, rest, exit -> !protectsCoins(exit));
         return deduct(order, rest, _ -> true);
+    }
+
+    private boolean protectsCoins(Exit exit) {
+        return isSpot && exit.excessLots > 0;
     }
 
     private long deduct(VenueOrder order, long filledLots, Predicate<Exit> filter) {
@@ -85,6 +92,7 @@ final class Owner {
         for (Exit exit : exits) {
             if (exit.mayFill() && exit.direction == -order.sign && filter.test(exit)) {
                 rest = exit.deduct(rest);
+                exit.excessLots = isSpot ? Math.min(exit.excessLots, exit.maxLots) : exit.excessLots;
             }
         }
         return rest;
@@ -96,6 +104,7 @@ final class Owner {
         for (Exit exit : exits) {
             final long taken = exit.isTriggered ? Math.min(rest, exit.excessLots) : 0;
             exit.excessLots -= taken;
+            exit.deduct(isSpot ? taken : 0);
             rest -= taken;
         }
         return rest;

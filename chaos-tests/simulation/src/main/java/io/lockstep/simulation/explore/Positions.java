@@ -21,6 +21,9 @@ final class Positions {
 
         long openLots;
         boolean hasProtectedFills;
+        long filledLots;
+        /** Whether it is an OTO whose stop becomes a stop entry if no fill opens a position. */
+        boolean mayLeaveStopEntry;
 
         Entry(Owner owner, long orderId, long lots, Exit stop) {
             this.owner = owner;
@@ -41,13 +44,13 @@ final class Positions {
 
     private final Set<Long> shardCloses = new HashSet<>();
     private boolean isShardCloseDue;
-    private long unownedLots;
+    private long walletLots;
 
     Positions(Setup setup) {
         this.setup = setup;
         operator = new Owner(setup.isSpot());
         strategy = new Owner(setup.isSpot());
-        unownedLots = setup.openingLots();
+        walletLots = setup.openingLots();
     }
 
     long sum(ToLongFunction<Owner> quantity) {
@@ -63,7 +66,7 @@ final class Positions {
     }
 
     long unownedLots() {
-        return unownedLots;
+        return setup.isSpot() ? walletLots - sum(owner -> owner.held(1)) : 0;
     }
 
     boolean isShardCloseDue() {
@@ -118,6 +121,7 @@ final class Positions {
         final Exit stop = Exit.stop(Long.signum(signedLots), 0);
         stop.hasTarget = hasTarget;
         entries.add(new Entry(owner, orderId, Math.abs(signedLots), stop));
+        entries.getLast().mayLeaveStopEntry = owner == operator && !hasTarget && !setup.isSpot();
     }
 
     /** Rule 5, for a stop or an OCO that sells. */
@@ -129,20 +133,28 @@ final class Positions {
             stop.maxLots = lots;
         }
         stop.excessLots = lots - stop.maxLots;
+        if (setup.isSpot()) {
+            stop.grow(stop.excessLots);
+            stop.excessLots = Math.min(stop.excessLots, unownedLots());
+        }
         link(owner, stop, orderId);
         owner.exits.add(stop);
     }
 
     /** The orders that {@code set-stop} and {@code close --quantity} open are reported as the operator's, whoever holds the position. */
-void onTradeCommand(Exit exit, Iterable<Responses.Output> response) {
- final Owner owner = manualOwner();
- owner.exits.add(exit);
- for (Responses.Output output : response) {
-  if (output instanceof Responses.OrderStatus status && !status.isOfStrategy() && orderOwners.putIfAbsent(status.orderId(), owner) == null) { exit.orderIds.add(status.orderId()); }
- }
-}
+    void onTradeCommand(Exit exit, Iterable<Responses.Output> response) {
+        final Owner owner = manualOwner();
+        owner.exits.add(exit);
+        for (Responses.Output output : response) {
+            if (output instanceof Responses.OrderStatus status
+                    && !status.isOfStrategy()
+                    && orderOwners.putIfAbsent(status.orderId(), owner) == null) {
+                exit.orderIds.add(status.orderId());
+            }
+        }
+    }
 
-private void link(Owner owner, Exit stop, long firstOrderId) {
+    private void link(Owner owner, Exit stop, long firstOrderId) {
         for (long id = firstOrderId; id <= firstOrderId + (stop.hasTarget ? 1 : 0); id++) {
             stop.orderIds.add(id);
             orderOwners.put(id, owner);
@@ -159,17 +171,31 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
             unreported.orderId = status.orderId();
         }
         if (status.isEnded()) {
-            entries.removeIf(entry -> entry.orderId == status.orderId());
+            final Entry entry = entry(status.orderId());
+            entries.remove(entry);
+            if (entry != null && entry.mayLeaveStopEntry && !entry.hasProtectedFills && entry.filledLots > 0) {
+                entry.stop.excessLots = entry.filledLots;
+                entry.stop.isExcessOptional = isPortfolioAgainstEntries();
+                operator.exits.add(entry.stop);
+            }
             plainOrders.remove(status.orderId());
         }
     }
 
-    /** Rule 7: a stop entry is cancelled, and a stop-and-reverse may lose its entry part. */
+    /** Rule 7: stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
     void onHalt() {
-        if (!setup.isSpot()) {
-            operator.exits.forEach(exit -> exit.isExcessOptional = true);
-            operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered);
+        if (setup.isSpot()) {
+            return;
         }
+        operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered && enteringLots(operator) == 0);
+        for (Exit exit : operator.exits) {
+            exit.isExcessOptional = true;
+            if (!exit.isTriggered) {
+                exit.grow(exit.excessLots);
+                exit.excessLots = 0;
+            }
+        }
+        entries.forEach(entry -> entry.mayLeaveStopEntry = false);
     }
 
     private boolean isPortfolioAgainstEntries() {
@@ -193,6 +219,10 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
         } else {
             fillExit(order, lots);
         }
+        walletLots += order.sign * lots;
+        if (setup.isSpot() && unownedLots() == 0 && operator.lots() <= 0) {
+            operator.exits.removeIf(exit -> exit.excessLots > 0);
+        }
         isShardCloseDue &= netLots() * netBefore > 0 && Math.abs(netLots()) <= Math.abs(netBefore);
         if (isPortfolioAgainstEntries()) {
             operator.exits.forEach(exit -> exit.isExcessOptional = true);
@@ -214,6 +244,7 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
         final long before = owner.held(direction);
         owner.trade(direction * lots);
         entry.openLots -= lots;
+        entry.filledLots += lots;
         final long added = owner.held(direction) - before;
         if (isOrphaned(entry)) {
             owner.exits.add(Exit.close(direction, added));
@@ -231,16 +262,16 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
 
     /** Rules 2 and 3. */
     private void fillShared(VenueOrder order, long filledLots, long reportedStrategyLots) {
-        final boolean isSpotSale = setup.isSpot() && order.sign < 0;
+        final boolean isSpotSale = setup.isSpot() && order.sign < 0 && !plainOrders.containsKey(order.id);
         final long fromWallet = !isSpotSale
                 ? 0
                 : order.id == VenueOrder.OUTSIDE
-                        ? Math.min(filledLots, unownedLots)
+                        ? Math.min(filledLots, unownedLots())
                         : Math.max(0, filledLots - netLots());
         Verdict.require(
                 fromWallet == 0 || !isShardClose(order) || order.isOvertaken,
                 "rule 4: close --shard sold unowned coins");
-        unownedLots -= fromWallet;
+
         final long lots = filledLots - fromWallet;
         final long max = Math.min(lots, strategy.held(-order.sign));
         long fromStrategy = Math.clamp(lots - operator.held(-order.sign), 0, max);
@@ -271,8 +302,7 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
                             : "rule 6: a position was closed by an exit that had ended or was not due");
         }
         if (setup.isSpot()) {
-            unownedLots -= lots - closed;
-            Verdict.require(unownedLots >= 0, "rule 2: a stop for unowned coins sold a position's coins");
+            Verdict.require(unownedLots() >= lots - closed, "rule 2: a stop for unowned coins sold a position's coins");
         }
         owner.trade(order.sign * (setup.isSpot() ? closed : lots));
     }

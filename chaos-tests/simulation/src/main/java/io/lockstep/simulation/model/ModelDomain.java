@@ -1,13 +1,13 @@
 package io.lockstep.simulation.model;
 
+import static io.lockstep.simulation.model.Amounts.whole;
+
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
-import java.util.stream.Stream;
-import static io.lockstep.simulation.model.Amounts.whole;
 import java.math.BigInteger;
-import io.lockstep.simulation.model.ModelLedger.LedgerKey;
+import java.util.stream.Stream;
 
 /**
  * The inputs whose effect the model predicts. It has no exits, and moves no position between owners, so it leaves out whatever could
@@ -25,11 +25,16 @@ public final class ModelDomain {
 
     public boolean includes(Input input) {
         return switch (input) {
-            case Input.Submit submit -> submit.legs().size() != submit.kind().legs() || !ModelOrders.canHang(submit.kind(), submit.legs())
-                    || submit.legs().stream().allMatch(leg -> includesOrder(submit, leg));
+            case Input.Submit submit ->
+                submit.legs().size() != submit.kind().legs()
+                        || !ModelOrders.canHang(submit.kind(), submit.legs())
+                        || submit.legs().stream().allMatch(leg -> includesOrder(submit, leg));
             case Input.Report report -> report.kind() != ExecutionKind.FILL || includesFill(report);
             case Input.Correct correct -> correct.shard() != strategyShard;
-            case Input.DefineStrategy define -> define.shard() == strategyShard || !world.shards.containsKey(define.shard()) || world.strategies.containsKey(define.strategy());
+            case Input.DefineStrategy define ->
+                define.shard() == strategyShard
+                        || !world.shards.containsKey(define.shard())
+                        || world.strategies.containsKey(define.strategy());
             case Input.CommandStrategy command -> !closesPosition(command);
             default -> true;
         };
@@ -37,17 +42,28 @@ public final class ModelDomain {
 
     private boolean closesPosition(Input.CommandStrategy command) {
         final ModelProber strategy = world.strategies.get(command.strategy());
-        return strategy != null && strategy.heldLots != 0 && !strategy.isActive() && (command.action() == StrategyAction.GRACEFUL_EXIT || command.action() == StrategyAction.FORCE_EXIT);
+        return strategy != null
+                && strategy.heldLots != 0
+                && !strategy.isActive()
+                && (command.action() == StrategyAction.GRACEFUL_EXIT || command.action() == StrategyAction.FORCE_EXIT);
     }
 
     private boolean includesOrder(Input.Submit submit, Input.Leg leg) {
         final ModelShard shard = world.shards.get(leg.shard());
-        if (shard == null) { return true; }
-        if (shard.id == strategyShard || submit.kind() == ListKind.BRACKET || hasStopEntryAgainst(shard, leg.side())) { return false; }
+        if (shard == null) {
+            return true;
+        }
+        if (shard.id == strategyShard || submit.kind() == ListKind.BRACKET || hasStopEntryAgainst(shard, leg.side())) {
+            return false;
+        }
         final long held = world.closable(shard, ModelWorld.OPERATORS, leg.side());
         if (isConditional(submit.kind(), leg)) {
-            return held <= 0 && !shard.instrument.isSpot() && !ModelReductions.mustReduce(shard, leg)
-                    && submit.legs().stream().allMatch(other -> other.side() == leg.side()) && against(shard, leg.side()).findAny().isEmpty();
+            return held <= 0
+                    && leg.quantity() > 0
+                    && !shard.instrument.isSpot()
+                    && !ModelReductions.mustReduce(shard, leg)
+                    && submit.legs().stream().allMatch(other -> other.side() == leg.side())
+                    && against(shard, leg.side()).findAny().isEmpty();
         }
         final boolean isClose = submit.kind() == ListKind.SINGLE && leg.reduceOnly() && ModelReductions.isUrgent(leg);
         return !isClose || leg.quantity() > held || world.working(shard, leg.side()) <= held - leg.quantity();
@@ -55,7 +71,9 @@ public final class ModelDomain {
 
     private boolean includesFill(Input.Report fill) {
         final ModelShard shard = world.shards.get(fill.shard());
-        if (shard == null) { return true; }
+        if (shard == null) {
+            return true;
+        }
         final ModelOrder order = ModelReports.orderOf(world, shard, fill);
         final ModelOrder named = world.order(fill.order());
         final Side side = order == null ? fill.side() : order.leg.side();
@@ -63,20 +81,35 @@ public final class ModelDomain {
             return false;
         } else if (order == null) {
             final boolean isOfLostAttempt = named != null && named.shard == shard && named.leg.side() == side;
-            return !isOfLostAttempt && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);
+            return !isOfLostAttempt
+                    && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);
+        } else if (order.isReduction && isReversedByFee(shard, fill)) {
+            return false;
         } else if (order.isReduction && fill.lots() > world.closable(shard, order.strategy, side)) {
             return shard.instrument.isSpot() && side == Side.SELL;
         } else if (order.strategy == ModelWorld.OPERATORS) {
             return true;
         }
         // The strategy responds with a close, for which a resting order would have to give way.
-        return against(shard, side).allMatch(ModelOrder::isAtMarket) && (shard.suspense.signum() == 0 || !shard.isLate(fill));
+        return against(shard, side).allMatch(ModelOrder::isAtMarket)
+                && (shard.suspense.signum() == 0 || !shard.isLate(fill));
     }
 
-    static boolean isConditional(ListKind kind, Input.Leg leg) { return kind == ListKind.OCO || ModelOrder.waitsForPrice(leg.type()); }
+    private boolean isReversedByFee(ModelShard shard, Input.Report fill) {
+        final BigInteger rest = world.position(shard).abs().subtract(shard.instrument.units(whole(fill.lots())));
+        return shard.instrument.isSpot()
+                && fill.feeAsset().equals(shard.instrument.quantityAsset())
+                && whole(fill.fee()).abs().compareTo(rest) > 0;
+    }
+
+    private static boolean isConditional(ListKind kind, Input.Leg leg) {
+        return kind == ListKind.OCO || ModelOrder.waitsForPrice(leg.type());
+    }
 
     /** Such an order would become the exit of a position on this side. */
-    private boolean hasStopEntryAgainst(ModelShard shard, Side side) { return against(shard, side).anyMatch(order -> isConditional(order.list, order.leg)); }
+    private boolean hasStopEntryAgainst(ModelShard shard, Side side) {
+        return against(shard, side).anyMatch(order -> isConditional(order.list, order.leg));
+    }
 
     private Stream<ModelOrder> against(ModelShard shard, Side side) {
         return world.open.values().stream().filter(order -> order.shard == shard && order.leg.side() != side);

@@ -62,7 +62,7 @@ public final class ModelOrder {
     boolean started;
 
     /** It was accepted as an order that cannot exceed its position. */
-boolean isReduction;
+    boolean isReduction;
 
     boolean expired;
 
@@ -145,9 +145,12 @@ boolean isReduction;
         return sum;
     }
 
-    boolean reducesAnyOwner() { return strategy == ModelWorld.OPERATORS && (parent != null || (leg.reduceOnly() && ModelReductions.isUrgent(leg))); }
+    boolean reducesAnyOwner() {
+        return strategy == ModelWorld.OPERATORS
+                && (!isReduction || parent != null || (leg.reduceOnly() && ModelReductions.isUrgent(leg)));
+    }
 
-boolean hasEnded() {
+    boolean hasEnded() {
         return isFinal(state);
     }
 

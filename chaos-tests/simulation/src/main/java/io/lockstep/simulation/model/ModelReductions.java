@@ -1,12 +1,11 @@
 package io.lockstep.simulation.model;
 
-import io.lockstep.statemachine.engine.ledger.PositionSide;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
 import io.lockstep.simulation.model.ModelRisk.Wish;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.Algorithm;
-import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TimeInForce;
@@ -37,74 +36,111 @@ final class ModelReductions {
         return Math.max(shard.instrument.rules.quantityStepLots(), shard.instrument.filters.marketStep());
     }
 
-
     boolean isKilled(ModelShard shard, int strategy) {
         return world.scopesOf(shard, strategy).stream().anyMatch(scope -> scope.isKilled);
     }
-
 
     private BigInteger others(Wish wish) {
         return whole(world.working(wish.shard(), wish.side()) - wish.reserved());
     }
 
-
     static boolean mustReduce(ModelShard shard, Input.Leg leg) {
- return leg.reduceOnly() || shard.side == (leg.side() == Side.SELL ? PositionSide.LONG : PositionSide.SHORT);
-}
-
-/** The part of a sender's position that none of its orders is closing. */
-long free(ModelShard shard, int strategy, Side side) {
- final long held = world.closable(shard, strategy, side);
- return held <= 0 ? 0 : held - world.open.values().stream().filter(order -> order.shard == shard && order.strategy == strategy && order.leg.side() == side).mapToLong(ModelOrder::reserved).sum();
-}
-
-/** Whether a new order is accepted as one that cannot exceed its position. */
-boolean isReduction(ModelShard shard, int strategy, Input.Leg leg) {
- return !ModelOrder.waitsForPrice(leg.type()) && (mustReduce(shard, leg) || isUrgent(leg)) && leg.quantity() <= free(shard, strategy, leg.side());
-}
-
-/** The most that an open reduction may still fill, in whole steps. */
-long closable(ModelOrder order) {
- final long held = Math.max(0, world.closable(order.shard, order.strategy, order.leg.side()));
- return held - held % (order.isAtMarket() ? step(order.shard) : order.shard.instrument.rules.quantityStepLots());
-}
-
-boolean reducesOwner(Wish wish) {
- final ModelOrder self = wish.self();
- return (self == null ? isReduction(wish.shard(), wish.strategy(), wish.leg()) : self.isReduction) && wish.lots() > 0 && wish.lots() <= world.closable(wish.shard(), wish.strategy(), wish.side());
-}
-
-/** Whether it, with all others of its side, only makes the net position smaller. */
-boolean reducesShard(Wish wish) {
- final long held = world.closable(wish.shard(), ModelWorld.OPERATORS, wish.side());
- return held > 0 && whole(wish.lots()).add(others(wish)).compareTo(whole(held)) <= 0;
-}
-
-boolean reduces(Wish wish) { return reducesOwner(wish) || reducesShard(wish); }
-
-/** Whether a venue exempts it from a derivative's minimum order value. */
-boolean closesAtVenue(Wish wish) {
- final boolean isImmediate = wish.isAtMarket() || wish.leg().timeInForce() == TimeInForce.IOC || wish.leg().timeInForce() == TimeInForce.FOK;
- return reducesOwner(wish) ? wish.lots() <= world.closable(wish.shard(), ModelWorld.OPERATORS, wish.side()) : wish.leg().reduceOnly() || (isImmediate && reducesShard(wish));
-}
-
-boolean closesAtMarket(Wish wish) { return isUrgent(wish.leg()) && reducesOwner(wish); }
-
-boolean passesHalt(Wish wish) { return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : closesAtMarket(wish); }
-
-boolean isForced(Wish wish) {
-        return closesAtMarket(wish) && isClose(wish.strategy(), wish.leg());
+        return leg.reduceOnly() || shard.side == (leg.side() == Side.SELL ? PositionSide.LONG : PositionSide.SHORT);
     }
 
+    /** The part of a sender's position that none of its orders is closing. */
+    long free(ModelShard shard, int strategy, Side side) {
+        final long held = world.closable(shard, strategy, side);
+        return held <= 0
+                ? 0
+                : held
+                        - world.open.values().stream()
+                                .filter(order ->
+                                        order.shard == shard && order.strategy == strategy && order.leg.side() == side)
+                                .mapToLong(ModelOrder::reserved)
+                                .sum();
+    }
 
+    /** What other orders leave for an open reduction. Immediate orders against the whole shard take last what an owner is already closing. */
+    long freeFor(ModelOrder order) {
+        final long held = world.closable(order.shard, order.strategy, order.leg.side());
+        long own = 0;
+        long ofShard = 0;
+        for (ModelOrder other : world.open.values()) {
+            if (other.shard == order.shard
+                    && other.strategy == order.strategy
+                    && other.leg.side() == order.leg.side()
+                    && isImmediate(other.leg)
+                    && other.leg.algorithm() != Algorithm.TWAP) {
+                own += other.reducesAnyOwner() ? 0 : other.reserved();
+                ofShard += other.reducesAnyOwner() ? other.reserved() : 0;
+            }
+        }
+        final long yielded = order.reducesAnyOwner() ? 0 : ofShard - Math.clamp(held - own, 0, ofShard);
+        return free(order.shard, order.strategy, order.leg.side()) + order.reserved() + yielded;
+    }
 
+    private static boolean isImmediate(Input.Leg leg) {
+        return ModelOrder.isAtMarket(leg.type())
+                || leg.timeInForce() == TimeInForce.IOC
+                || leg.timeInForce() == TimeInForce.FOK;
+    }
+
+    /** Whether a new order is accepted as one that cannot exceed its position. */
+    boolean isReduction(ModelShard shard, int strategy, Input.Leg leg) {
+        return !ModelOrder.waitsForPrice(leg.type())
+                && (mustReduce(shard, leg) || isUrgent(leg))
+                && leg.quantity() <= free(shard, strategy, leg.side());
+    }
+
+    /** The most that an open reduction may still fill, in whole steps. */
+    long closable(ModelOrder order) {
+        final long held = Math.max(0, world.closable(order.shard, order.strategy, order.leg.side()));
+        return held - held % (order.isAtMarket() ? step(order.shard) : order.shard.instrument.rules.quantityStepLots());
+    }
+
+    boolean reducesOwner(Wish wish) {
+        final ModelOrder self = wish.self();
+        return (self == null ? isReduction(wish.shard(), wish.strategy(), wish.leg()) : self.isReduction)
+                && wish.lots() > 0
+                && wish.lots() <= world.closable(wish.shard(), wish.strategy(), wish.side());
+    }
+
+    /** Whether it, with all others of its side, only makes the net position smaller. */
+    boolean reducesShard(Wish wish) {
+        final long held = world.closable(wish.shard(), ModelWorld.OPERATORS, wish.side());
+        return held > 0 && whole(wish.lots()).add(others(wish)).compareTo(whole(held)) <= 0;
+    }
+
+    boolean reduces(Wish wish) {
+        return reducesOwner(wish) || reducesShard(wish);
+    }
+
+    /** Whether a venue exempts it from a derivative's minimum order value. */
+    boolean closesAtVenue(Wish wish) {
+
+        return reducesOwner(wish)
+                ? wish.lots() <= world.closable(wish.shard(), ModelWorld.OPERATORS, wish.side())
+                : wish.leg().reduceOnly() || (isImmediate(wish.leg()) && reducesShard(wish));
+    }
+
+    boolean closesAtMarket(Wish wish) {
+        return isUrgent(wish.leg()) && reducesOwner(wish);
+    }
+
+    boolean passesHalt(Wish wish) {
+        return isKilled(wish.shard(), wish.strategy()) ? isForced(wish) : closesAtMarket(wish);
+    }
+
+    boolean isForced(Wish wish) {
+        return closesAtMarket(wish) && isClose(wish.strategy(), wish.leg());
+    }
 
     private static long equalPart(long lots, long step, long max) {
         return max >= step && lots > max && lots % step == 0
                 ? step * Math.ceilDiv(lots / step, Math.ceilDiv(lots, max - max % step))
                 : lots;
     }
-
 
     private long confirmed(Wish wish) {
         final ModelShard shard = wish.shard();

@@ -1,12 +1,7 @@
 package io.lockstep.simulation.model;
 
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ListKind;
-import io.lockstep.statemachine.engine.order.OrderType;
-import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.order.TimeInForce;
-import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -112,7 +107,6 @@ public final class ModelStrategies {
         return RejectReason.NONE;
     }
 
-
     private static @Nullable StrategyState next(StrategyState from, StrategyAction action) {
         final boolean isOn = from == StrategyState.RUNNING || from == StrategyState.PAUSED;
         return switch (action) {
@@ -135,7 +129,7 @@ public final class ModelStrategies {
     void onFill(ModelOrder order, long lots) {
         final ModelProber strategy = world.strategies.get(order.strategy);
         if (strategy != null) {
-            strategy.heldLots += order.leg.side().sign() * lots;tell(strategy, told -> told.onFill(this, order, lots));
+            tell(strategy, told -> told.onFill(this, order, lots));
         }
     }
 

@@ -1,19 +1,24 @@
 package io.lockstep.simulation.model;
 
-import io.lockstep.statemachine.engine.order.FillOrigin;
-import io.lockstep.statemachine.engine.ledger.LedgerKind;
-import org.jspecify.annotations.Nullable;
-import io.lockstep.statemachine.engine.order.Side;
 import static io.lockstep.simulation.model.Amounts.whole;
-import java.math.BigInteger;
+
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
+import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.order.FillOrigin;
+import io.lockstep.statemachine.engine.order.Side;
+import java.math.BigInteger;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Books whatever changes a position: fills, corrections, and spot coins that have left their wallet. */
 final class ModelTrades {
-private final ModelWorld world;
-private final ModelCoins coins;
+    private final ModelWorld world;
+    private final ModelCoins coins;
 
-ModelTrades(ModelWorld world) { this.world = world; coins = new ModelCoins(world); }
+    ModelTrades(ModelWorld world) {
+        this.world = world;
+        coins = new ModelCoins(world);
+    }
 
     /** A trade and its fee; a fee in the base asset of a spot trade is paid by selling so much at the same price. */
     boolean book(ModelShard shard, @Nullable ModelOrder order, Side side, Input.Report fill, String feeAsset) {
@@ -22,17 +27,24 @@ ModelTrades(ModelWorld world) { this.world = world; coins = new ModelCoins(world
         }
         final ModelInstrument instrument = shard.instrument;
         final BigInteger traded = instrument.units(whole(fill.lots()));
-final BigInteger unowned = instrument.isSpot() && side == Side.SELL ? unowned(shard, order, fill) : BigInteger.ZERO;
-final BigInteger bought = traded.subtract(unowned).multiply(whole(side.sign()));
+        final BigInteger unowned =
+                instrument.isSpot() && side == Side.SELL ? unowned(shard, order, fill) : BigInteger.ZERO;
+        final BigInteger bought = traded.subtract(unowned).multiply(whole(side.sign()));
         final BigInteger fee = whole(fill.fee());
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, feeAsset);
         final LedgerKey fees = new LedgerKey(LedgerKind.FEES, shard.id, feeAsset);
         final boolean isFeeInBase = instrument.isSpot() && feeAsset.equals(instrument.quantityAsset());
-        if (!Amounts.fits(traded) || !Amounts.fits(instrument.value(fill.price(), unowned))) { return false; }
-final Holding before = new Holding(world.position(shard), world.cost(shard));
+        if (!Amounts.fits(traded) || !Amounts.fits(instrument.value(fill.price(), unowned))) {
+            return false;
+        }
+        final Holding before = new Holding(world.position(shard), world.cost(shard));
         final Holding after = exchange(shard, before, bought, fill.price(), null);
-        if (unowned.signum() > 0) { exchangeCapital(shard, unowned.negate(), fill.price()); }
-if (bought.signum() == 0) { world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), fee); } else if (isFeeInBase && fee.signum() != 0) {
+        if (unowned.signum() > 0) {
+            exchangeCapital(shard, unowned.negate(), fill.price());
+        }
+        if (bought.signum() == 0) {
+            world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), fee);
+        } else if (isFeeInBase && fee.signum() != 0) {
             exchange(
                     shard,
                     after,
@@ -42,63 +54,100 @@ if (bought.signum() == 0) { world.ledger.move(wallet, new LedgerKey(LedgerKind.C
         } else {
             world.ledger.move(wallet, fees, fee);
         }
-        if (!world.ledger.post()) { return false; }
-if (order == null || order.strategy == ModelWorld.OPERATORS) {
- final boolean onlyReduces = order != null && order.isReduction;
- coins.divide(shard, before.units, order == null || (!onlyReduces && shard.isLate(fill)), order == null || onlyReduces);
-}
-shard.isUnowned |= order == null && isOfLostOrder(fill);
-reviewOwner(shard);
-return true; }
+        if (!world.ledger.post()) {
+            return false;
+        }
+        if (order == null || order.strategy == ModelWorld.OPERATORS) {
+            final boolean onlyReduces = order != null && order.isReduction;
+            coins.divide(
+                    shard,
+                    before.units,
+                    order == null || (!onlyReduces && shard.isLate(fill)),
+                    order == null || onlyReduces);
+        } else {
+            Objects.requireNonNull(world.strategies.get(order.strategy)).heldLots += side.sign() * fill.lots();
+        }
+        shard.isUnowned |= order == null && isOfLostOrder(fill);
+        reviewOwner(shard);
+        return true;
+    }
 
-private static boolean isOfLostOrder(Input.Report fill) { return fill.order() != 0 && fill.origin() == FillOrigin.ORDER; }
+    private static boolean isOfLostOrder(Input.Report fill) {
+        return fill.order() != 0 && fill.origin() == FillOrigin.ORDER;
+    }
 
-/** The coins of a spot sale that belong to no position. A plain sale in Lockstep has none: it opens a short. */
-private BigInteger unowned(ModelShard shard, @Nullable ModelOrder order, Input.Report fill) {
- final BigInteger sold = shard.instrument.units(whole(fill.lots()));
- if (order == null) { return isOfLostOrder(fill) ? BigInteger.ZERO : coins.soldFromWallet(shard, sold); }
- return order.isReduction ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
-}
+    /** The coins of a spot sale that belong to no position. A plain sale in Lockstep has none: it opens a short. */
+    private BigInteger unowned(ModelShard shard, @Nullable ModelOrder order, Input.Report fill) {
+        final BigInteger sold = shard.instrument.units(whole(fill.lots()));
+        if (order == null) {
+            return isOfLostOrder(fill) ? BigInteger.ZERO : coins.soldFromWallet(shard, sold);
+        }
+        return order.isReduction ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
+    }
 
-private void reviewOwner(ModelShard shard) {
- shard.isUnowned &= world.positionLots(shard).abs().compareTo(whole(ModelReductions.step(shard))) >= 0;
-}
+    private void reviewOwner(ModelShard shard) {
+        final long ofStrategies = world.strategies.values().stream()
+                .filter(each -> each.shard == shard)
+                .mapToLong(each -> each.heldLots)
+                .sum();
+        shard.isUnowned &= world.positionLots(shard)
+                        .subtract(whole(ofStrategies))
+                        .abs()
+                        .compareTo(whole(ModelReductions.step(shard)))
+                >= 0;
+    }
 
-/** After each input, no spot position exceeds its wallet, and no suspense account is short. */
-void writeOffMissingCoins() {
- for (ModelShard shard : world.shards.values()) {
-  if (shard.instrument.isSpot()) {
-   writeOff(shard, shard.suspense.min(BigInteger.ZERO));
-   writeOff(shard, coins.missing(shard));
-  }
- }
-}
+    /** After each input, no spot position exceeds its wallet, and no suspense account is short. */
+    void writeOffMissingCoins() {
+        for (ModelShard shard : world.shards.values()) {
+            if (shard.instrument.isSpot()) {
+                writeOff(shard, shard.suspense.min(BigInteger.ZERO));
+                writeOff(shard, coins.missing(shard));
+            }
+        }
+    }
 
-private void writeOff(ModelShard shard, BigInteger units) {
- if (units.signum() == 0) { return; }
- final Holding before = new Holding(world.position(shard), world.cost(shard));
- final long price = shard.instrument.twiceMiddle().shiftRight(1).longValueExact();
- exchange(shard, before, units.negate(), price, null);
- exchangeCapital(shard, units, price);
- if (world.ledger.post()) {
-  coins.divide(shard, before.units, true, true);
-  reviewOwner(shard);
- }
-}
+    private void writeOff(ModelShard shard, BigInteger units) {
+        if (units.signum() == 0) {
+            return;
+        }
+        final Holding before = new Holding(world.position(shard), world.cost(shard));
+        final long middle = shard.instrument.twiceMiddle().shiftRight(1).longValueExact();
+        final long price = middle > 0 ? middle : entryPrice(shard.instrument, before);
+        exchange(shard, before, units.negate(), price, null);
+        exchangeCapital(shard, units, price);
+        if (world.ledger.post()) {
+            coins.divide(shard, before.units, true, true);
+            reviewOwner(shard);
+        }
+    }
 
-private void exchangeCapital(ModelShard shard, BigInteger bought, long price) {
- deposit(shard, shard.instrument.quantityAsset(), bought);
- deposit(shard, shard.instrument.settleAsset(), shard.instrument.value(price, bought).negate());
-}
+    private static long entryPrice(ModelInstrument instrument, Holding held) {
+        final BigInteger scaledCost = held.cost.multiply(BigInteger.TEN.pow(-instrument.rules.priceExponent()));
+        return held.units.signum() == 0
+                ? 1
+                : Math.max(1, scaledCost.divide(held.units).abs().longValue());
+    }
 
-private void deposit(ModelShard shard, String asset, BigInteger amount) {
- world.ledger.move(new LedgerKey(LedgerKind.CAPITAL, shard.account.id, asset), new LedgerKey(LedgerKind.WALLET, shard.account.id, asset), amount);
-}
+    private void exchangeCapital(ModelShard shard, BigInteger bought, long price) {
+        deposit(shard, shard.instrument.quantityAsset(), bought);
+        deposit(
+                shard,
+                shard.instrument.settleAsset(),
+                shard.instrument.value(price, bought).negate());
+    }
+
+    private void deposit(ModelShard shard, String asset, BigInteger amount) {
+        world.ledger.move(
+                new LedgerKey(LedgerKind.CAPITAL, shard.account.id, asset),
+                new LedgerKey(LedgerKind.WALLET, shard.account.id, asset),
+                amount);
+    }
 
     /** A trade that operators entered: it has no fee. */
     boolean bookCorrection(ModelShard shard, long lots, long price) {
         final Holding before = new Holding(world.position(shard), world.cost(shard));
-        
+
         exchange(shard, before, shard.instrument.units(whole(lots)), price, null);
         if (!world.ledger.post()) {
             return false;
@@ -147,5 +196,4 @@ private void deposit(ModelShard shard, String asset, BigInteger amount) {
         final BigInteger value = instrument.value(price, closed.multiply(whole(before.units.signum())));
         return value.subtract(cost);
     }
-
 }

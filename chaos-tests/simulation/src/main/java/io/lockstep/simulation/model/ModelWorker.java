@@ -1,25 +1,23 @@
 package io.lockstep.simulation.model;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ExecutionKind;
-import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.RequestState;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The life of an order: its attempts one after the other, and what it does to the others of its list. */
 final class ModelWorker {
     private final ModelWorld world;
-    
 
     private final ModelRisk risk;
-    
+
     private final ModelRetries retries;
     final ModelReductions reductions;
 
@@ -51,13 +49,19 @@ final class ModelWorker {
     /** Its price has come; while its partner may still fill it waits for that to leave the book. */
     void trigger(ModelOrder order) {
         final ModelOrder partner = open(order.partner);
-        if (partner != null) { end(partner, RejectReason.LIST_ENDED); }
-order.triggered = true; checkAndStart(order); }
+        if (partner != null) {
+            end(partner, RejectReason.LIST_ENDED);
+        }
+        order.triggered = true;
+        checkAndStart(order);
+    }
 
     void checkAndStart(ModelOrder order) {
         order.waits = order.partner != null && order.partner.reserved() > 0;
-if (order.waits || retires(order)) { return; }
-final RejectReason reason = risk.checkStart(order);
+        if (order.waits || retires(order)) {
+            return;
+        }
+        final RejectReason reason = risk.checkStart(order);
         if (reason != RejectReason.NONE) {
             ended(order, OrderState.CANCELLED, reason);
         } else {
@@ -66,45 +70,57 @@ final RejectReason reason = risk.checkStart(order);
         }
     }
 
-
-
     /** Before an attempt: an order from before a loss of records ends, and a reduction is limited to its position. Returns whether it ended. */
-boolean retires(ModelOrder order) {
- if (order.id <= world.lostOrderIds) { end(order, RejectReason.NONE); }
- else if (order.isReduction) {
-  final long lots = Math.min(reductions.closable(order), reductions.free(order.shard, order.strategy, order.leg.side()) + order.reserved());
-  final long rounded = lots - lots % ModelReductions.step(order.shard);
-  if (lots < order.leaves() && rounded <= 0) { end(order, RejectReason.REDUCE_ONLY); }
-  else if (lots < order.leaves()) { order.quantity = order.filled() + rounded; }
- }
- return order.hasEnded();
-}
+    boolean retires(ModelOrder order) {
+        if (order.id <= world.lostOrderIds) {
+            end(order, RejectReason.NONE);
+        } else if (order.isReduction) {
+            final long lots = Math.min(reductions.closable(order), reductions.freeFor(order));
+            final long rounded = lots - lots % ModelReductions.step(order.shard);
+            if (lots < order.leaves() && rounded <= 0) {
+                end(order, RejectReason.REDUCE_ONLY);
+            } else if (lots < order.leaves()) {
+                order.quantity = order.filled() + rounded;
+            }
+        }
+        return order.hasEnded();
+    }
 
-/** A market order that closes is sent in parts, and cancels our orders that it would trade with. */
-private long prepare(ModelOrder order, long lots) {
- final ModelRisk.Wish wish = new ModelRisk.Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order);
- if (!reductions.closesAtMarket(wish)) { return lots; }
- final long part = reductions.part(wish).lots();
- world.open.values().stream().filter(other -> other.aim != ModelOrder.Aim.END && wish.hits(other)).forEach(other -> end(other, RejectReason.SELF_TRADE));
- return part;
-}
+    /** A market order that closes is sent in parts, and cancels our orders that it would trade with. */
+    private long prepare(ModelOrder order, long lots) {
+        final ModelRisk.Wish wish =
+                new ModelRisk.Wish(order.shard, order.strategy, order.leg, order.price, lots, order.reserved(), order);
+        if (!reductions.closesAtMarket(wish)) {
+            return lots;
+        }
+        final long part = reductions.part(wish).lots();
+        world.open.values().stream()
+                .filter(other -> other.aim != ModelOrder.Aim.END && wish.hits(other))
+                .forEach(other -> end(other, RejectReason.SELF_TRADE));
+        return part;
+    }
 
-/** Reductions may ask for no more than there is to close, the oldest first. An operator's closes of the shard are counted apart. */
-void trimReductions() {
- final Map<List<Object>, Long> claimed = new HashMap<>();
- for (ModelOrder order : List.copyOf(world.open.values())) {
-  if (order.isReduction && order.reserved() > 0 && order.aim != ModelOrder.Aim.END) {
-   final List<Object> position = List.of(order.shard, order.strategy, order.leg.side(), order.reducesAnyOwner());
-   final long free = reductions.closable(order) - claimed.getOrDefault(position, 0L);
-   final long kept = free - free % order.shard.instrument.rules.quantityStepLots();
-   if (order.wantedLeft() > Math.max(0, free) && kept <= 0) { end(order, RejectReason.REDUCE_ONLY); continue; }
-   else if (order.wantedLeft() > Math.max(0, free)) { resize(order, order.filled() + kept); }
-   claimed.merge(position, Math.max(0, order.wantedLeft()), Long::sum);
-  }
- }
-}
+    /** Reductions may ask for no more than there is to close, the oldest first. An operator's closes of the shard are counted apart. */
+    void trimReductions() {
+        final Map<List<Object>, Long> claimed = new HashMap<>();
+        for (ModelOrder order : List.copyOf(world.open.values())) {
+            if (order.isReduction && order.reserved() > 0 && order.aim != ModelOrder.Aim.END) {
+                final List<Object> position =
+                        List.of(order.shard, order.strategy, order.leg.side(), order.reducesAnyOwner());
+                final long free = reductions.closable(order) - claimed.getOrDefault(position, 0L);
+                final long kept = free - free % order.shard.instrument.rules.quantityStepLots();
+                if (order.wantedLeft() > Math.max(0, free) && kept <= 0) {
+                    end(order, RejectReason.REDUCE_ONLY);
+                    continue;
+                } else if (order.wantedLeft() > Math.max(0, free)) {
+                    resize(order, order.filled() + kept);
+                }
+                claimed.merge(position, Math.max(0, order.wantedLeft()), Long::sum);
+            }
+        }
+    }
 
-/** What it was to do later is due. */
+    /** What it was to do later is due. */
     void alarm(ModelOrder order) {
         if (order.pauses) {
             retries.resume(order);
@@ -143,7 +159,7 @@ void trimReductions() {
     }
 
     void place(ModelOrder order, long lots) {
-        order.started = true; 
+        order.started = true;
         order.beginAttempt(prepare(order, lots), world.nowNs);
         order.shard.account.requests++;
         world.count(RiskLimit.ORDERS_PER_WINDOW, order.shard, order.strategy);
@@ -209,11 +225,10 @@ void trimReductions() {
         } else if (order.cancel == RequestState.PENDING && event == ExecutionKind.CANCEL_REJECTED) {
             order.cancel = RequestState.REFUSED;
         }
-        
+
         if (event != ExecutionKind.CANCEL_REJECTED) {
             goOn(order);
         }
-        
     }
 
     /** Something of it has changed: what comes next. */
@@ -222,7 +237,7 @@ void trimReductions() {
             order.state = order.leaves() <= 0 ? OrderState.FILLED : order.state;
             return;
         }
-        
+
         retries.interrupt(order);
         if (order.isLive()) {
             order.takeBackExcess();
@@ -244,8 +259,8 @@ void trimReductions() {
         } else if (order.leg.algorithm() == Algorithm.TWAP
                 && (wasToChange || order.attemptState != OrderState.REJECTED)) {
             awaitSlice(order);
-        
-        } else if (!wasToChange && retries.applyTo(order) ) {
+
+        } else if (!wasToChange && retries.applyTo(order)) {
             retries.pause(order);
         } else {
             nextOrEnd(order, wasToChange);
@@ -264,7 +279,7 @@ void trimReductions() {
         final boolean isRetry = !isChanged
                 && (order.attemptState == OrderState.EXPIRED || order.attemptState == OrderState.NOT_SENT)
                 && order.retriesLeft > 0;
-        
+
         if (!isChanged && !isRetry && order.attemptState != OrderState.FILLED) {
             ended(order, order.attemptState, ModelRetries.cause(order));
             return;
@@ -273,8 +288,7 @@ void trimReductions() {
         if (retires(order)) {
             return;
         }
-        final RejectReason reason =
-                 risk.checkAttempt(order, order.nextPart());
+        final RejectReason reason = risk.checkAttempt(order, order.nextPart());
         if (reason == RejectReason.NONE) {
             place(order, order.nextPart());
         } else {
@@ -294,7 +308,7 @@ void trimReductions() {
     }
 
     private void tellList(ModelOrder order) {
-        
+
         final ModelOrder partner = open(order.partner);
         if (partner != null && partner.waits) {
             checkAndStart(partner);
@@ -320,7 +334,7 @@ void trimReductions() {
 
     /** More of it was filled: what that means for the others of its list. */
     void tellListOfFill(ModelOrder order, long lots) {
-        
+
         final ModelOrder partner = open(order.partner);
         if (partner == null) {
             return;
