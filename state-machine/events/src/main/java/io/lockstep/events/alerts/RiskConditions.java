@@ -40,6 +40,7 @@ final class RiskConditions {
     private final Names names;
     private final ScopeLabels labels;
     private final LimitUse use;
+    private final BackstopAlerts backstops;
     private final int lossLimitPercent;
 
     RiskConditions(EventContext context, int lossLimitPercent) {
@@ -48,6 +49,7 @@ final class RiskConditions {
         names = context.names();
         labels = new ScopeLabels(context);
         use = new LimitUse(state);
+        backstops = new BackstopAlerts(context);
     }
 
     void addTo(List<Alert> alerts, AlertTracker tracker) {
@@ -70,6 +72,9 @@ final class RiskConditions {
         for (final OwnedPosition position : new Protection(state).positions()) {
             if (position.state().isUnprotected() || position.backstop().state() == BackstopState.FAILING) {
                 alerts.add(unprotected(position));
+            } else if (position.backstop().state() == BackstopState.MISSING
+                    || position.backstop().state() == BackstopState.PARTIAL) {
+                alerts.add(backstops.incomplete(position));
             }
         }
         final Slots<PendingChange> changes = state.changes().pending();
@@ -117,7 +122,8 @@ final class RiskConditions {
                 .flatMap(shard -> Stream.of(protection.positions(shard)))
                 .filter(each -> scope.kind() != Scope.STRATEGY
                         || each.strategyId() == scope.id()
-                        || each.strategyId() == SyntheticOrder.NO_STRATEGY)
+                        || (each.strategyId() == SyntheticOrder.NO_STRATEGY
+                                && !state.levels().has(Behaviour.OWNED_POSITIONS)))
                 .toList();
         final String end = open.size() > MAX_LISTED ? "; and " + (open.size() - MAX_LISTED) + " more." : ".";
         return open.isEmpty()
