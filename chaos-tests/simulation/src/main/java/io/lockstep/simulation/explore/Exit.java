@@ -12,7 +12,7 @@ final class Exit {
 
     final boolean isStop;
     final List<Long> orderIds = new ArrayList<>();
-    boolean hasTarget;
+    boolean hasTarget;boolean isStrategyClose;
     long minLots;
     long maxLots;
     /** The quantity beyond the position: an entry, or on spot the wallet's unowned coins. */

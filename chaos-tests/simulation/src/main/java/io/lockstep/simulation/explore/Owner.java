@@ -57,8 +57,9 @@ final class Owner {
             exit.dueLots = Math.min(exit.dueLots, held(exit.direction));
             if (!isSpot && signedLots * exit.direction > 0) {
                 final long absorbed = Math.clamp(held(exit.direction) - exit.maxLots, 0, exit.excessLots);
-                exit.excessLots -= absorbed;
-                exit.grow(absorbed);
+                if (exit.isTriggered) { exit.maxLots += absorbed; // its entry may have been sent already
+ exit.isExcessOptional = true; } else { exit.excessLots -= absorbed;
+                exit.grow(absorbed); }
             }
         }
     }
@@ -68,31 +69,27 @@ final class Owner {
         exits.removeIf(exit -> exit.direction == direction && (exit.excessLots == 0 || !(isSpot || exit.isTriggered)));
         for (Exit exit : exits) {
             if (exit.direction == direction) {
-                exit.minLots = isSpot ? exit.excessLots : 0;
-                exit.maxLots = isSpot ? exit.excessLots : exit.maxLots;
+                exit.minLots = 0; exit.maxLots = isSpot ? 0 : exit.maxLots;
             }
         }
     }
 
     /** Deducts a fill from the exits that may have caused it, first from that of its order. Returns what none of them explains. */
     long deduct(VenueOrder order, long filledLots) {
-        long rest = deduct(order, filledLots, exit -> exit.orderIds.contains(order.id) && !protectsCoins(exit));
+        long rest = deduct(order, filledLots, exit -> exit.orderIds.contains(order.id) );
+
         rest = deduct(
-                order, rest, exit -> exit.isStop == (order.type != VenueOrder.Type.MARKET) && !protectsCoins(exit));
-        rest = deduct(order, rest, exit -> !protectsCoins(exit));
+                order, rest, exit -> exit.isStop == (order.type != VenueOrder.Type.MARKET) );
         return deduct(order, rest, _ -> true);
     }
 
-    private boolean protectsCoins(Exit exit) {
-        return isSpot && exit.excessLots > 0;
-    }
 
     private long deduct(VenueOrder order, long filledLots, Predicate<Exit> filter) {
         long rest = filledLots;
         for (Exit exit : exits) {
             if (exit.mayFill() && exit.direction == -order.sign && filter.test(exit)) {
                 rest = exit.deduct(rest);
-                exit.excessLots = isSpot ? Math.min(exit.excessLots, exit.maxLots) : exit.excessLots;
+                
             }
         }
         return rest;
@@ -104,17 +101,21 @@ final class Owner {
         for (Exit exit : exits) {
             final long taken = exit.isTriggered ? Math.min(rest, exit.excessLots) : 0;
             exit.excessLots -= taken;
-            exit.deduct(isSpot ? taken : 0);
+            
             rest -= taken;
         }
         return rest;
     }
 
-    void onPrice(long priceTicks) {
+    /** A strategy's own close need not be repeated after a halt, or after another order has reduced its position. */
+void waiveStrategyCloses() { exits.stream().filter(exit -> exit.isStrategyClose).forEach(exit -> exit.dueLots = 0); }
+
+/** @param mayRejectEntry whether a kill file or the check for self-trades may reject the entry part of a stop */
+void onPrice(long priceTicks, boolean mayRejectEntry) {
         for (Exit exit : exits) {
             if (!exit.isTriggered
                     && (exit.direction > 0 ? priceTicks <= Prices.STOP : priceTicks >= Prices.SHORT_STOP)) {
-                exit.isTriggered = true;
+                exit.isTriggered = true;exit.isExcessOptional |= mayRejectEntry && !isSpot;
                 exit.dueLots = Math.min(exit.minLots, held(exit.direction));
             }
         }

@@ -134,8 +134,8 @@ final class Positions {
         }
         stop.excessLots = lots - stop.maxLots;
         if (setup.isSpot()) {
-            stop.grow(stop.excessLots);
-            stop.excessLots = Math.min(stop.excessLots, unownedLots());
+            
+            stop.excessLots = Math.min(stop.excessLots, unownedLots()); stop.grow(lots - stop.excessLots - stop.maxLots);
         }
         link(owner, stop, orderId);
         owner.exits.add(stop);
@@ -176,20 +176,17 @@ final class Positions {
             if (entry != null && entry.mayLeaveStopEntry && !entry.hasProtectedFills && entry.filledLots > 0) {
                 entry.stop.excessLots = entry.filledLots;
                 entry.stop.isExcessOptional = isPortfolioAgainstEntries();
-                operator.exits.add(entry.stop);
+                link(operator, entry.stop, entry.orderId + 1);operator.exits.add(entry.stop);
             }
             plainOrders.remove(status.orderId());
         }
     }
 
-    /** Rule 7: stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
-    void onHalt() {
-        if (setup.isSpot()) {
-            return;
-        }
+    /** Rule 7: in a halt, stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
+    void onRestriction(Restriction restriction) {strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
+ if (setup.isSpot() || restriction == Restriction.KILL_FILE) { return; }
         operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered && enteringLots(operator) == 0);
         for (Exit exit : operator.exits) {
-            exit.isExcessOptional = true;
             if (!exit.isTriggered) {
                 exit.grow(exit.excessLots);
                 exit.excessLots = 0;
@@ -208,16 +205,16 @@ final class Positions {
         entries.removeIf(entry -> entry.orderId == 0);
     }
 
-    /** @param reportedStrategyLots the strategy's position as listed after the fill; used only where the manual permits several results */
-    void onFill(VenueOrder order, long lots, long reportedStrategyLots) {
+    /** @param listed the positions after the fill; used only where the manual permits several results */
+    void onFill(VenueOrder order, long lots, List<OwnedPosition> listed) {
         final long netBefore = netLots();
         final Entry entry = order.id == VenueOrder.OUTSIDE ? null : entry(order.id);
         if (entry != null) {
             fillEntry(entry, lots);
         } else if (order.id == VenueOrder.OUTSIDE || isShardClose(order) || plainOrders.containsKey(order.id)) {
-            fillShared(order, lots, reportedStrategyLots);
+            fillShared(order, lots, Rules.listedLots(listed, true));
         } else {
-            fillExit(order, lots);
+            fillExit(order, lots, Rules.listedLots(listed, false));
         }
         walletLots += order.sign * lots;
         if (setup.isSpot() && unownedLots() == 0 && operator.lots() <= 0) {
@@ -278,7 +275,7 @@ final class Positions {
         if (hasExit(Exit::mayFill)) {
             fromStrategy = Math.clamp(order.sign * (reportedStrategyLots - strategy.lots()), fromStrategy, max);
         }
-        strategy.trade(order.sign * fromStrategy);
+        strategy.trade(order.sign * fromStrategy);if (fromStrategy > 0) { strategy.waiveStrategyCloses(); }
         operator.trade(order.sign * (lots - fromStrategy));
         if (netLots() == 0 && !plainOrders.containsKey(order.id)) {
             operator.trade(-operator.lots());
@@ -286,24 +283,17 @@ final class Positions {
         }
     }
 
-    /** Rules 4 and 5. */
-    private void fillExit(VenueOrder order, long lots) {
-        final Owner owner = orderOwners.getOrDefault(order.id, operator);
-        final long closed = Math.min(lots, owner.held(-order.sign));
-        final long beyond = lots - closed + owner.deduct(order, closed);
-        if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0) {
-            if (order.isOvertaken) {
-                throw Verdict.exemption(
-                        "an outside trade overtook an exit that filled before the venue answered again");
-            }
-            throw Verdict.violation(
-                    closed < lots
-                            ? "rule 4: an exit closed more than its owner held"
-                            : "rule 6: a position was closed by an exit that had ended or was not due");
-        }
-        if (setup.isSpot()) {
-            Verdict.require(unownedLots() >= lots - closed, "rule 2: a stop for unowned coins sold a position's coins");
-        }
-        owner.trade(order.sign * (setup.isSpot() ? closed : lots));
-    }
+    /** Rules 4 and 5. If stops for a position and for unowned coins are both due, either may be filled first. */
+private void fillExit(VenueOrder order, long lots, long reportedOperatorLots) {
+ final Owner owner = orderOwners.getOrDefault(order.id, operator);
+ final long closable = Math.min(lots, owner.held(-order.sign));
+ final boolean sellsWallet = setup.isSpot() && order.sign < 0 && owner.has(exit -> exit.isTriggered && exit.excessLots > 0);
+ final long closed = sellsWallet ? Math.clamp(owner.lots() - reportedOperatorLots, 0, closable) : closable;
+ final long beyond = lots - closed + owner.deduct(order, closed);
+ if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0 || (sellsWallet && beyond > unownedLots())) {
+  if (order.isOvertaken) { throw Verdict.exemption("an outside trade overtook an exit that filled before the venue answered again"); }
+  throw Verdict.violation(closed < lots ? "rule 4: an exit closed more than its owner held" : "rule 6: a position was closed by an exit that had ended or was not due");
+ }
+ owner.trade(order.sign * (setup.isSpot() ? lots - beyond : lots));
+}
 }

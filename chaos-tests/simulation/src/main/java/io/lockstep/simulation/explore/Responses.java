@@ -29,7 +29,9 @@ final class Responses implements OutputSink {
 
     record OrderStatus(long orderId, boolean isOfStrategy, int sign, boolean isEnded) implements Output {}
 
-    final Queue<Output> outputs = new ArrayDeque<>();
+    private static final int MAX_OUTPUTS = 100;
+
+final Queue<Output> outputs = new ArrayDeque<>();
     final List<OwnedPosition> positions = new ArrayList<>();
     boolean isRejected;
     long changeId;
@@ -48,7 +50,8 @@ final class Responses implements OutputSink {
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        switch (header.wrap(buffer, offset).templateId()) {
+        if (outputs.size() > MAX_OUTPUTS) { throw new IllegalStateException("the engine does not finish an input"); }
+switch (header.wrap(buffer, offset).templateId()) {
             case InputRejectedDecoder.TEMPLATE_ID -> {
                 isRejected = true;
                 changeId = new InputRejectedDecoder()

@@ -17,7 +17,8 @@ final class Rules {
     }
 
     void checkSent(VenueOrder order, Restriction restriction) {
-        if (!positions.isExit(order)) {
+        final boolean mayEnter = !setup.isSpot() && positions.hasExit(exit -> exit.isTriggered && exit.excessLots > 0 && exit.orderIds.contains(order.id));
+if (mayEnter || !positions.isExit(order)) {
             Verdict.require(restriction != Restriction.KILL, "rule 7: an entry was sent during a kill");
             return;
         }
@@ -32,7 +33,7 @@ final class Rules {
                 setup.isSpot()
                         || order.isReduceOnly
                         || mayBeOffset
-                        || positions.hasExit(exit -> exit.isTriggered && exit.excessLots > 0),
+                        ,
                 "rule 4: an exit is not reduce-only");
     }
 

@@ -47,7 +47,7 @@ final class ScriptedStrategies {
             instrument.targetPosition(instrument.position() + (double) entryLots);
             instrument.stopLoss((double) (entryLots > 0 ? Prices.STOP : Prices.SHORT_STOP));
         } else if (isCloseRequested) {
-            instrument.targetPosition(instrument.position() - Math.signum(instrument.position()));
+            instrument.close(1 / Math.abs(instrument.position()));
         }
         clear();
     }

@@ -227,7 +227,7 @@ final class TinyCell implements MessageWriter, EngineQueries.EngineReader {
         send(GATEWAY, renewal);
     }
 
-    /** Causes an automatic halt of the account. */
+    /** Causes an automatic halt of the shard. */
     void closeGate() {
         send(GATEWAY, begin(new GateClosedEncoder()).epoch(EPOCH));
     }

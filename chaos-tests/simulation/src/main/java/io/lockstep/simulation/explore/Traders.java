@@ -120,7 +120,7 @@ final class Traders {
 
     private boolean closeByStrategy() {
         cell.strategy.closeOneLot();
-        positions.strategy.exits.add(Exit.close(Long.signum(positions.strategy.lots()), 1));
+        positions.strategy.exits.add(Exit.close(Long.signum(positions.strategy.lots()), 1));positions.strategy.exits.getLast().isStrategyClose = true;
         return cell.quote(Prices.START);
     }
 }

@@ -108,7 +108,7 @@ final class Trial implements TinyVenue.Reports {
 
     private void restrict(Restriction next) {
         restriction = next;
-        positions.onHalt();
+        positions.onRestriction(next);
         if (next == Restriction.HALT) {
             cell.closeGate();
         } else if (next == Restriction.KILL) {
@@ -123,9 +123,9 @@ final class Trial implements TinyVenue.Reports {
         if (restriction == Restriction.KILL_FILE) {
             cell.renewLease(false);
         } else {
-            final String account = restriction == Restriction.HALT ? "0" : null;
+            final String shard = restriction == Restriction.HALT ? "0" : null;
             Verdict.require(
-                    cell.command(new SetTradingState(TradingState.ACTIVE, null, account, null)),
+                    cell.command(new SetTradingState(TradingState.ACTIVE, shard, null, null)),
                     "rule 7: unkill was rejected");
         }
         restriction = Restriction.NONE;
@@ -157,8 +157,8 @@ final class Trial implements TinyVenue.Reports {
     }
 
     private void triggerStops() {
-        positions.operator.onPrice(venue.priceTicks());
-        positions.strategy.onPrice(venue.priceTicks());
+        positions.operator.onPrice(venue.priceTicks(), positions.enteringLots(positions.operator) > 0 || restriction == Restriction.KILL_FILE);
+        positions.strategy.onPrice(venue.priceTicks(), false);
     }
 
     /** Unless the venue delays its responses, lets at least a second pass, and waits until every promise is fulfilled. */
@@ -228,7 +228,7 @@ final class Trial implements TinyVenue.Reports {
     public void onFill(VenueOrder order, long lots, long priceTicks) {
         cell.reportFill(order, lots, priceTicks);
         final List<OwnedPosition> listed = cell.positions();
-        positions.onFill(order, lots, Rules.listedLots(listed, true));
+        positions.onFill(order, lots, listed);
         rules.checkOwners(listed);
         if (priceTicks == venue.priceTicks()) {
             triggerStops();

@@ -83,8 +83,7 @@ public final class ModelDomain {
             final boolean isOfLostAttempt = named != null && named.shard == shard && named.leg.side() == side;
             return !isOfLostAttempt
                     && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);
-        } else if (order.isReduction && isReversedByFee(shard, fill)) {
-            return false;
+        
         } else if (order.isReduction && fill.lots() > world.closable(shard, order.strategy, side)) {
             return shard.instrument.isSpot() && side == Side.SELL;
         } else if (order.strategy == ModelWorld.OPERATORS) {
@@ -95,12 +94,6 @@ public final class ModelDomain {
                 && (shard.suspense.signum() == 0 || !shard.isLate(fill));
     }
 
-    private boolean isReversedByFee(ModelShard shard, Input.Report fill) {
-        final BigInteger rest = world.position(shard).abs().subtract(shard.instrument.units(whole(fill.lots())));
-        return shard.instrument.isSpot()
-                && fill.feeAsset().equals(shard.instrument.quantityAsset())
-                && whole(fill.fee()).abs().compareTo(rest) > 0;
-    }
 
     private static boolean isConditional(ListKind kind, Input.Leg leg) {
         return kind == ListKind.OCO || ModelOrder.waitsForPrice(leg.type());

@@ -153,8 +153,7 @@ final class ModelTrades {
             return false;
         }
         reviewOwner(shard);
-        world.ledger.lastPosted().forEach(world.differences::corrected);
-        coins.divide(shard, before.units, true, true);
+        world.ledger.lastPosted().forEach(world.differences::corrected); coins.divide(shard, before.units, true, false);
         return true;
     }
 
