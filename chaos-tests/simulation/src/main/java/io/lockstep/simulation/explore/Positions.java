@@ -1,5 +1,6 @@
 package io.lockstep.simulation.explore;
 
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -85,7 +85,7 @@ public final class ModelDomain {
                     && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);
         
         } else if (order.isReduction && fill.lots() > world.closable(shard, order.strategy, side)) {
-            return shard.instrument.isSpot() && side == Side.SELL;
+            return shard.instrument.isSpot();
         } else if (order.strategy == ModelWorld.OPERATORS) {
             return true;
         }

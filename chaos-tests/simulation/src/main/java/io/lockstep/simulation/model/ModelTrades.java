@@ -58,7 +58,7 @@ final class ModelTrades {
             return false;
         }
         if (order == null || order.strategy == ModelWorld.OPERATORS) {
-            final boolean onlyReduces = order != null && order.isReduction;
+            final boolean onlyReduces = order != null && order.leg.reduceOnly();
             coins.divide(
                     shard,
                     before.units,
@@ -82,7 +82,7 @@ final class ModelTrades {
         if (order == null) {
             return isOfLostOrder(fill) ? BigInteger.ZERO : coins.soldFromWallet(shard, sold);
         }
-        return order.isReduction ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
+        return order.leg.reduceOnly() ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
     }
 
     private void reviewOwner(ModelShard shard) {
