@@ -33,10 +33,10 @@ final class HoldingTest {
     void shouldBeWhatTheLedgerSays() {
         world.run("world");
         expect("strategy 1 any 0", 0, 0, 0, 0);
-        expect("fill 0/EA-0 10@100 trade=1 BUY fee=2", 10, 100, -2, -10); // the bid is 99
-        expect("fill 0/EA-0 10@110 trade=2 BUY", 20, 105, -2, -120);
+        expect("fill 9/EA-1 10@100 owner=1 trade=1 BUY fee=2", 10, 100, -2, -10); // the bid is 99
+        expect("fill 9/EA-1 10@110 owner=1 trade=2 BUY", 20, 105, -2, -120);
         expect("quote 0 50@120 50@121", 20, 105, -2, 300);
-        expect("fill 0/EA-0 5@120 trade=3 SELL fee=1", 15, 105, 72, 225);
-        expect("fill 0/EA-0 25@120 trade=4 SELL", -10, 120, 297, -10); // the ask is 121
+        expect("fill 9/EA-1 5@120 owner=1 trade=3 SELL fee=1", 15, 105, 72, 225);
+        expect("fill 9/EA-1 25@120 owner=1 trade=4 SELL", -10, 120, 297, -10); // the ask is 121
     }
 }

@@ -64,7 +64,7 @@ final class PairRandomTest {
     }
 
     private long lots(int leg) {
-        return state().shards().get(leg).position().lots();
+        return state().shards().get(leg).owners().get(1).view().lots();
     }
 
     private String legs(int round) {

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.protection.LostStops;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -52,13 +53,15 @@ final class Reassignment {
                             ? heldUnits
                             : -side.sign() * lots * shard.instrument().unitsPerLot(),
                     stopTicks == 0);
+        } else {
+            shard.lostStops().forget(toId);
         }
         if (stopTicks > 0) {
             setStop(shard, toId, stopTicks);
         }
         if (lots == 0) {
             shard.owners().unowned().clear();
-            shard.lostStops().forget(toId);
+            
         }
         return RejectReason.NONE;
     }
@@ -81,13 +84,28 @@ final class Reassignment {
         final long ticks = own == null
                 ? Protection.nearestStopTicks(state.orders(), shard, fromId)
                 : own.terms().triggerTicks();
+        final boolean hadStop = shard.lostStops().signedTicks(fromId) != 0 || hasStop(shard, fromId);
         move(shard, fromId, toId, units);
+        if (ticks == 0 && hadStop) {
+            shard.lostStops().put(toId, -side.sign() * LostStops.UNKNOWN_TICKS);
+        }
         if (keepsStop) {
             exits.stop(shard, toId, side, lots, ticks);
         }
         if (own != null) {
             desk.cancel(own);
         }
+    }
+
+    /** Includes a trailing stop that has no price yet, and a stop that has triggered. */
+    private static boolean hasStop(Shard shard, int ownerId) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.ownerId() == ownerId && Protection.isStop(order)) {
+                return true;
+            }
+        }
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        return leg != null && leg.reliesOnStop();
     }
 
     /** The stop for exactly this part, if the other stops cover the rest. */
