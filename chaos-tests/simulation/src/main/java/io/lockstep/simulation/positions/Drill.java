@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.commands.SetLimit;
 import java.io.IOException;
 import io.lockstep.simulation.world.Node;
 import io.lockstep.commands.HaltTrading;
@@ -18,7 +19,7 @@ import io.lockstep.simulation.world.TradedWorld;
 import java.util.function.BooleanSupplier;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
-/** Ends a world whose faults are healed: prices cross the stops, and the operator closes the rest. Limits and automatic halts stay. */
+/** Ends a world whose faults are healed: prices cross the stops, and a loss limit or the operator closes the rest. Limits and automatic halts stay. */
 public final class Drill {
     private static final int CLOSE_SECONDS = 30;
     private static final int EXIT_SECONDS = 90;
@@ -48,7 +49,7 @@ public final class Drill {
             observer.onViolation(Checker.SETTLED, world.condition());
             return;
         }
-        settleStops();
+        if (random.nextInt(3) == 0) { console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=1"); console.send(SetLimit.class, "limit=DRAWDOWN_UNITS value=0.05"); world.pass(VirtualTime.SECOND); } settleStops();
         for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
             if (world.market().instrument(shardId) == shardId) {
                 users.gap(shardId, random.nextInt(TradedWorld.isSpot(shardId) ? 4 : 2) == 0 ? CRASH_PPM : -CRASH_PPM);

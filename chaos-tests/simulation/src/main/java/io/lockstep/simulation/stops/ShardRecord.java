@@ -57,7 +57,7 @@ final int id;
     Holding defaultHolding() {
         final Holding operator = holding(Holding.OPERATOR);
         final List<Holding> holders = holdings.stream().filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0).toList();
-        return holders.size() == 1 && operator.orders.stream().allMatch(each -> (each.isExit() && (each.entryLots == 0 || each.liveLots == 0)) || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
+        return holders.size() == 1 && operator.orders.stream().allMatch(each -> each.side == holders.getFirst().exitSide() || (each.isExit() && (each.entryLots == 0 || each.liveLots == 0)) || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
     }
 
     /** One sample can consist of several reports. */
