@@ -173,7 +173,9 @@ final class Positions {
         }
         if (status.isEnded()) {
             final Entry entry = entry(status.orderId());
-            entries.remove(entry);
+            if (entry != null && entry.openLots > 0 && owner == strategy && setup.hasPortfolio()) {
+entry.orderId = 0; // a target is retried under a new id
+} else { entries.remove(entry); }
             if (entry != null && entry.mayLeaveStopEntry && !entry.hasProtectedFills && entry.filledLots > 0) {
                 entry.stop.excessLots = entry.filledLots;
                 entry.stop.isExcessOptional = isPortfolioAgainstEntries();
@@ -184,7 +186,7 @@ final class Positions {
     }
 
     /** Rule 7: in a halt, stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
-    void onRestriction(Restriction restriction) {strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
+    void onRestriction(Restriction restriction) {isShardCloseDue &= restriction != Restriction.KILL_FILE;strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
  if (setup.isSpot() || restriction == Restriction.KILL_FILE) { return; }
         operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered && enteringLots(operator) == 0);
         for (Exit exit : operator.exits) {

@@ -71,7 +71,7 @@ if (mayEnter || !positions.isExit(order)) {
                     : "rules 6 to 8: the price reached an exit, but the position stayed open";
         } else if (!restriction.suspendsExits() && positions.hasExit(this::isExcessDue)) {
             return "rule 5: a stop did not sell its quantity beyond the position";
-        } else if (restriction != Restriction.KILL_FILE && positions.isShardCloseDue()) {
+        } else if (positions.isShardCloseDue()) {
             return "rule 2: close --shard left a position";
         } else if (restriction != Restriction.NONE
                 && venue.restingLots(VenueOrder.Type.LIMIT, 1) > positions.strategy.held(-1)) {
@@ -96,11 +96,11 @@ if (mayEnter || !positions.isExit(order)) {
 
     private @Nullable String outstandingBackstop(int direction) {
         final long lots = venue.restingLots(VenueOrder.Type.BACKSTOP, -direction);
-        final long walletLots = Math.min(positions.unownedLots(), positions.operator.sum(exit -> exit.excessLots));
+        
         if (lots < positions.sum(owner -> owner.covered(direction, exit -> exit.minLots) - owner.held(-direction))) {
             return "rule 9: a stop has no backstop";
         }
-        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots)) + walletLots
+        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots)) 
                 ? "rule 4: a backstop exceeds its stop or position"
                 : null;
     }
