@@ -517,7 +517,7 @@
     <sbe:message name="OwnerRow" id="132" sinceVersion="4" description="An owner's state on a shard, from behaviour level 9. A portfolio's position is in its state blocks.">
         <field name="shardId" id="1" type="ShardId"/>
         <field name="ownerId" id="2" type="StrategyId"/>
-        <group name="values" id="3" description="Position, cost, realised PnL, fees, funding, and the time of a backstop's outside cancellation.">
+        <group name="values" id="3" description="Position, cost, realised PnL, fees, funding, and the times of a backstop's outside cancellation and of its placement.">
             <field name="value" id="4" type="int64"/>
         </group>
     </sbe:message>

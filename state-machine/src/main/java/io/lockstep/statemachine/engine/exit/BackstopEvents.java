@@ -93,6 +93,11 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         return nearest;
     }
 
+    @Override
+    public void onPlaced(SyntheticOrder backstop) {
+        backstop.shard().owners().get(backstop.ownerId()).setBackstopPlacedNs(parts.state().clock().nowNs());
+    }
+
     /** The lost part of a log may have cancelled an older backstop. */
     @Override
     public void onCancelledOutside(SyntheticOrder backstop) {

@@ -94,21 +94,23 @@ final class OrderAdmission implements ExitPolicy.Admission {
         final OrderTerms terms = proposal.terms();
         final int senderId = proposal.strategyId();
         final OrderRole role = terms.purpose().role();
-        if (role == OrderRole.ENTRY && (Roles.mustReduce(shard, senderId, terms) || isPortfolioClose(proposal))) {
+        if (role == OrderRole.ENTRY && (Roles.mustReduce(shard, senderId, terms) || (shard.owners().find(senderId) != null && isMarketClose(proposal)))) {
             return !shard.positionSide().permits(terms.side().sign()) && !terms.isReduceOnly()
                     ? RejectReason.POSITION_SIDE
                     : RejectReason.REDUCE_ONLY;
         } else if (!shard.orders().followPosition() && shard.owners().end() == 0) {
             return RejectReason.NONE;
+        } else if (senderId != Owner.OPERATOR && isMarketClose(proposal) && Claims.isShardClosing(shard)) {
+            return RejectReason.REDUCE_ONLY;
         } else if (terms.type() == OrderType.LIMIT && !role.isExit() && Room.isAwaited(shard, terms.side(), 0)) {
             return RejectReason.REDUCING;
         }
         return !role.reduces() && sharesBackstop(proposal) ? RejectReason.SHARED_BACKSTOP : RejectReason.NONE;
     }
 
-    private static boolean isPortfolioClose(Proposal proposal) {
+    private static boolean isMarketClose(Proposal proposal) {
         return proposal.terms().type() == OrderType.MARKET
-                && proposal.shard().owners().find(proposal.strategyId()) != null
+                
                 && proposal.quantityLots() <= Holdings.lots(proposal.shard(), proposal.strategyId(), proposal.side());
     }
 

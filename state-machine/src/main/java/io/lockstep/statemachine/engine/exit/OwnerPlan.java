@@ -90,6 +90,7 @@ final class OwnerPlan extends BackstopPlan {
             final long lots = isPermitted ? Math.min(unclaimedLots(shard, owner.id()), freeLots) : 0;
             followStops(shard, cover, owner.leg(), Holdings.toStep(shard, Math.min(lots, maxLots(shard.instrument()))));
             cover.lots = Holdings.toStep(shard, cover.lots);
+            cover.placedNs = owner.backstopPlacedNs();
             cover.isPaused = owner.isBackstopPaused(clock.nowNs());
             freeLots -= cover.lots;
             owners += cover.lots > 0 ? 1 : 0;

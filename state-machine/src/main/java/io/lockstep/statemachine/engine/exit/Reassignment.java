@@ -53,8 +53,8 @@ final class Reassignment {
                             ? heldUnits
                             : -side.sign() * lots * shard.instrument().unitsPerLot(),
                     stopTicks == 0);
-        } else {
-            shard.lostStops().forget(toId);
+        } else if (fromId == toId && Math.abs(shard.lostStops().signedTicks(toId)) == LostStops.UNKNOWN_TICKS) {
+            shard.lostStops().forget(toId); // the operator confirms that it needs no stop
         }
         if (stopTicks > 0) {
             setStop(shard, toId, stopTicks);

@@ -69,6 +69,7 @@ public final class BackstopOrders {
         backstop.attempt.begin(Attempt.BACKSTOP, triggerTicks, lots);
         orders.moveToBackstops(backstop);
         shard.backstops().placedNs = clock.nowNs();
+        desk.policy().backstops().onPlaced(backstop);
         return backstop;
     }
 

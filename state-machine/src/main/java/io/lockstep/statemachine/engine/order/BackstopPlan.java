@@ -24,6 +24,9 @@ public abstract class BackstopPlan {
 
         /** Whether no backstop is placed for now. */
         public boolean isPaused;
+
+        /** The placement from which the pause before a replacement counts. */
+        public long placedNs;
     }
 
     protected final RiskScopes scopes;
@@ -58,6 +61,7 @@ public abstract class BackstopPlan {
             final Cover cover = covers.get(coverCount++);
             cover.ownerId = ownerId;
             cover.distancePpm = distancePpm;
+            cover.placedNs = shard.backstops().placedNs;
         }
     }
 

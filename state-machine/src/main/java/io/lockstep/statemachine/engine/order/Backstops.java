@@ -72,7 +72,7 @@ public final class Backstops {
         }
         final boolean isPaused = state.failures > 0 && ageNs < SECOND_NS << (state.failures - 1);
         for (int i = 0; i < plan.coverCount() && !isPaused && !plan.isClosing(); i++) {
-            maintain(shard, plan, plan.cover(i), ageNs);
+            maintain(shard, plan, plan.cover(i), clock.nowNs() - plan.cover(i).placedNs);
         }
         if (state.timerId == Timers.NONE && plan.needsTimer(shard)) {
             state.timerId = timers.schedule(clock.nowNs() + SECOND_NS, TimerKind.BACKSTOP_REVIEW, shard.shardId());

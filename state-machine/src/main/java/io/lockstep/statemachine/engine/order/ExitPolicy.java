@@ -153,6 +153,8 @@ public record ExitPolicy(
 
         void onFill(SyntheticOrder backstop, long lots);
 
+        default void onPlaced(SyntheticOrder backstop) {}
+
         default void onCancelledOutside(SyntheticOrder backstop) {}
 
         /** A portfolio has an exit whose order cannot be placed during a kill. */

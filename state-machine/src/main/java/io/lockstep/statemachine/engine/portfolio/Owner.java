@@ -18,10 +18,11 @@ public final class Owner {
     private static final int FEES = OwnPosition.FIELDS;
     private static final int FUNDING = FEES + 1;
     private static final int BACKSTOP_CANCELLED_NS = FEES + 2;
+    private static final int BACKSTOP_PLACED_NS = FEES + 3;
 
     private final int id;
     private final Shard shard;
-    private final long[] state = new long[BACKSTOP_CANCELLED_NS + 1];
+    private final long[] state = new long[BACKSTOP_PLACED_NS + 1];
     private final OwnPosition own;
     private final Position view;
 
@@ -104,6 +105,14 @@ public final class Owner {
 
     public void setBackstopCancelledNs(long timeNs) {
         state[BACKSTOP_CANCELLED_NS] = timeNs;
+    }
+
+    public long backstopPlacedNs() {
+        return state[BACKSTOP_PLACED_NS];
+    }
+
+    public void setBackstopPlacedNs(long timeNs) {
+        state[BACKSTOP_PLACED_NS] = timeNs;
     }
 
     public boolean isBackstopPaused(long nowNs) {
