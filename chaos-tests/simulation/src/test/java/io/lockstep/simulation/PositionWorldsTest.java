@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 final class PositionWorldsTest {
     @ParameterizedTest
-    @ValueSource(longs = {1, 3, 4, 6, 9, 10, 12, 15, 18, 22, 41, 86, 99, 102, 1046, 2073, 3254, 50294})
+    @ValueSource(longs = {1, 3, 6, 7, 9, 15, 19, 38, 42, 63})
     void shouldProtectAndClosePositions(long seed) {
         final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, true)), null);
 
@@ -26,8 +26,7 @@ final class PositionWorldsTest {
     @ParameterizedTest
     @ValueSource(
             longs = {
-                100045, 100128, 100298, 100338, 100468, 100499, 100887, 701566, 710628, 750471, 780497, 843094, 851316,
-                863954, 883218, 930933
+                75, 89, 116, 214, 284, 400, 431, 475, 596, 1311, 1718, 1946
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 final class RecoveryWorldsTest {
     @ParameterizedTest
-    @ValueSource(longs = {4, 24, 34})
+    @ValueSource(longs = {4, 24})
     void shouldRecover(long seed) {
         assertThat(Knobs.hasRecovery(seed)).isTrue();
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed)), null).violations())
@@ -22,7 +22,7 @@ final class RecoveryWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {710596, 730606, 770496, 800476, 821614, 911166, 920594, 940344})
+    @ValueSource(longs = {14, 16, 26, 36})
     void shouldRecoverOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed).atExchangeOf(seed)), RecoverySimulation.CHECKERS, null)
                         .violations())

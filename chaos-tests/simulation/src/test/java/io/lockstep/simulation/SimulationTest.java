@@ -122,7 +122,7 @@ final class SimulationTest {
 
     @Test
     void shouldRefuseWhatIsNoTrace() {
-        assertThatThrownBy(() -> Trace.parse("[]"))
+        assertThatThrownBy(() -> Trace.parse("{\"actions\":[\"1 GAP 9 1\"]}")).isInstanceOf(IOException.class).hasMessageContaining("unknown shard 9"); assertThatThrownBy(() -> Trace.parse("[]"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("JSON object");
         assertThatThrownBy(() -> Trace.parse("{\"sed\":1}"))
@@ -245,7 +245,7 @@ final class SimulationTest {
                         "\"violations\":[]",
                         "\"positionWorlds\":2",
                         "\"coverage\":{\"LEADER_CHANGED\":",
-                        "\"faults\":{");
+                        "\"faults\":{", "\"exemptions\":{\"KILL\":");
     }
 
     @Test

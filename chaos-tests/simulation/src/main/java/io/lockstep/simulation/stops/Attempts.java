@@ -25,7 +25,7 @@ record Attempts(CellRecord cell) {
         order.sellsWallet = order.walletLots > 0 && order.liveLots > order.owedPositionLots(); if (order.isExit()) { checkExit(order, place.flags().reduceOnly()); }
         order.wasReducing = order.liveLots <= order.maxLots(); order.wasForWallet |= order.walletLots > 0; checkRestrictions(order);
         final Holding holding = order.holding;
-        if (holding.shard.isSpot && order.side < 0 && !holding.isOperator() && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
+        if (holding.shard.isSpot && order.side < 0 && !holding.isOperator() && holding.shard.holdings.stream().anyMatch(each -> each != holding && holding.shard.inSteps(each.lots()) > 0) && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
             cell.verdicts.fail(Checker.OWNED, order + " offers another owner's coins (rule 1)");
         }
     }

@@ -67,7 +67,7 @@ record NewOrders(CellRecord cell) {
             : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
         if (role == Role.BACKSTOP && event.state() == OrderState.IN_DOUBT) { // adopted after a restore
-order.attempt = event.attempt(); order.liveLots = event.quantityLots(); order.sentTicks = terms.triggerTicks(); order.isOvertaken = true; } final Optional<Order> before = ended.stream().filter(each -> !each.isContinued).filter(each -> each.holding == holding && each.side == side 
+order.attempt = event.attempt(); order.liveLots = event.quantityLots(); order.sentTicks = terms.triggerTicks(); order.isOvertaken = true; } final Optional<Order> before = ended.stream().filter(each -> each.successor == null).filter(each -> each.holding == holding && each.side == side 
             && each.role == role && terms.triggerTicks() == view.order(each.id).triggerTicks()).findFirst();
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) { return; }
         if (before.isPresent() && terms.parentId() <= before.get().id) {

@@ -33,7 +33,7 @@ final class Order {
     @Nullable Order partner; final List<Order> children = new ArrayList<>();
     /** Whether a command has allowed it to end. */
     boolean isReleased;
-    boolean isContinued;
+    @Nullable Order successor;
 /** Whether a fill of this entry has added to a position. */
 boolean hasAdded; boolean isTriggered;
     /** Whether its position has been flat, so that it must end (rule 6). */
@@ -66,7 +66,7 @@ boolean sellsWallet; boolean isAccepted;
         expiresNs = ended.expiresNs; promisedLots = ended.promisedLots; entryLots = ended.entryLots; walletLots = ended.walletLots;
         follow(ended.parent); isTriggered = ended.isTriggered; partner = ended.partner;
         if (partner != null) { partner.partner = this; }
-        isReleased = ended.isReleased; ended.isReleased = true; ended.isContinued = true;
+        isReleased = ended.isReleased; ended.isReleased = true; ended.successor = this;
     }
 
     void follow(@Nullable Order entry) { parent = entry; if (entry != null) { entry.children.add(this); } }
@@ -96,7 +96,7 @@ long maxLots() { return holding.against(side) + (walletLots > 0 ? holding.shard.
 long owedLots() { return holding.shard.inSteps(owedPositionLots() + owedWalletLots()); }
 
     /** A fill takes the position's part first. */
-void deduct(long ofPosition, long beyond) { promisedLots = Math.max(0, promisedLots - ofPosition); entryLots = Math.max(0, entryLots - beyond); walletLots = Math.max(0, walletLots - beyond); }
+void deduct(long ofPosition, long beyond) { promisedLots = Math.max(0, promisedLots - ofPosition); entryLots = Math.max(0, entryLots - beyond); walletLots = Math.max(0, walletLots - beyond); if (successor != null) { successor.deduct(ofPosition, beyond); } }
 
 void limitTo(long lots) { promisedLots = Math.min(promisedLots, lots); walletLots = Math.min(walletLots, Math.max(0, lots - owedPositionLots())); }
 

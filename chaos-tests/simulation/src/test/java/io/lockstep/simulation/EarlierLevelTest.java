@@ -1,0 +1,51 @@
+package io.lockstep.simulation;
+
+import java.util.Set;
+import io.lockstep.simulation.world.Checker;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+/** Level 8 breaks the rules for stops in known ways, which random worlds must find. A changed generator needs a new search for seeds. */
+@Tag("slow") @Timeout(300)
+final class EarlierLevelTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a stop oversells after a partial close      |   42 | EXITED      | stop .* but may trade only
+            a halt deletes a stop after a partial close |   75 | PROTECTED   | stop .* has ended in a halt
+            a stop outlives a close in parts            |  116 | OUTLIVED    | stop .* its position was flat
+            a halt deletes a stop for the wallet        |    3 | PROTECTED   | wallet stop .* has ended in a halt
+            a halt deletes the stop of an OTO           |  596 | PROTECTED   | OTO stop .* has ended in a halt
+            the target of an OCO can open a position    |   41 | EXITED      | OCO target .* without reduce-only
+            a stop-limit displaces the backstop         | 1311 | BACKSTOPPED | .* more than its backstop covers
+            a blocked exit displaces the backstop       |  431 | BACKSTOPPED | .* that a kill file blocks
+            a waiting stop disables the close on loss   | 1718 | CLOSED      | the operator .* not closed by its loss limit
+            the owners of a closed shard stay open      | 1946 | CLOSED      | .* its owners keep positions
+            a stop that cannot trigger is accepted      |   66 | PROTECTED   | .* can never trigger
+            """)
+    void shouldFindTheDefect(String defect, long seed, Checker checker, String message) {
+        assertThat(Campaign.run(atLevel8(seed), Set.of(checker), null).violations()).as(defect).anyMatch(each -> each.what().matches(message + ".*"));
+    }
+
+    @Test
+    void shouldShrinkAFailureToAFewCommands() throws IOException {
+        final Trace trace = atLevel8(41);
+        final Trace least = new Shrinker(trace, Campaign.run(trace, null), 60, each -> Campaign.run(each, null), _ -> {}).shrink();
+        final Story story = new Story(1);
+        assertThat(Campaign.run(Trace.parse(least.json()), story).kind()).contains("without reduce-only");
+        assertThat(least.knobs().actions()).hasSizeLessThan(5);
+        assertThat(story.lines()).anyMatch(line -> line.matches(".*PlaceOrder .*ocoStop=.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--level 3, 0", "--level 0, 2", "--level 99, 2", "--level 7 --positions, 2"})
+    void shouldRunOnlyLevelsThatExist(String options, int exitCode) {
+        assertThat(SimulateMain.commandLine().execute(("--seed 3 --json " + options).split(" ", -1))).isEqualTo(exitCode);
+    }
+
+    private static Trace atLevel8(long seed) { return new Trace(seed, Knobs.of(seed, true).atLevel(8).atExchangeOf(seed)); }
+}
