@@ -24,6 +24,8 @@ final class Exit {
 
     boolean isTriggered;
     boolean isTargetReached;
+/** A resting target shrinks with its position, and does not grow again. */
+boolean isTargetReduced;
 
     private Exit(int direction, boolean isStop, long lots) {
         this.direction = direction;

@@ -55,6 +55,10 @@ final class Owner {
         }
         for (Exit exit : exits) {
             exit.dueLots = Math.min(exit.dueLots, held(exit.direction));
+if (signedLots * exit.direction < 0 && held(exit.direction) < exit.minLots) {
+ exit.isTargetReduced = true;
+ exit.minLots = exit.isTriggered ? held(exit.direction) : exit.minLots;
+}
             if (!isSpot && signedLots * exit.direction > 0) {
                 final long absorbed = Math.clamp(held(exit.direction) - exit.maxLots, 0, exit.excessLots);
                 if (exit.isTriggered) { exit.maxLots += absorbed; // its entry may have been sent already
@@ -107,16 +111,16 @@ final class Owner {
         return rest;
     }
 
-    /** A strategy's own close need not be repeated after a halt, or after another order has reduced its position. */
+    /** A strategy's own close need not be repeated after a halt or a rejection, or after another order has reduced its position. */
 void waiveStrategyCloses() { exits.stream().filter(exit -> exit.isStrategyClose).forEach(exit -> exit.dueLots = 0); }
 
-/** @param mayRejectEntry whether a kill file or the check for self-trades may reject the entry part of a stop */
-void onPrice(long priceTicks, boolean mayRejectEntry) {
+/** An open entry keeps a triggered stop at its quantity. It may also get the stop's entry part rejected as a self-trade. */
+void onPrice(long priceTicks, boolean hasOpenEntry, boolean hasKillFile) {
         for (Exit exit : exits) {
             if (!exit.isTriggered
                     && (exit.direction > 0 ? priceTicks <= Prices.STOP : priceTicks >= Prices.SHORT_STOP)) {
-                exit.isTriggered = true;exit.isExcessOptional |= mayRejectEntry && !isSpot;
-                exit.dueLots = Math.min(exit.minLots, held(exit.direction));
+                exit.isTriggered = true;exit.isExcessOptional |= (hasOpenEntry || hasKillFile) && !isSpot;
+                exit.dueLots = Math.min(exit.minLots, held(exit.direction));exit.minLots = hasOpenEntry ? exit.minLots : exit.dueLots;
             }
         }
     }
@@ -126,7 +130,7 @@ void onPrice(long priceTicks, boolean mayRejectEntry) {
         for (Exit exit : exits) {
             if (exit.hasTarget && exit.direction > 0) {
                 exit.isTargetReached = true;
-                if (mustFill && exit.minLots > 0 && count(each -> each.hasTarget) == 1) {
+                if (mustFill && exit.minLots > 0 && !(exit.isTargetReduced && lots > exit.minLots) && count(each -> each.hasTarget) == 1) {
                     exit.dueLots = Math.max(exit.dueLots, 1);
                 }
             }
@@ -134,8 +138,7 @@ void onPrice(long priceTicks, boolean mayRejectEntry) {
     }
 
     /** Everything that was due has been executed. */
-    void onSettled() {
-        exits.removeIf(exit -> exit.isTriggered || exit.maxLots + exit.excessLots == 0);
+    void onSettled(boolean hasOpenEntry) { exits.removeIf(exit -> (exit.isTriggered && !(hasOpenEntry && lots <= 0)) || exit.maxLots + exit.excessLots == 0);
         exits.forEach(exit -> exit.isTargetReached = false);
     }
 }

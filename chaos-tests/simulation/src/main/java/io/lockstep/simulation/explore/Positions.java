@@ -22,7 +22,7 @@ final class Positions {
 
         long openLots;
         boolean hasProtectedFills;
-        long filledLots;
+        long filledLots;boolean hasMetKillFile;
         /** Whether it is an OTO whose stop becomes a stop entry if no fill opens a position. */
         boolean mayLeaveStopEntry;
 
@@ -186,7 +186,7 @@ entry.orderId = 0; // a target is retried under a new id
     }
 
     /** Rule 7: in a halt, stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
-    void onRestriction(Restriction restriction) {isShardCloseDue &= restriction != Restriction.KILL_FILE;strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
+    void onRestriction(Restriction restriction) {entries.forEach(entry -> entry.hasMetKillFile = restriction == Restriction.KILL_FILE);isShardCloseDue &= restriction != Restriction.KILL_FILE;strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
  if (setup.isSpot() || restriction == Restriction.KILL_FILE) { return; }
         operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered && enteringLots(operator) == 0);
         for (Exit exit : operator.exits) {
@@ -203,9 +203,7 @@ entry.orderId = 0; // a target is retried under a new id
     }
 
     void onSettled() {
-        operator.onSettled();
-        strategy.onSettled();
-        entries.removeIf(entry -> entry.orderId == 0);
+        entries.removeIf(entry -> entry.orderId == 0 && !entry.hasMetKillFile); operator.onSettled(enteringLots(operator) > 0); strategy.onSettled(false);
     }
 
     /** @param listed the positions after the fill; used only where the manual permits several results */
@@ -275,7 +273,7 @@ entry.orderId = 0; // a target is retried under a new id
         final long lots = filledLots - fromWallet;
         final long max = Math.min(lots, strategy.held(-order.sign));
         long fromStrategy = Math.clamp(lots - operator.held(-order.sign), 0, max);
-        if (hasExit(Exit::mayFill)) {
+        if (hasExit(Exit::mayFill) || plainOrders.keySet().stream().anyMatch(id -> id != order.id)) {
             fromStrategy = Math.clamp(order.sign * (reportedStrategyLots - strategy.lots()), fromStrategy, max);
         }
         strategy.trade(order.sign * fromStrategy);if (fromStrategy > 0) { strategy.waiveStrategyCloses(); }

@@ -102,7 +102,7 @@ final class Traders {
             case STOP, OCO -> positions.onManualStop(orderId, ORDER_LOTS, request == Action.OCO);
             case SET_STOP -> {
                 final Exit stop = Exit.stop(1, manual.lots() - manual.covered(1, exit -> exit.minLots));
-                stop.maxLots = Exit.WHOLE_POSITION;
+                stop.maxLots = manual.lots();
                 positions.onTradeCommand(stop, cell.responses.outputs);
             }
             case CLOSE_PART -> positions.onTradeCommand(Exit.close(Long.signum(manual.lots()), 1), cell.responses.outputs);

@@ -157,8 +157,7 @@ final class Trial implements TinyVenue.Reports {
     }
 
     private void triggerStops() {
-        positions.operator.onPrice(venue.priceTicks(), positions.enteringLots(positions.operator) > 0 || restriction == Restriction.KILL_FILE);
-        positions.strategy.onPrice(venue.priceTicks(), false);
+        for (Owner owner : List.of(positions.operator, positions.strategy)) { owner.onPrice(venue.priceTicks(), positions.enteringLots(owner) > 0, restriction == Restriction.KILL_FILE); }
     }
 
     /** Unless the venue delays its responses, lets at least a second pass, and waits until every promise is fulfilled. */
@@ -220,7 +219,8 @@ final class Trial implements TinyVenue.Reports {
 
     @Override
     public void onStatus(VenueOrder order, ExecutionKind kind) {
-        cell.report(order, kind, kind == ExecutionKind.REJECTED ? REJECTION_CODE : 0);
+        if (kind == ExecutionKind.REJECTED && order.type == VenueOrder.Type.MARKET && !setup.hasPortfolio()) { positions.strategy.waiveStrategyCloses(); }
+cell.report(order, kind, kind == ExecutionKind.REJECTED ? REJECTION_CODE : 0);
         relay();
     }
 
