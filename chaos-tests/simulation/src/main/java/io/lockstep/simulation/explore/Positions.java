@@ -177,7 +177,7 @@ final class Positions {
 entry.orderId = 0; // a target is retried under a new id
 } else { entries.remove(entry); }
             if (entry != null && entry.mayLeaveStopEntry && !entry.hasProtectedFills && entry.filledLots > 0) {
-                entry.stop.excessLots = entry.filledLots;
+                entry.stop.grow(Math.min(entry.filledLots, operator.held(1))); entry.stop.excessLots = entry.filledLots - entry.stop.maxLots;
                 entry.stop.isExcessOptional = isPortfolioAgainstEntries();
                 link(operator, entry.stop, entry.orderId + 1);operator.exits.add(entry.stop);
             }
