@@ -96,6 +96,11 @@ final class Attribution implements ExitPolicy.Trades {
         final long unitsBefore = order.side().sign() * transfers.heldUnits(shard, ownerId);
         if (onlyCloses(order) && (order.isBackstop() || order.attempt().isReduceOnly() || isOneSided(shard))) {
             close(shard, ownerId, trade);
+        } else if (order.role() == OrderRole.REDUCTION
+                && ownerId == Owner.OPERATOR
+                && -unitsBefore < Math.abs(transfers.restUnits())) {
+            transfers.reduce(shard, ownerId, 0);
+            open(shard, Owner.ANY, order.side(), trade);
         } else {
             open(shard, ownerId, order.side(), trade);
         }

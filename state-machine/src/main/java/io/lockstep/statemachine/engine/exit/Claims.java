@@ -38,7 +38,8 @@ final class Claims {
     private static long reservedLots(Shard shard, int ownerId, Side side, boolean areResting) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += rests(order) == areResting && isOf(order, ownerId, side) ? order.reservedLots() : 0;
+            final boolean isNeverSent = isLeaving(order) && order.attempt().isDeferred();
+            lots += rests(order) == areResting && !isNeverSent && isOf(order, ownerId, side) ? order.reservedLots() : 0;
         }
         return lots;
     }

@@ -65,9 +65,12 @@ final class OwnerPlan extends BackstopPlan {
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             ofShard.put(orderCount++, order);
             final boolean isLive = order.attempt().liveLots() > 0;
-            // Another owner's entry could fill between two sales, and reduce-only would then let the second one
-            // through.
-            hasOneHolder &= order.side() == side || !isLive || !Holdings.isFlat(shard, Protection.ownerOf(order));
+            // An entry of another owner, or one in flight, could fill between two sales. Reduce-only would then let the
+            // second one through.
+            final boolean isOwnResting = !Holdings.isFlat(shard, Protection.ownerOf(order))
+                    && Claims.rests(order)
+                    && order.attempt().state().isOnBook();
+            hasOneHolder &= order.side() == side || !isLive || isOwnResting;
             isClosing |= order.side() == side && isLive && order.terms().isImmediate();
             isMoving |= order.terms().type() == OrderType.TRAILING_STOP
                     || order.attempt().isDeferred();

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -167,7 +168,9 @@ final class Room {
                 final long heldLots = sellsWallet ? Holdings.unownedLots(shard) : Holdings.exactLots(shard, order.ownerId(), order.side());
                 final long openingLots = Holdings.openingLots(order);
                 final long claimedLots = claimedByOwner.get(key);
-                if (keptLots(order) - openingLots > heldLots - claimedLots) {
+                if (!sellsWallet && isOverbooked(order)) {
+                    limit(order, 0);
+                } else if (keptLots(order) - openingLots > heldLots - claimedLots) {
                     limit(order, order.terms().type().isAtMarket() ? Holdings.toStep(shard, heldLots - claimedLots) : heldLots - claimedLots);
                 }
                 if (keptLots(order) > openingLots) {
@@ -175,6 +178,24 @@ final class Room {
                 }
             }
         }
+    }
+
+    /** Whether an exit that has not been sent yet needs a quantity that an operator's orders in flight will take. */
+    private static boolean isOverbooked(SyntheticOrder exit) {
+        if (!exit.role().isExit() || !exit.attempt().isDeferred() || Claims.rests(exit)) {
+            return false;
+        }
+        final Shard shard = exit.shard();
+        final Side side = exit.side();
+        if (exit.ownerId() == Owner.ANY) {
+            return Claims.inFlightLots(shard, Owner.ANY, side) > Holdings.exactLots(shard, Owner.ANY, side);
+        }
+        long lots = Claims.ownInFlightLots(shard, Owner.ANY, side);
+        for (Owner owner = shard.owners().operator(); owner != null && lots > 0; owner = owner.next()) {
+            lots -= Math.max(
+                    0, Holdings.exactLots(shard, owner.id(), side) - Claims.ownInFlightLots(shard, owner.id(), side));
+        }
+        return lots > 0;
     }
 
     /** Clears the cell's orders that an exit would trade with. It does not wait: the venue's self-trade prevention covers the race. */
