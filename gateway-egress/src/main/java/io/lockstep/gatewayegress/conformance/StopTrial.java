@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.conformance;
 
+import java.util.Map;
 import static io.lockstep.gatewayegress.conformance.CheckEnded.violatedUnless;
 
 import io.lockstep.gatewayegress.conformance.TestOrders.Kind;
@@ -35,7 +36,7 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
                 "the stream lacks fills that can be traced to the stop");
         violatedUnless(
                 probe.eventually(() -> orders.gainedLots().abs().longValue() < plan.stepLots()),
-                "the position is not closed");
+                "the position is not closed"); violatedUnless(!probe.session.renamesTriggeredStops() || probe.eventually(() -> isInHistory(stop)), "the history of triggered stops lacks it");
         return true;
     }
 
@@ -53,7 +54,10 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
                 .orElseThrow(() -> CheckEnded.failed("a market order was not filled"));
     }
 
-    private Status status(AttemptId stop) throws CheckEnded {
+    private boolean isInHistory(AttemptId stop) throws CheckEnded {
+return probe.<Map<Long, String>>get("the triggered stops", then -> probe.session.stopHistory(probe.nowNs(), plan.shard(), then)).containsValue(orders.name(stop)); }
+
+private Status status(AttemptId stop) throws CheckEnded {
         return orders.query(stop) instanceof VenueAnswer.Ok<VenueOrder>(var order) ? order.status() : Status.OPEN;
     }
 
