@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.conformance;
 
-import java.util.Map;
 import static io.lockstep.gatewayegress.conformance.CheckEnded.violatedUnless;
 
 import io.lockstep.gatewayegress.conformance.TestOrders.Kind;
@@ -9,6 +8,7 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueOrder.Status;
 import java.util.List;
+import java.util.Map;
 
 /** Places a stop one price step beyond the market, and waits for the market to trigger it. */
 record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
@@ -36,7 +36,10 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
                 "the stream lacks fills that can be traced to the stop");
         violatedUnless(
                 probe.eventually(() -> orders.gainedLots().abs().longValue() < plan.stepLots()),
-                "the position is not closed"); violatedUnless(!probe.session.renamesTriggeredStops() || probe.eventually(() -> isInHistory(stop)), "the history of triggered stops lacks it");
+                "the position is not closed");
+        violatedUnless(
+                !probe.session.renamesTriggeredStops() || probe.eventually(() -> isInHistory(stop)),
+                "the history of triggered stops lacks it");
         return true;
     }
 
@@ -55,9 +58,12 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
     }
 
     private boolean isInHistory(AttemptId stop) throws CheckEnded {
-return probe.<Map<Long, String>>get("the triggered stops", then -> probe.session.stopHistory(probe.nowNs(), plan.shard(), then)).containsValue(orders.name(stop)); }
+        return probe.<Map<Long, String>>get(
+                        "the triggered stops", then -> probe.session.stopHistory(probe.nowNs(), plan.shard(), then))
+                .containsValue(orders.name(stop));
+    }
 
-private Status status(AttemptId stop) throws CheckEnded {
+    private Status status(AttemptId stop) throws CheckEnded {
         return orders.query(stop) instanceof VenueAnswer.Ok<VenueOrder>(var order) ? order.status() : Status.OPEN;
     }
 
