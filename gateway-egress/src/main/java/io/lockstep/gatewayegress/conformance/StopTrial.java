@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueOrder.Status;
 import java.util.List;
+import java.util.Map;
 
 /** Places a stop one price step beyond the market, and waits for the market to trigger it. */
 record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
@@ -36,6 +37,9 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
         violatedUnless(
                 probe.eventually(() -> orders.gainedLots().abs().longValue() < plan.stepLots()),
                 "the position is not closed");
+        violatedUnless(
+                !probe.session.renamesTriggeredStops() || probe.eventually(() -> isInHistory(stop)),
+                "the history of triggered stops lacks it");
         return true;
     }
 
@@ -51,6 +55,12 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
                 .mapToLong(fill -> plan.direction() * fill.priceTicks())
                 .min()
                 .orElseThrow(() -> CheckEnded.failed("a market order was not filled"));
+    }
+
+    private boolean isInHistory(AttemptId stop) throws CheckEnded {
+        return probe.<Map<Long, String>>get(
+                        "the triggered stops", then -> probe.session.stopHistory(probe.nowNs(), plan.shard(), then))
+                .containsValue(orders.name(stop));
     }
 
     private Status status(AttemptId stop) throws CheckEnded {
