@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The signed GET requests. Totals in dollars are left empty, because the paper venue has no exchange rates. */
-record AccountApi(PaperVenue venue, Restrictions restrictions) {
+record AccountApi(PaperVenue venue, Restrictions restrictions, boolean hasLastPageCursor) {
     private static final int UNIFIED_ACCOUNT_2 = 5;
     private static final int PPM_EXPONENT = -6;
 
@@ -52,7 +52,7 @@ record AccountApi(PaperVenue venue, Restrictions restrictions) {
         };
     }
 
-    private static Row orders(Call call, PaperAccount account, boolean isHistory) throws Refusal {
+    private Row orders(Call call, PaperAccount account, boolean isHistory) throws Refusal {
         final Page page = isHistory ? new Page(call, 20, 50).withinPeriod(7) : new Page(call, 20, 50);
         final long number = orderNumber(call);
         final boolean isOne = number != 0 || call.args().find("orderLinkId") != null;
@@ -69,7 +69,7 @@ record AccountApi(PaperVenue venue, Restrictions restrictions) {
                 }
             }
         }
-        return page.result();
+        return page.result(hasLastPageCursor);
     }
 
     private static long orderNumber(Call call) throws Refusal {
@@ -104,11 +104,11 @@ record AccountApi(PaperVenue venue, Restrictions restrictions) {
                 }
             }
         }
-        return page.result();
+        return page.result(hasLastPageCursor);
     }
 
     /** Has funding, transfers, and the fees and profits of perpetuals; spot trades are left out. */
-    private static Row transactions(Call call, PaperAccount account) throws Refusal {
+    private Row transactions(Call call, PaperAccount account) throws Refusal {
         final Page page = new Page(call, 20, 50).withinPeriod(1);
         final Stream<PaperIncome> transfers = account.transfers().stream()
                 .map(each -> new PaperIncome(
@@ -122,7 +122,7 @@ record AccountApi(PaperVenue venue, Restrictions restrictions) {
         Stream.concat(account.incomes().stream().filter(each -> each.kind() != PaperIncome.Kind.TRANSFER), transfers)
                 .filter(each -> call.matches("type", type(each)) && call.matches("currency", each.asset()))
                 .forEach(each -> page.add(each.timeNs(), each.transactionId(), () -> transaction(each)));
-        return page.result();
+        return page.result(hasLastPageCursor);
     }
 
     private static String type(PaperIncome income) {
@@ -148,7 +148,7 @@ record AccountApi(PaperVenue venue, Restrictions restrictions) {
         final List<Row> coins = new ArrayList<>();
         for (final Map.Entry<String, BigInteger> each : account.balances(Market.SPOT)) {
             final Margin margin = venue.margins().margin(account, each.getKey());
-            final BigDecimal wallet = new BigDecimal(each.getValue(), -Decimals.MONEY_EXPONENT);
+            final BigDecimal wallet = account.withFraction(each.getKey(), each.getValue());
             coins.add(new Row()
                     .put("coin", each.getKey())
                     .put("walletBalance", wallet.toPlainString())

@@ -46,14 +46,13 @@ final class BybitFace implements Face {
     private final PrivateTopics privateTopics;
     private final Map<Connection, Socket> sockets = new LinkedHashMap<>();
 
-    BybitFace(PaperVenue venue, ServerSettings settings, boolean hasRateLimits, Runnable onListener) {
+    BybitFace(PaperVenue venue, ServerSettings settings, BybitFrontEnd.Configured options, Runnable onListener) {
         this.venue = venue;
         faults = settings.faults();
         market = new MarketApi(venue);
-        accounts = new AccountApi(venue, settings.restrictions());
-        orders = new OrderApi(venue, settings, hasRateLimits);
+        accounts = new AccountApi(venue, settings.restrictions(), options.hasLastPageCursor());
         publicTopics = new PublicTopics(venue, market, faults, onListener);
-        privateTopics = new PrivateTopics(venue, accounts, new EventFaults(venue, faults));
+        privateTopics = new PrivateTopics(venue, accounts, new EventFaults(venue, faults)); orders = new OrderApi(venue, settings, options, privateTopics);
         injectConnectionFaults();
     }
 

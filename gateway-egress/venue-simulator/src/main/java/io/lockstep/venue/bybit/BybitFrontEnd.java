@@ -15,10 +15,10 @@ import java.util.List;
 
 /** Bybit's protocol at the paper venue. Its symbols and quantities are the paper venue's own. */
 public final class BybitFrontEnd implements FrontEnd {
-    private record Configured(boolean hasRateLimits) implements Server {
+    record Configured(boolean hasRateLimits, boolean rejectsLate, boolean hasLastPageCursor) implements Server {
         @Override
         public Face open(PaperVenue venue, ServerSettings settings, Runnable onListener) {
-            return new BybitFace(venue, settings, hasRateLimits, onListener);
+            return new BybitFace(venue, settings, this, onListener);
         }
 
         @Override
@@ -30,7 +30,7 @@ public final class BybitFrontEnd implements FrontEnd {
 
     @Override
     public Server configure(Config settings) {
-        return new Configured(settings.getBoolean("restrictions.bybit-rate-limits"));
+        return new Configured(settings.getBoolean("restrictions.bybit-rate-limits"), settings.getBoolean("restrictions.bybit-late-rejections"), settings.getBoolean("restrictions.bybit-last-page-cursor"));
     }
 
     @Override

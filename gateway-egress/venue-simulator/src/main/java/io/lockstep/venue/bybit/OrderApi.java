@@ -1,5 +1,8 @@
 package io.lockstep.venue.bybit;
 
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.common.VenueError;
+import java.util.Set;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperOrder;
@@ -24,18 +27,22 @@ import java.util.function.Consumer;
 final class OrderApi {
     private static final List<String> UNSUPPORTED =
             List.of("takeProfit", "stopLoss", "orderIv", "slippageTolerance", "bboLevel");
-    private static final int SPOT_PER_SECOND = 20;
+    
+/** A filter, margin, reduce-only, and too many stops. */
+private static final Set<Integer> LATE_CODES = Set.of(-1013, -2019, -2022, -4045);
+
+private static final int SPOT_PER_SECOND = 20;
     private static final int LINEAR_PER_SECOND = 10;
 
     private final PaperVenue venue;
     private final Restrictions restrictions;
     private final TradeFaults faults;
-    private final boolean hasRateLimits;
+    private final BybitFrontEnd.Configured options; private final PrivateTopics topics;
     private final RequestWindows windows = new RequestWindows();
 
-    OrderApi(PaperVenue venue, ServerSettings settings, boolean hasRateLimits) {
+    OrderApi(PaperVenue venue, ServerSettings settings, BybitFrontEnd.Configured options, PrivateTopics topics) {
         this.venue = venue;
-        this.hasRateLimits = hasRateLimits;
+        this.options = options; this.topics = topics;
         restrictions = settings.restrictions();
         faults = new TradeFaults(
                 venue, settings.faults(), BybitErrors.TIMED_OUT, BybitErrors.UNAVAILABLE, BybitErrors.BUSY);
@@ -48,7 +55,7 @@ final class OrderApi {
         switch (endpoint) {
             case "order/create" -> {
                 describe(call, parameters);
-                withFaults(call, true, answer -> venue.unified().place(caller, parameters, answer));
+                final Listing listing = call.listing(); withFaults(call, true, answer -> venue.unified().place(caller, parameters, outcome -> answer.prepare(receipt(call, listing, outcome))));
             }
             case "order/amend" -> {
                 identify(call, parameters);
@@ -79,12 +86,21 @@ final class OrderApi {
         }
     }
 
-    private void admit(String endpoint, Call call) throws Refusal {
+    /** Errors of authentication, deadline and identity stay in the response. */
+private Outcome receipt(Call call, Listing listing, Outcome outcome) {
+  if (options.rejectsLate() && call.args().find("triggerPrice") != null && outcome instanceof Outcome.Refused(var error)
+      && (error.equals(VenueError.WOULD_TRIGGER) || LATE_CODES.contains(error.code()))) {
+    return new Outcome.Told(topics.rejectLater(call, listing));
+  }
+  return outcome;
+}
+
+private void admit(String endpoint, Call call) throws Refusal {
         if (!restrictions.keyMayTrade()) {
             throw new Refusal(BybitErrors.NO_PERMISSION);
         }
         final int limit = call.isSpot() ? SPOT_PER_SECOND : LINEAR_PER_SECOND;
-        if (hasRateLimits
+        if (options.hasRateLimits()
                 && !windows.admit(
                         call.apiKey(),
                         endpoint + call.caller().market(),

@@ -153,7 +153,7 @@ final class OrderRows {
                 .put("execPrice", price(listing, trade.priceTicks()))
                 .put("execQty", size(listing, trade.quantityLots()))
                 .put("execValue", money(trade.quoteUnits()))
-                .put("execFee", money(trade.feeUnits()))
+                .put("execFee", trade.exactFee().toPlainString())
                 .put("feeCurrency", trade.feeAsset())
                 .put("closedSize", size(listing, closes ? trade.quantityLots() : 0))
                 .flag("isMaker", trade.isMaker())

@@ -60,12 +60,12 @@ final class Page {
         }
     }
 
-    Row result() {
+    Row result(boolean hasLastPageCursor) {
         final List<Map.Entry<Key, Supplier<Row>>> page =
                 rows.entrySet().stream().limit(limit).toList();
         final Row result =
                 call.list(page.stream().map(each -> each.getValue().get()).toList());
-        return rows.size() <= limit
+        return rows.size() <= (hasLastPageCursor ? 0 : limit)
                 ? result
                 : result.put(
                         "nextPageCursor",

@@ -51,14 +51,14 @@ final class AccountRows {
         final Margin margin = venue.margins().margin(account, asset);
         final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
         final BigInteger equityUnits = units.add(BigInteger.valueOf(margin.unrealisedUnits()));
-        final String available = OrderRows.money(
+        final String available = exact(account, asset, 
                 equityUnits.subtract(BigInteger.valueOf(frozenUnits)).max(BigInteger.ZERO));
         return new Row()
                 .put("ccy", asset)
-                .put("cashBal", OrderRows.money(units))
+                .put("cashBal", exact(account, asset, units))
                 .put("availBal", available)
                 .put("availEq", available)
-                .put("eq", OrderRows.money(equityUnits))
+                .put("eq", exact(account, asset, equityUnits))
                 .put("frozenBal", OrderRows.money(frozenUnits))
                 .put("ordFrozen", OrderRows.money(account.lockedUnits(asset) + margin.orderUnits()))
                 .put("upl", OrderRows.money(margin.unrealisedUnits()))
@@ -202,4 +202,6 @@ final class AccountRows {
                 .list("spotTraderInsts", List.of())
                 .list("traderInsts", List.of());
     }
+
+private static String exact(PaperAccount account, String asset, BigInteger units) { return account.withFraction(asset, units).stripTrailingZeros().toPlainString(); }
 }

@@ -100,11 +100,11 @@ final class OrderRows {
 
     /** What its trades came to. Fees are negative where they are paid, and always of the quote asset. */
     private static Row sums(Instrument instrument, List<PaperTrade> trades) {
-        final long feeUnits = trades.stream().mapToLong(PaperTrade::feeUnits).sum();
+        final BigDecimal fee = trades.stream().map(PaperTrade::exactFee).reduce(BigDecimal.ZERO, BigDecimal::subtract);
         final long profitUnits =
                 trades.stream().mapToLong(PaperTrade::realisedUnits).sum();
         return new Row()
-                .put("fee", money(-feeUnits))
+                .put("fee", fee.stripTrailingZeros().toPlainString())
                 .put("feeCcy", instrument.settleAsset())
                 .put("pnl", money(profitUnits))
                 .put("rebate", "0")
@@ -148,7 +148,7 @@ final class OrderRows {
                     .and(lastFill(instrument, List.of()));
         }
         return row.put("execType", liquidity(order, trade))
-                .put("fillFee", money(-trade.feeUnits()))
+                .put("fillFee", trade.exactFee().negate().toPlainString())
                 .put("fillFeeCcy", trade.feeAsset())
                 .put("fillPnl", money(trade.realisedUnits()));
     }
@@ -172,7 +172,7 @@ final class OrderRows {
                 .put("side", side(trade.side()))
                 .put("posSide", position(instrument, trade.positionSide()))
                 .put("execType", order == null ? (trade.isMaker() ? "M" : "T") : liquidity(order, trade))
-                .put("fee", money(-trade.feeUnits()))
+                .put("fee", trade.exactFee().negate().toPlainString())
                 .put("feeCcy", trade.feeAsset())
                 .put("ts", VenueTime.toMs(trade.timeNs()))
                 .put("fillTime", VenueTime.toMs(trade.timeNs()))

@@ -145,7 +145,7 @@ public final class OrderTable {
                 FactTerms.exact(fill, fill.price(), listing.rules().priceExponent());
         final long quantityLots =
                 FactTerms.exact(fill, fill.quantity(), listing.rules().quantityExponent());
-        final PaperTrade trade = new PaperTrade(
+        final FactTerms.Fee fee = FactTerms.fee(fill.fee()); final PaperTrade trade = new PaperTrade(
                 fill.tradeId(),
                 fill.orderId(),
                 order.listId(),
@@ -154,14 +154,14 @@ public final class OrderTable {
                 priceTicks,
                 quantityLots,
                 listing.notionalUnits(priceTicks, quantityLots),
-                Decimals.parseSigned(fill.fee(), Decimals.MONEY_EXPONENT),
+                fee.units(),
                 fill.feeAsset(),
                 fill.isMaker(),
                 listing.market() == Market.SPOT
                         ? 0
                         : order.position()
                                 .realisedUnits(order.terms().side(), priceTicks, quantityLots, fill.truncatesPnl()),
-                order.terms().positionSide());
+                order.terms().positionSide(), fee.refundMicros());
         truncatesPnl &= listing.market() == Market.SPOT || fill.truncatesPnl();
         order.fill(trade);
         book(account(order.account()), listing, trade);

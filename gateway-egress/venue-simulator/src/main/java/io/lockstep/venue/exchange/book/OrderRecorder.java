@@ -1,5 +1,6 @@
 package io.lockstep.venue.exchange.book;
 
+import java.util.Objects;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.OrderList;
@@ -196,7 +197,7 @@ public final class OrderRecorder implements PaperBook.Fills {
                 table.nextTradeId(),
                 listing.price(priceTicks),
                 listing.quantity(lots),
-                Decimals.money(feeUnits),
+                isInBase && Objects.requireNonNull(table.findAccount(order.account())).isUnified() ? fees.exactSpotFee(isMaker, tradedUnits).toPlainString() : Decimals.money(feeUnits),
                 isInBase ? listing.rules().baseAsset() : listing.rules().quoteAsset(),
                 isMaker,
                 listing.market() == Market.USDM && table.truncatesPnl()));
@@ -229,7 +230,7 @@ public final class OrderRecorder implements PaperBook.Fills {
                         ? 0
                         : holding.position(PositionSide.BOTH)
                                 .realisedUnits(side, priceTicks, lots, table.truncatesPnl()),
-                PositionSide.BOTH);
+                PositionSide.BOTH, 0);
         table.book(account, listing, trade);
         if (!holding.open().isEmpty()) {
             traded.add(holding);

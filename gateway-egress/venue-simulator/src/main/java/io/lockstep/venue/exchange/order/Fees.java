@@ -1,5 +1,6 @@
 package io.lockstep.venue.exchange.order;
 
+import java.math.BigDecimal;
 import io.lockstep.venue.exchange.listing.Market;
 
 /**
@@ -69,4 +70,7 @@ public record Fees(
         final long ppm = isMaker ? makerPpm(market) : takerPpm(market);
         return notionalUnits / PPM * ppm + notionalUnits % PPM * ppm / PPM;
     }
+
+/** Unrounded, as OKX and Bybit charge a fee in the asset bought. */
+public BigDecimal exactSpotFee(boolean isMaker, long units) { return BigDecimal.valueOf(units).multiply(BigDecimal.valueOf(isMaker ? spotMakerPpm : spotTakerPpm, PaperTrade.MICRO_DECIMALS)); }
 }

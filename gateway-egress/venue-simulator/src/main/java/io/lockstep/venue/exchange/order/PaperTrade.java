@@ -1,11 +1,14 @@
 package io.lockstep.venue.exchange.order;
 
+import java.math.BigDecimal;
+import io.lockstep.venue.exchange.common.Decimals;
 /**
  * A trade of one of our orders.
  *
  * @param orderListId of the list that the order is part of; -1 is none
  * @param quoteUnits what was exchanged, rounded toward zero
  * @param realisedUnits profit of what it closed of a USD-M position, before the fee; 0 in spot
+ * @param feeRefundMicros by how much {@code feeUnits} was rounded up
  */
 public record PaperTrade(
         long tradeId,
@@ -20,4 +23,9 @@ public record PaperTrade(
         String feeAsset,
         boolean isMaker,
         long realisedUnits,
-        PositionSide positionSide) {}
+        PositionSide positionSide, long feeRefundMicros) {
+/** A unit of 10^-8 has a million micros. */
+public static final int MICRO_DECIMALS = 14;
+
+public BigDecimal exactFee() { return BigDecimal.valueOf(feeUnits, -Decimals.MONEY_EXPONENT).subtract(BigDecimal.valueOf(feeRefundMicros, MICRO_DECIMALS)).stripTrailingZeros(); }
+}
