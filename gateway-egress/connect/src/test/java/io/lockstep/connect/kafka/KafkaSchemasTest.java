@@ -1,5 +1,6 @@
 package io.lockstep.connect.kafka;
 
+import com.networknt.schema.SchemaLocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.classmate.ResolvedType;
@@ -60,7 +61,7 @@ final class KafkaSchemasTest {
             types.forEach(type -> choices.add(builder.createSchemaReference(type)));
         });
         definitions.setAll(builder.collectDefinitions("$defs"));
-        topics().values().forEach(types -> types.forEach(type -> addEnvelope(definitions, type.getSimpleName())));
+        topics().values().stream().flatMap(List::stream).distinct().forEach(type -> addEnvelope(definitions, type.getSimpleName()));
         return root;
     }
 
@@ -135,4 +136,9 @@ final class KafkaSchemasTest {
             assertThat(schema.validate(record.without("position"))).isNotEmpty();
         }
     }
+
+@Test void shouldBeAValidJsonSchema() {
+ final var metaSchema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(SchemaLocation.of(SchemaVersion.DRAFT_2020_12.getIdentifier()));
+
+ assertThat(metaSchema.validate(generate())).isEmpty(); }
 }
