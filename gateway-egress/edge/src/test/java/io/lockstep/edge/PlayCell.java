@@ -138,7 +138,10 @@ final class PlayCell implements OutputSink, Replica, Desk {
 
     /** The running feed publishes SOLUSDT, and an operator applies the cell file with a new shard 4 for it. */
     synchronized void addInstrument() throws IOException {
-        final FeedInstrument added = spot(4, "SOL", -2, -3);
+        addInstrument(spot(4, "SOL", -2, -3), 0);
+    }
+
+    synchronized void addInstrument(FeedInstrument added, int accountId) throws IOException {
         instruments.add(added);
         feed.define(added);
         feed.feedState(added.instrumentId(), FeedState.SYNCED);
@@ -147,7 +150,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
                 CellConfig.load(null, List.of()).shards().getFirst().limits();
         final CellConfig cell = new CellConfig(
                 List.of(new CellConfig.Instrument(4, added.venue(), added.symbol())),
-                List.of(new CellConfig.Shard(4, 0, 4, limits)),
+                List.of(new CellConfig.Shard(4, accountId, 4, limits)),
                 List.of());
         new CellApply(desk, cell, TimeUnit.SECONDS.toNanos(1)).apply();
     }

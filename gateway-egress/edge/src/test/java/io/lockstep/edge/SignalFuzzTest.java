@@ -76,7 +76,8 @@ final class SignalFuzzTest {
                                 vary.apply("0.5"),
                                 vary.apply("2%"),
                                 vary.apply("70000"),
-                                vary.apply("1")))
+                                vary.apply("1"),
+                                null))
                         .limit(2_000)
                         .map(signal -> isValid(Json.bytes(signal))))
                 .contains(true, false);

@@ -2,6 +2,11 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 final class WebhookTest {
@@ -135,5 +142,46 @@ final class WebhookTest {
 
         hook.cell.setBehind(false);
         assertThat(hook.signal(entry)).isEqualTo("ACCEPTED");
+    }
+
+    @Test
+    void shouldRequestARetryOfAnOpenResultIfTheSignalAsksForIt() throws IOException, InterruptedException {
+        final String entry = hook.message(0, ENTRY + ", 'retry': true");
+        synchronized (hook.cell) {
+            assertThat(hook.post(entry).statusCode()).isEqualTo(503);
+        }
+        assertThat(hook.awaitResult(0)).isEqualTo("ACCEPTED");
+        assertThat(hook.signal(entry)).isEqualTo("SIGNAL_DUPLICATE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000000, 0.0001, 0.01 ARMED", "100000000000, 2.9, 0.002 ARMED"})
+    void shouldCountThePositionInCoinsAndNotInContracts(long contractUnits, String coins, String trade)
+            throws IOException, InterruptedException {
+        final FeedTerms terms = new FeedTerms(
+                InstrumentStatus.TRADING, "USDT", 0, contractUnits, 0, 0, 0, 0, FeedTerms.EIGHT_HOURS_NS, 0);
+        hook.cell.addInstrument(
+                new FeedInstrument(
+                        4,
+                        Venue.BINANCE_USDM,
+                        InstrumentKind.LINEAR_PERPETUAL,
+                        "SOLUSDT",
+                        "SOL",
+                        "USDT",
+                        -2,
+                        -3,
+                        1,
+                        1,
+                        1,
+                        1_000_000,
+                        0,
+                        terms),
+                1);
+        hook.send("PUT", "/v1/hooks/chart", "{'shards': 4, 'maxPosition': 2000}");
+        hook.settle();
+
+        hook.signal(hook.message(0, "'stop': '2%', 'position': " + coins).replace("BTC", "SOL"));
+
+        assertThat(hook.trades()).containsExactly(trade);
     }
 }

@@ -8,6 +8,7 @@ import static io.lockstep.events.ScriptedLog.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.BalanceReportEncoder;
 import io.lockstep.codecs.log.BotDeploymentChangedEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
@@ -18,6 +19,7 @@ import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
@@ -25,6 +27,7 @@ import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.SignalReceivedEncoder;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
@@ -465,5 +468,29 @@ final class AlertMonitorTest {
         assertThat(monitor.openPositions()).endsWith("0.01000 on SYMBOL0.spot#0 (unassigned), unprotected.");
         assertThat(notifications(Topic.HALT).getFirst().text())
                 .contains("stops are suspended." + monitor.openPositions());
+    }
+
+    @Test
+    void shouldReportARejectedSignalOnce() {
+        log.send(OPERATOR, log.begin(OPERATOR, new SignalReceivedEncoder()).timeNs(ScriptedLog.START_NS));
+        log.resend();
+
+        assertThat(notifications(FROM_BEGINNING, Set.of()))
+                .singleElement()
+                .asString()
+                .contains("signal was rejected", "SYMBOL0.spot#0");
+    }
+
+    @Test
+    void shouldWarnOfADelisting() {
+        log.send(
+                FEED,
+                PlainInstrument.encode(log.begin(FEED, new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
+                        .expiryNs(ScriptedLog.START_NS + Duration.ofDays(3).toNanos()));
+        pass(2);
+
+        assertThat(notifications(FROM_BEGINNING, Set.of()))
+                .map(Notification::title)
+                .containsExactly("Trading in SYMBOL0.spot ends at 2023-11-17T22:13:20Z");
     }
 }

@@ -109,6 +109,13 @@ public final class SignalRoutes {
                             () -> sendAndRecord(call, person), Thread::startVirtualThread)
                     .completeOnTimeout(UNKNOWN, REPLY_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
+            if (result.equals(UNKNOWN)
+                    && Boolean.TRUE.equals(call.body(Signal.class).retry())) {
+                throw new Problem(
+                                ProblemType.NOT_READY,
+                                "the cell has not responded within 2 s, so the result is unknown")
+                        .withRemedy("Repeat the signal. It is never applied twice.");
+            }
             return Reply.of(result.equals(ACCEPTED) ? 200 : 202, new SignalResult(result));
         } catch (CompletionException e) {
             throw e.getCause() instanceof Problem problem ? problem : e;

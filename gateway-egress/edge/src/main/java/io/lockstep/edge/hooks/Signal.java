@@ -22,4 +22,8 @@ public record Signal(
         String takeProfit,
 
         @Doc("Orders signals that have the same time: 0 to 999999") @Numeric @Nullable
-        String sequence) {}
+        String sequence,
+
+        @Doc("Whether an open result has the status 503 instead of 202, so that the sender repeats the signal")
+        @Nullable
+        Boolean retry) {}

@@ -127,7 +127,13 @@ public final class SignalValidator {
     private long lots(String text) {
         final Instrument instrument = shard.instrument();
         final BigDecimal quantity = number("position", text).round(SIGNIFICANT);
-        final long lots = whole("position", text, quantity.movePointLeft(instrument.quantityExponent()))
+        final long lots = whole(
+                        "position",
+                        text,
+                        quantity.divide(
+                                BigDecimal.valueOf(instrument.unitsPerLot(), -Instrument.UNIT_EXPONENT),
+                                0,
+                                RoundingMode.DOWN))
                 / instrument.quantityStepLots()
                 * instrument.quantityStepLots();
         final long units = instrument.notionalUnits(shard.book().askTicks(), Math.abs(lots));

@@ -8,6 +8,7 @@ import io.lockstep.events.EpochNanos;
 import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
 import io.lockstep.events.Fill;
+import io.lockstep.events.InputResult;
 import io.lockstep.events.NewTerm;
 import io.lockstep.events.Notice;
 import io.lockstep.events.stream.EventContext;
@@ -97,6 +98,7 @@ public final class AlertMonitor implements EventListener {
                 EventKind.CHANGE_RESOLVED,
                 EventKind.DIFFERENCE_FOUND,
                 EventKind.ANOMALY,
+                EventKind.INPUT_RESULT,
                 EventKind.NEW_TERM);
     }
 
@@ -167,6 +169,9 @@ public final class AlertMonitor implements EventListener {
                 out.add(EventAlerts.election(term).toNotification(Notification.Status.EVENT, now));
             } else if (event instanceof Anomaly anomaly && anomaly.kind() != AnomalyKind.STRATEGY_FAULT) {
                 tracker.onRepeatableEvent(now, rules().events().anomaly(anomaly), out);
+            } else if (event instanceof InputResult result) {
+                EventAlerts.rejectedSignal(result)
+                        .ifPresent(alert -> out.add(alert.toNotification(Notification.Status.EVENT, now)));
             }
         }
     }

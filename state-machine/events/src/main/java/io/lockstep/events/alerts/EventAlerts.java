@@ -3,6 +3,7 @@ package io.lockstep.events.alerts;
 import io.lockstep.events.Anomaly;
 import io.lockstep.events.DifferenceFound;
 import io.lockstep.events.Fill;
+import io.lockstep.events.InputResult;
 import io.lockstep.events.NewTerm;
 import io.lockstep.events.ShardRef;
 import io.lockstep.events.StrategyRef;
@@ -14,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Words the alerts that come from an event, and not from the engine's state. */
 final class EventAlerts {
@@ -52,6 +54,20 @@ final class EventAlerts {
                 List.of(),
                 "Member " + term.leaderMemberId() + " was elected leader",
                 "Leadership term " + term.termId() + " has begun. Check that all members are running.");
+    }
+
+    /** Its sender does not repeat it, so a position may stay open. */
+    static Optional<Alert> rejectedSignal(InputResult result) {
+        return Optional.ofNullable(result.reason())
+                .filter(_ -> result.messageType().equals("SignalReceived"))
+                .map(reason -> new Alert(
+                        Topic.SIGNAL_REJECTED,
+                        Long.toString(result.position()),
+                        Severity.WARNING,
+                        List.of(),
+                        "A webhook signal was rejected: " + words(reason),
+                        "Rejected " + result.text() + ". Reason: " + reason.meaning()
+                                + ". Check the hook's position."));
     }
 
     Alert anomaly(Anomaly anomaly) {

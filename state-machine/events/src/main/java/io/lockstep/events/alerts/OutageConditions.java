@@ -1,5 +1,6 @@
 package io.lockstep.events.alerts;
 
+import io.lockstep.events.EpochNanos;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
@@ -24,10 +25,12 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Finds stale market data, unreachable venues, orders in doubt, offline bots and low disk space in the engine's state. */
+/** Finds stale market data, delistings, unreachable venues, orders in doubt, offline bots and low disk space in the engine's state. */
 final class OutageConditions {
     /** A venue that works responds to an order or cancel much sooner. */
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long FUTURE_NOTICE_NS = TimeUnit.DAYS.toNanos(7);
 
     private final EngineState state;
     private final Names names;
@@ -50,6 +53,9 @@ final class OutageConditions {
             }
             if (shard.inDoubt() > 0) {
                 alerts.add(doubt(shard));
+            }
+            if (endsSoon(shard)) {
+                alerts.add(delisting(shard));
             }
         }
         staleByInstrument.forEach((id, shards) -> alerts.add(staleFeed(names.instrument(id), shards)));
@@ -106,6 +112,23 @@ final class OutageConditions {
                 labels.of(shards),
                 "Market data of " + instrument + " is stale",
                 "New orders are rejected, and open orders stay at the venue. Check the feed's /status and log.");
+    }
+
+    /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */
+    private boolean endsSoon(Shard shard) {
+        final long leftNs = shard.instrument().expiryNs() - state.clock().nowNs();
+        return leftNs > 0 && (shard.instrument().fundingIntervalNs() > 0 || leftNs < FUTURE_NOTICE_NS);
+    }
+
+    private Alert delisting(Shard shard) {
+        return new Alert(
+                Topic.DELISTING,
+                names.shard(shard.shardId()),
+                Severity.WARNING,
+                labels.of(List.of(shard)),
+                "Trading in " + names.instrument(shard.instrument().instrumentId()) + " ends at "
+                        + EpochNanos.toInstant(shard.instrument().expiryNs()),
+                "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
     }
 
     private Alert doubt(Shard shard) {

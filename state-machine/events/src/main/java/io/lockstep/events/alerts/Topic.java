@@ -24,6 +24,9 @@ public enum Topic {
     UNPROTECTED_POSITION,
     BOT_DOWN,
     CONNECTOR_DOWN,
+    SIGNAL_REJECTED,
+    DELISTING,
+    ACCOUNT,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

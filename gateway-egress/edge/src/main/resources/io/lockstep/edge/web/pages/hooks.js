@@ -7,7 +7,7 @@ import { Fetched, Panel, State } from '../parts.js';
 
 export const channels = {};
 
-const MESSAGE = '{"time": "{{timenow}}", "symbol": "{{ticker}}", "position": "{{strategy.position_size}}", "stop": "2%"}';
+const MESSAGE = '{"time": "{{timenow}}", "symbol": "{{ticker}}", "position": "{{strategy.position_size}}", "stop": "2%", "retry": true}';
 
 /** @param {Api<'ReceivedSignal'>[] | undefined} signals @param {Problem | undefined} problem */
 const signalList = (signals, problem) => html`
