@@ -134,7 +134,7 @@ public final class EngineService implements ClusteredService {
                         InputBatch.lengthAt(buffer, input));
                 input = InputBatch.next(buffer, input);
             }
-            feeds.onMessage(cluster(), engine.state(), timestamp);
+            feeds.onMessage(cluster(), engine.state(), timestamp, buffer, offset, length);
             planHeartbeat(timestamp);
             nodeState.applied(engine);
         } catch (Throwable t) {

@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
 
 /**
  * Sends the cell's {@link MarketNeeds} to the feeds. On nearly full disks it disconnects them when the remaining prices have used their
@@ -25,6 +26,7 @@ final class FeedControl {
 
     private final NodeState node;
     private final MarketNeeds needs = new MarketNeeds();
+    private final RulesHints hints = new RulesHints();
     private long lastPositionWithSpace;
     private long publishedNs;
 
@@ -49,7 +51,12 @@ final class FeedControl {
         }
     }
 
-    void onMessage(Cluster cluster, EngineState state, long nowNs) {
+    void onMessage(Cluster cluster, EngineState state, long nowNs, DirectBuffer input, int offset, int length) {
+        final DirectBuffer hint =
+                cluster.role() == Cluster.Role.LEADER ? hints.after(state, input, offset, length) : null;
+        if (hint != null) {
+            forEachFeed(cluster, feed -> feed.offer(hint, 0, hint.capacity()));
+        }
         if (needs.isUrgent(state) && cluster.role() == Cluster.Role.LEADER) {
             publish(cluster, state, nowNs);
         }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ final class Definitions {
     private final Map<Long, FeedInstrument> asked = new HashMap<>();
 
     private final Map<Long, FeedInstrument> defined = new HashMap<>();
+    private IntConsumer suspect = _ -> {};
     private boolean isBegun;
 
     Definitions(LogWriter writer, SettledMarket market, List<FeedInstrument> instruments) {
@@ -55,6 +57,11 @@ final class Definitions {
     /** Whether the engine has responded to every query and definition. */
     boolean isIdle() {
         return toAsk.isEmpty() && asked.isEmpty() && toDefine.isEmpty() && defined.isEmpty();
+    }
+
+    /** @param action takes an instrument that the leader describes without a query, because its venue has rejected an order */
+    void onSuspect(IntConsumer action) {
+        suspect = action;
     }
 
     /** An instrument has other rules now. */
@@ -128,13 +135,16 @@ final class Definitions {
     }
 
     private void onUnits(int instrumentId, Units units) {
-        asked.values().removeIf(instrument -> {
+        final boolean wasAsked = asked.values().removeIf(instrument -> {
             if (instrument.instrumentId() != instrumentId) {
                 return false;
             }
             market.settle(instrumentId, units);
             return toDefine.add(instrument);
         });
+        if (!wasAsked) {
+            suspect.accept(instrumentId);
+        }
     }
 
     private void onRejection(long sequence, RejectReason reason) {

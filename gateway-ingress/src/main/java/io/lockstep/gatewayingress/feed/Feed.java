@@ -13,6 +13,9 @@ public interface Feed extends AutoCloseable {
     /** Asks for the snapshot of every book once more: for a recording that begins here. */
     default void renewBooks() {}
 
+    /** Reads the trading rules again soon, if the source is live. */
+    default void refreshRules() {}
+
     /** Whether there will be nothing more. */
     boolean isFinished();
 

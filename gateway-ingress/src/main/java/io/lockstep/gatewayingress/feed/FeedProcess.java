@@ -82,6 +82,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         settled = new SettledMarket(market);
         filter = new MarketFilter(settled, config.fullRecording(), market::isConflating, this::resynchronise);
         definitions = new Definitions(writer, settled, List.of());
+        definitions.onSuspect(this::refreshRules);
         add(FeedFactory.open(config, keys, filter, this, bell));
         lostBooks = new LostBooks(config.sourceId(), this::resynchronise);
         market.listen((sequence, id) -> lostBooks.onState(sequence, writer.acknowledged(), id));
@@ -122,6 +123,12 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         definitions.add(group.instruments());
         groups.add(group);
         protocols.add(group.protocol());
+    }
+
+    private void refreshRules(int instrumentId) {
+        groups.stream()
+                .filter(group -> group.protocol().status(instrumentId) != null)
+                .forEach(group -> group.feed().refreshRules());
     }
 
     private void resynchronise(int instrumentId) {

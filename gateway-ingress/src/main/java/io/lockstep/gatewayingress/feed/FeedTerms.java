@@ -62,6 +62,20 @@ public record FeedTerms(
                 expiryNs);
     }
 
+    public FeedTerms withExpiry(long newExpiryNs) {
+        return new FeedTerms(
+                status,
+                settleAsset,
+                maxNotionalUnits,
+                contractUnits,
+                bandUpPpm,
+                bandDownPpm,
+                makerFeePpm,
+                takerFeePpm,
+                fundingIntervalNs,
+                newExpiryNs);
+    }
+
     /** The same with another status. */
     public FeedTerms withStatus(InstrumentStatus newStatus) {
         return new FeedTerms(

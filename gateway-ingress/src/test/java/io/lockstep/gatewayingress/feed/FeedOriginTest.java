@@ -28,6 +28,12 @@ final class FeedOriginTest {
         EXCHANGE    | BINANCE_SPOT | binance                               | live.binance.spot-streams=wss://data-stream.binance.vision
         EXCHANGE    | BINANCE_USDM | binance                               | seed=1
         EXCHANGE    | OKX_SWAP     | okx                                   | seed=1
+            EXCHANGE    | BYBIT_SPOT   | bybit:https://api.bybit.nl | seed=1
+            EXCHANGE    | BYBIT_SPOT   | bybit:https://api.bybit.ae | seed=1
+            EXCHANGE    | BYBIT_SPOT   | bybit:https://api.bybit.id | seed=1
+            EXCHANGE    | BYBIT_SPOT   | bybit:https://api.bybitgeorgia.ge | seed=1
+            EXCHANGE    | BYBIT_SPOT   | bybit:https://api.manepa.jp | seed=1
+            TESTNET     | BYBIT_SPOT   | bybit:https://api-testnet.manepa.jp | seed=1
         EXCHANGE    | BINANCE_SPOT | binance:https://relay.example:8443    | relays-exchange=true
         """)
     void shouldClassifyTheSource(MarketOrigin expected, Venue venue, String source, String setting) {

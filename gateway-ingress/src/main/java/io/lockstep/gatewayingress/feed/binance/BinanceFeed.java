@@ -189,6 +189,11 @@ public final class BinanceFeed implements Feed {
     }
 
     @Override
+    public void refreshRules() {
+        rules.refresh();
+    }
+
+    @Override
     public boolean isFinished() {
         return false;
     }

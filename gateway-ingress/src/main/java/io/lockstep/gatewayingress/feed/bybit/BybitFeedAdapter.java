@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 
 /** Market data of Bybit spot and linear perpetuals. */
 public final class BybitFeedAdapter implements FeedAdapter {
-    private static final Pattern OWN_HOST = Pattern.compile("(.+\\.)?(bybit\\.(com|eu|tr|kz)|bytick\\.com)");
+    private static final Pattern OWN_HOST =
+            Pattern.compile("(.+\\.)?(bybit\\.(com|eu|tr|kz|nl|ae|id)|bybitgeorgia\\.ge|manepa\\.jp|bytick\\.com)");
 
     @Override
     public LiveSettings.Hosts hosts(Venue venue, Config live) {

@@ -147,6 +147,8 @@ public final class InstrumentsInfo {
                     "has the contract type " + rules.text("contractType") + ", but only LinearPerpetual is supported");
         }
         return FeedTerms.perpetual(rules.text("settleCoin"))
-                .withFundingInterval(TimeUnit.MINUTES.toNanos(rules.positive("fundingInterval", 0)));
+                .withFundingInterval(TimeUnit.MINUTES.toNanos(rules.positive("fundingInterval", 0)))
+                .withExpiry(
+                        rules.has("deliveryTime") ? TimeUnit.MILLISECONDS.toNanos(rules.number("deliveryTime", 0)) : 0);
     }
 }

@@ -33,8 +33,10 @@ public final class RulesWatch {
     private final Consumer<FeedInstrument> changed;
     private final Map<Integer, FeedInstrument> known = new HashMap<>();
     private long readNs;
+    private long urgentFromNs;
     private boolean isReading;
     private boolean wasDown;
+    private boolean isSuspect;
 
     /** @param instruments with the rules that are known already */
     public RulesWatch(
@@ -63,12 +65,22 @@ public final class RulesWatch {
         }
     }
 
+    /** The venue has rejected an order. Repeated rejections cause one read in {@link #RETRY_NS}. */
+    public void refresh() {
+        isSuspect = true;
+    }
+
     /** Begins to read where it is time; on a thread of its own, because it takes a while. */
     public void poll(long nowNs) {
         readNs = readNs == 0 ? nowNs : Math.min(readNs, nowNs);
-        if (isReading || nowNs - readNs < periodNs) {
+        final boolean isUrgent = isSuspect && nowNs >= urgentFromNs;
+        if (isReading || (!isUrgent && nowNs - readNs < periodNs)) {
             return;
         }
+        if (isUrgent) {
+            urgentFromNs = nowNs + RETRY_NS;
+        }
+        isSuspect = false;
         isReading = true;
         readNs = nowNs;
         Thread.ofVirtual().name("rules").start(this::read);

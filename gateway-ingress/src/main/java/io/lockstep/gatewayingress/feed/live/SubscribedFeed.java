@@ -176,6 +176,11 @@ public final class SubscribedFeed implements Feed {
     }
 
     @Override
+    public void refreshRules() {
+        rules.refresh();
+    }
+
+    @Override
     public boolean isFinished() {
         return false;
     }

@@ -105,7 +105,9 @@ final class SymbolRules {
                 0,
                 0,
                 isSpot || isFuture ? 0 : FeedTerms.EIGHT_HOURS_NS,
-                isFuture ? TimeUnit.MILLISECONDS.toNanos(expiryMs()) : 0);
+                isFuture || (fields.has("expTime") && fields.number("expTime", 0) > 0)
+                        ? TimeUnit.MILLISECONDS.toNanos(expiryMs())
+                        : 0);
     }
 
     private long contractUnits() throws RulesException {

@@ -115,4 +115,20 @@ final class RulesWatchTest {
             assertThat(closed.terms().status()).isEqualTo(InstrumentStatus.CLOSED);
         });
     }
+
+    @Test
+    void shouldReadAtOnceAfterARejectionButNotAfterEach() {
+        pass(0);
+        watch.refresh();
+        listed.set(List.of(withStep(10)));
+        pass(1);
+        assertThat(changed).containsExactly(withStep(10));
+
+        watch.refresh();
+        listed.set(List.of(withStep(20)));
+        pass(SECOND_NS);
+        assertThat(changed).hasSize(1);
+        pass(RulesWatch.RETRY_NS);
+        assertThat(changed).hasSize(2);
+    }
 }

@@ -127,4 +127,12 @@ final class ExchangeInfoTest {
                         body.replace("1744588800000", "1744574400000").getBytes(StandardCharsets.UTF_8), swap("", "")))
                 .hasMessageContaining("every 0 ms");
     }
+
+    @Test
+    void shouldReadAnAnnouncedDelisting() throws IOException {
+        assertThat(swap("\"expTime\":\"\"", "\"expTime\":\"1800000000000\"")
+                        .terms()
+                        .expiryNs())
+                .isEqualTo(1_800_000_000_000_000_000L);
+    }
 }
