@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * What only the venue's owner asks, on the status address: {@code GET /admin/faults} tells them, {@code POST
  * /admin/faults?event-dropped=10000} sets some, {@code GET /admin/ledger} is the ledger, with what everybody has in the end.
  * {@code POST /admin/deposit} and {@code POST /admin/withdraw} take the parameters of a {@link TransferRequest}.
+ * {@code POST /admin/event} starts one of the {@link ExchangeEvents}.
  */
 final class AdminApi {
     private static final int OK = 200;
@@ -37,9 +38,11 @@ final class AdminApi {
 
     private final PaperVenue venue;
     private final FaultPlan faults;
+    private final ExchangeEvents events;
     private final Mailbox mailbox;
 
-    AdminApi(PaperVenue venue, FaultPlan faults, Mailbox mailbox) {
+    AdminApi(PaperVenue venue, FaultPlan faults, ExchangeEvents events, Mailbox mailbox) {
+        this.events = events;
         this.venue = venue;
         this.faults = faults;
         this.mailbox = mailbox;
@@ -48,11 +51,24 @@ final class AdminApi {
     void addTo(StatusServer server) {
         server.route("/admin/faults", this::faults);
         server.route("/admin/ledger", this::ledger);
+        server.route(
+                "/admin/event",
+                exchange -> post(exchange, () -> {
+                    events.apply(Objects.toString(exchange.getRequestURI().getQuery(), ""));
+                    return Json.object(json -> json.writeBooleanField("done", true));
+                }));
         server.route("/admin/deposit", exchange -> transfer(exchange, false));
         server.route("/admin/withdraw", exchange -> transfer(exchange, true));
     }
 
     private void transfer(HttpExchange exchange, boolean isWithdrawal) throws IOException {
+        post(
+                exchange,
+                () -> TransferRequest.parse(exchange.getRequestURI().getRawQuery(), isWithdrawal)
+                        .carryOut(venue));
+    }
+
+    private void post(HttpExchange exchange, Supplier<Json.Body> action) throws IOException {
         try (exchange) {
             if (!exchange.getRequestMethod().equals("POST")) {
                 exchange.getResponseHeaders().set("Allow", "POST");
@@ -60,13 +76,12 @@ final class AdminApi {
                 return;
             }
             try {
-                final TransferRequest request =
-                        TransferRequest.parse(exchange.getRequestURI().getRawQuery(), isWithdrawal);
-                answer(exchange, OK, atTheVenue(() -> Json.bytes(request.carryOut(venue))));
+
+                answer(exchange, OK, atTheVenue(() -> Json.bytes(action.get())));
             } catch (IllegalArgumentException e) {
                 answer(exchange, BAD, error(String.valueOf(e.getMessage())));
             } catch (TimeoutException e) {
-                answer(exchange, BUSY, error("the venue did not respond in time, and may still book the transfer"));
+                answer(exchange, BUSY, error("the venue did not respond in time, and may still execute the request"));
             }
         }
     }

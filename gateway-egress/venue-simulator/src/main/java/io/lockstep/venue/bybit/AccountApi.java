@@ -23,6 +23,7 @@ import io.lockstep.venue.face.Row;
 import io.lockstep.venue.server.Restrictions;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -225,6 +226,7 @@ record AccountApi(PaperVenue venue, Restrictions restrictions, boolean hasLastPa
                 .object("Wallet", Row.texts(restrictions.keyMayWithdraw() ? List.of("Withdraw") : List.of()));
         return new Row()
                 .number("readOnly", 0)
+                .put("expiredAt", Instant.ofEpochMilli(venue.keyExpiryMs()).toString())
                 .number("unified", 0)
                 .number("uta", 1)
                 .object("permissions", permissions)

@@ -52,7 +52,8 @@ final class BybitFace implements Face {
         market = new MarketApi(venue);
         accounts = new AccountApi(venue, settings.restrictions(), options.hasLastPageCursor());
         publicTopics = new PublicTopics(venue, market, faults, onListener);
-        privateTopics = new PrivateTopics(venue, accounts, new EventFaults(venue, faults)); orders = new OrderApi(venue, settings, options, privateTopics);
+        privateTopics = new PrivateTopics(venue, accounts, new EventFaults(venue, faults));
+        orders = new OrderApi(venue, settings, options, privateTopics);
         injectConnectionFaults();
     }
 

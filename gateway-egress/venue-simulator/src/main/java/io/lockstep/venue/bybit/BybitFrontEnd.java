@@ -30,7 +30,10 @@ public final class BybitFrontEnd implements FrontEnd {
 
     @Override
     public Server configure(Config settings) {
-        return new Configured(settings.getBoolean("restrictions.bybit-rate-limits"), settings.getBoolean("restrictions.bybit-late-rejections"), settings.getBoolean("restrictions.bybit-last-page-cursor"));
+        return new Configured(
+                settings.getBoolean("restrictions.bybit-rate-limits"),
+                settings.getBoolean("restrictions.bybit-late-rejections"),
+                settings.getBoolean("restrictions.bybit-last-page-cursor"));
     }
 
     @Override

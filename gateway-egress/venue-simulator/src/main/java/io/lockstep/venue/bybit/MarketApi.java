@@ -89,7 +89,7 @@ record MarketApi(PaperVenue venue) {
                 .put("maxPrice", price(listing, listing.maxPriceTicks()));
         return row.put("contractType", "LinearPerpetual")
                 .put("settleCoin", rules.terms().settleAsset())
-                .put("deliveryTime", "0")
+                .put("deliveryTime", VenueTime.toMs(listing.rules().terms().expiryNs()))
                 .number(
                         "fundingInterval",
                         Math.max(

@@ -1,14 +1,13 @@
 package io.lockstep.venue.bybit;
 
-import io.lockstep.venue.exchange.listing.Listing;
-import io.lockstep.venue.exchange.common.VenueError;
-import java.util.Set;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.common.VenueTime;
+import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import io.lockstep.venue.exchange.request.Caller;
@@ -21,28 +20,31 @@ import io.lockstep.venue.face.TradeFaults;
 import io.lockstep.venue.server.Restrictions;
 import io.lockstep.venue.server.ServerSettings;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The requests that change orders or settings. Parameters that the paper venue does not simulate are rejected. */
 final class OrderApi {
     private static final List<String> UNSUPPORTED =
             List.of("takeProfit", "stopLoss", "orderIv", "slippageTolerance", "bboLevel");
-    
-/** A filter, margin, reduce-only, and too many stops. */
-private static final Set<Integer> LATE_CODES = Set.of(-1013, -2019, -2022, -4045);
 
-private static final int SPOT_PER_SECOND = 20;
+    /** A filter, margin, reduce-only, and too many stops. */
+    private static final Set<Integer> LATE_CODES = Set.of(-1013, -2019, -2022, -4045);
+
+    private static final int SPOT_PER_SECOND = 20;
     private static final int LINEAR_PER_SECOND = 10;
 
     private final PaperVenue venue;
     private final Restrictions restrictions;
     private final TradeFaults faults;
-    private final BybitFrontEnd.Configured options; private final PrivateTopics topics;
+    private final BybitFrontEnd.Configured options;
+    private final PrivateTopics topics;
     private final RequestWindows windows = new RequestWindows();
 
     OrderApi(PaperVenue venue, ServerSettings settings, BybitFrontEnd.Configured options, PrivateTopics topics) {
         this.venue = venue;
-        this.options = options; this.topics = topics;
+        this.options = options;
+        this.topics = topics;
         restrictions = settings.restrictions();
         faults = new TradeFaults(
                 venue, settings.faults(), BybitErrors.TIMED_OUT, BybitErrors.UNAVAILABLE, BybitErrors.BUSY);
@@ -55,7 +57,12 @@ private static final int SPOT_PER_SECOND = 20;
         switch (endpoint) {
             case "order/create" -> {
                 describe(call, parameters);
-                final Listing listing = call.listing(); withFaults(call, true, answer -> venue.unified().place(caller, parameters, outcome -> answer.prepare(receipt(call, listing, outcome))));
+                final Listing listing = call.listing();
+                withFaults(
+                        call,
+                        true,
+                        answer -> venue.unified()
+                                .place(caller, parameters, outcome -> answer.prepare(receipt(call, listing, outcome))));
             }
             case "order/amend" -> {
                 identify(call, parameters);
@@ -87,15 +94,17 @@ private static final int SPOT_PER_SECOND = 20;
     }
 
     /** Errors of authentication, deadline and identity stay in the response. */
-private Outcome receipt(Call call, Listing listing, Outcome outcome) {
-  if (options.rejectsLate() && call.args().find("triggerPrice") != null && outcome instanceof Outcome.Refused(var error)
-      && (error.equals(VenueError.WOULD_TRIGGER) || LATE_CODES.contains(error.code()))) {
-    return new Outcome.Told(topics.rejectLater(call, listing));
-  }
-  return outcome;
-}
+    private Outcome receipt(Call call, Listing listing, Outcome outcome) {
+        if (options.rejectsLate()
+                && call.args().find("triggerPrice") != null
+                && outcome instanceof Outcome.Refused(var error)
+                && (error.equals(VenueError.WOULD_TRIGGER) || LATE_CODES.contains(error.code()))) {
+            return new Outcome.Told(topics.rejectLater(call, listing));
+        }
+        return outcome;
+    }
 
-private void admit(String endpoint, Call call) throws Refusal {
+    private void admit(String endpoint, Call call) throws Refusal {
         if (!restrictions.keyMayTrade()) {
             throw new Refusal(BybitErrors.NO_PERMISSION);
         }

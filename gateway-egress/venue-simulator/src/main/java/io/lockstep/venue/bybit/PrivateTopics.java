@@ -1,6 +1,5 @@
 package io.lockstep.venue.bybit;
 
-import java.util.concurrent.TimeUnit;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.FundingPayments;
@@ -18,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PrivateTopics implements Execution.Listener, FundingPayments.Listener {
     private static final long REJECTION_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-private record Subscription(Connection connection, String account, String topic) {}
+    private record Subscription(Connection connection, String account, String topic) {}
 
     private final PaperVenue venue;
     private final AccountApi accounts;
@@ -86,17 +86,27 @@ private record Subscription(Connection connection, String account, String topic)
     }
 
     /** Returns the receipt of an order whose rejection follows as an event. */
-Row rejectLater(Call call, Listing listing) {
-  final String name = call.args().text("orderLinkId");
-  final String id = OrderRows.orderId(listing, venue.time().epochNs());
-  final Row event = new Row().put("orderId", id).put("orderLinkId", name).put("symbol", listing.symbol())
-     .number("positionIdx", Integer.parseInt("0" + (call.isSpot() ? "" : call.args().text("positionIdx"))))
-     .put("orderStatus", "Rejected").put("rejectReason", "EC_Others").put("cumExecQty", "0").put("updatedTime", venue.time().epochMs());
-  venue.later(REJECTION_DELAY_NS, () -> publish("order", venue.account(call.apiKey()), listing, null, () -> List.of(event)));
-  return new Row().put("orderId", id).put("orderLinkId", name);
-}
+    Row rejectLater(Call call, Listing listing) {
+        final String name = call.args().text("orderLinkId");
+        final String id = OrderRows.orderId(listing, venue.time().epochNs());
+        final Row event = new Row()
+                .put("orderId", id)
+                .put("orderLinkId", name)
+                .put("symbol", listing.symbol())
+                .number(
+                        "positionIdx",
+                        Integer.parseInt("0" + (call.isSpot() ? "" : call.args().text("positionIdx"))))
+                .put("orderStatus", "Rejected")
+                .put("rejectReason", "EC_Others")
+                .put("cumExecQty", "0")
+                .put("updatedTime", venue.time().epochMs());
+        venue.later(
+                REJECTION_DELAY_NS,
+                () -> publish("order", venue.account(call.apiKey()), listing, null, () -> List.of(event)));
+        return new Row().put("orderId", id).put("orderLinkId", name);
+    }
 
-/** The event follows the response to the request that caused it. */
+    /** The event follows the response to the request that caused it. */
     private void publish(
             String topic, PaperAccount account, Listing listing, @Nullable Execution cause, Supplier<List<Row>> data) {
         for (final Subscription each : subscriptions) {

@@ -73,6 +73,7 @@ public final class PaperVenue implements AutoCloseable {
     private final UnifiedAccountOrders unified;
     private final SpotBalanceCheck funds = new SpotBalanceCheck();
     private long clockSkewNs;
+    private long keyExpiryMs;
 
     private PaperVenue(
             VenueTime time, Listings listings, Fees fees, Latency latency, VenueLedger ledger, OrderTable table) {
@@ -145,6 +146,27 @@ public final class PaperVenue implements AutoCloseable {
     /** Requires these accounts to sign their requests. */
     public void keys(AccountKeys keys) {
         path.keys(keys);
+    }
+
+    public AccountKeys keys() {
+        return path.keys();
+    }
+
+    /** When all API keys expire; 0 is never. */
+    public long keyExpiryMs() {
+        return keyExpiryMs;
+    }
+
+    /** Until then the keys are valid, even if they had expired. Open connections stay open. */
+    public void expireKeysIn(long delayNs) {
+        final long expiryMs = VenueTime.toMs(time.epochNs() + delayNs);
+        keyExpiryMs = expiryMs;
+        keys(new AccountKeys(keys().byApiKey(), keys().isOpen()));
+        later(delayNs, () -> {
+            if (keyExpiryMs == expiryMs) {
+                keys(new AccountKeys(keys().byApiKey(), keys().isOpen(), true));
+            }
+        });
     }
 
     /** Accepts requests after their receive window. */

@@ -51,7 +51,9 @@ final class AccountRows {
         final Margin margin = venue.margins().margin(account, asset);
         final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
         final BigInteger equityUnits = units.add(BigInteger.valueOf(margin.unrealisedUnits()));
-        final String available = exact(account, asset, 
+        final String available = exact(
+                account,
+                asset,
                 equityUnits.subtract(BigInteger.valueOf(frozenUnits)).max(BigInteger.ZERO));
         return new Row()
                 .put("ccy", asset)
@@ -203,5 +205,7 @@ final class AccountRows {
                 .list("traderInsts", List.of());
     }
 
-private static String exact(PaperAccount account, String asset, BigInteger units) { return account.withFraction(asset, units).stripTrailingZeros().toPlainString(); }
+    private static String exact(PaperAccount account, String asset, BigInteger units) {
+        return account.withFraction(asset, units).stripTrailingZeros().toPlainString();
+    }
 }

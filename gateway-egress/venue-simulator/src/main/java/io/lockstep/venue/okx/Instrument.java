@@ -3,6 +3,7 @@ package io.lockstep.venue.okx;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.venue.exchange.common.Decimals;
+import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import java.math.BigDecimal;
@@ -49,6 +50,12 @@ record Instrument(Listing listing, String instId, int contractExponent) {
 
     String family() {
         return listing.rules().baseAsset() + "-" + listing.rules().quoteAsset();
+    }
+
+    /** Empty unless a delisting is announced. */
+    String expiryMs() {
+        final long expiryNs = listing.rules().terms().expiryNs();
+        return expiryNs == 0 ? "" : Long.toString(VenueTime.toMs(expiryNs));
     }
 
     boolean isLive() {

@@ -50,15 +50,15 @@ final class MarketRows {
                 .put("maxMktSz", most)
                 .put("lever", isSpot ? "" : Integer.toString(UsdmSettings.LEVERAGE_MAX))
                 .put("state", instrument.isLive() ? "live" : "suspend")
+                .put("expTime", instrument.expiryMs())
                 .put("ruleType", "normal")
                 .put("category", "1")
                 .put("instCategory", "1")
                 .put("groupId", PublicApi.FEE_GROUP)
                 .put("listTime", "1500000000000")
                 .flag("futureSettlement", false)
-                .empty(
-                        "alias auctionEndTime contTdSwTime expTime maxIcebergSz maxLmtAmt maxMktAmt maxStopSz maxTriggerSz"
-                                + " maxTwapSz openType optType preMktSwTime stk")
+                .empty("alias auctionEndTime contTdSwTime maxIcebergSz maxLmtAmt maxMktAmt maxStopSz maxTriggerSz"
+                        + " maxTwapSz openType optType preMktSwTime stk")
                 .object(
                         "tradeQuoteCcyList",
                         Row.texts(isSpot ? List.of(listing.rules().quoteAsset()) : List.of()))

@@ -82,6 +82,9 @@ final class GeneralApi {
                     json.writeBooleanField("enableSpotAndMarginTrading", restrictions.keyMayTrade());
                     json.writeBooleanField("enableFutures", restrictions.keyMayTrade());
                     json.writeBooleanField("enableWithdrawals", restrictions.keyMayWithdraw());
+                    if (venue.keyExpiryMs() != 0) {
+                        json.writeNumberField("tradingAuthorityExpirationTime", venue.keyExpiryMs());
+                    }
                 });
             case "GET system/status" ->
                 Json.object(json -> {

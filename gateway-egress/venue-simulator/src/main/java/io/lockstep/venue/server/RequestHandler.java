@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
@@ -35,7 +36,12 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         if (!request.decoderResult().isSuccess()) {
             refuse(VenueError.ILLEGAL_CHARACTERS);
         } else if (server.blockedStatus() != 0) {
-            refuse(new VenueError(0, "Service unavailable from a restricted location.", server.blockedStatus()));
+            refuse(new VenueError(
+                    0,
+                    server.blockedStatus() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
+                            ? "Under maintenance."
+                            : "Service unavailable from a restricted location.",
+                    server.blockedStatus()));
         } else if ("websocket".equalsIgnoreCase(request.headers().get(HttpHeaderNames.UPGRADE))) {
             openWebSocket(context, request);
         } else {

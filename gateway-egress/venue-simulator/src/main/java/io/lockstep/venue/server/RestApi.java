@@ -58,13 +58,31 @@ final class RestApi {
                 return;
             }
         }
-        final Json.Body body = request.path.startsWith(WALLET)
-                ? generalApi.ofWallet(request.method + " " + request.path.substring(WALLET.length()))
-                : null;
-        if (body == null) {
-            refuse(connection, VenueError.NO_SUCH_PATH);
-        } else {
+        askWallet(
+                connection,
+                request.path.startsWith(WALLET) ? request.method + " " + request.path.substring(WALLET.length()) : "",
+                request);
+    }
+
+    private void askWallet(Connection connection, String operation, Request request) {
+        final Json.Body history = new WalletHistoryApi(venue).list(operation, request.apiKey, request.parameters);
+        final Json.Body body = history == null ? generalApi.ofWallet(operation) : history;
+        try {
+            if (body == null) {
+                throw new Refusal(VenueError.NO_SUCH_PATH);
+            } else if (history != null) {
+                venue.keys()
+                        .requireSigned(new Caller(
+                                connection.lane(),
+                                Market.SPOT,
+                                request.apiKey,
+                                SignedText.of(request.query, request.body, request.parameters)));
+            } else if (venue.keys().isExpired()) {
+                throw new Refusal(VenueError.API_KEY_REFUSED);
+            }
             connection.answer(Outcome.OK, Json.bytes(body));
+        } catch (Refusal refusal) {
+            refuse(connection, refusal.error());
         }
     }
 

@@ -5,10 +5,13 @@ import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.faults.FaultPlan;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,8 @@ public final class VenueHandlers {
     private final RateLimits limits;
     private final Connections webSockets;
     private final Restrictions restrictions;
+    private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
+    private volatile boolean isInMaintenance;
     private volatile List<Face> faces = List.of();
 
     /**
@@ -74,6 +79,8 @@ public final class VenueHandlers {
 
     /** From here on what comes over a connection is answered there. */
     public void serve(Channel channel) {
+        channels.add(channel);
+        channel.closeFuture().addListener(_ -> channels.remove(channel));
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(FLUSHES, true))
                 .addLast(new HttpServerCodec())
@@ -84,6 +91,14 @@ public final class VenueHandlers {
     /** From here on another protocol is spoken as well. */
     public void add(Face face) {
         faces = Stream.concat(faces.stream(), Stream.of(face)).toList();
+    }
+
+    /** Maintenance cuts all connections, and rejects new ones. Orders stay, and still trade. */
+    public void setMaintenance(boolean isOn) {
+        isInMaintenance = isOn;
+        if (isOn) {
+            List.copyOf(channels).forEach(channel -> new Connection(channel).cut());
+        }
     }
 
     public MarketStreams marketStreams() {
@@ -103,7 +118,7 @@ public final class VenueHandlers {
 
     /** The HTTP status with which every request is rejected, or 0. */
     int blockedStatus() {
-        return restrictions.blockedStatus();
+        return isInMaintenance ? HttpResponseStatus.SERVICE_UNAVAILABLE.code() : restrictions.blockedStatus();
     }
 
     /** @return false where there is too much to do: the connection is to be cut */

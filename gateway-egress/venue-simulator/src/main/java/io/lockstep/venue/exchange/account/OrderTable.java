@@ -145,7 +145,8 @@ public final class OrderTable {
                 FactTerms.exact(fill, fill.price(), listing.rules().priceExponent());
         final long quantityLots =
                 FactTerms.exact(fill, fill.quantity(), listing.rules().quantityExponent());
-        final FactTerms.Fee fee = FactTerms.fee(fill.fee()); final PaperTrade trade = new PaperTrade(
+        final FactTerms.Fee fee = FactTerms.fee(fill.fee());
+        final PaperTrade trade = new PaperTrade(
                 fill.tradeId(),
                 fill.orderId(),
                 order.listId(),
@@ -161,7 +162,8 @@ public final class OrderTable {
                         ? 0
                         : order.position()
                                 .realisedUnits(order.terms().side(), priceTicks, quantityLots, fill.truncatesPnl()),
-                order.terms().positionSide(), fee.refundMicros());
+                order.terms().positionSide(),
+                fee.refundMicros());
         truncatesPnl &= listing.market() == Market.SPOT || fill.truncatesPnl();
         order.fill(trade);
         book(account(order.account()), listing, trade);

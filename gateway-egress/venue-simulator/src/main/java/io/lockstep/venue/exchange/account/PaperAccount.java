@@ -1,6 +1,5 @@
 package io.lockstep.venue.exchange.account;
 
-import java.math.BigDecimal;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.common.VenueTime;
@@ -9,6 +8,7 @@ import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class PaperAccount {
     private static final long MICROS_PER_UNIT = 1_000_000;
 
-private final String name;
+    private final String name;
     private final Map<String, Long> startUnits;
     private final long openedNs;
     private final Map<Listing, Holding> holdings = new LinkedHashMap<>();
@@ -37,7 +37,8 @@ private final String name;
     private final UsdmSettings settings = new UsdmSettings();
     private final List<PaperIncome> incomes = new ArrayList<>();
     private final List<Fact.Transferred> transfers = new ArrayList<>();
-    private final Map<String, Long> fractionMicros = new TreeMap<>(); private long transferredNs;
+    private final Map<String, Long> fractionMicros = new TreeMap<>();
+    private long transferredNs;
     private boolean isUnified;
 
     public PaperAccount(String name, Map<String, Long> startUnits, long openedNs) {
@@ -187,18 +188,19 @@ private final String name;
         move(Market.SPOT, listing.rules().baseAsset(), sign * listing.baseUnits(trade.quantityLots()));
         move(Market.SPOT, listing.rules().quoteAsset(), -sign * trade.quoteUnits());
         move(Market.SPOT, trade.feeAsset(), -trade.feeUnits());
-if (trade.feeRefundMicros() != 0) {
-  final long micros = fractionMicros.getOrDefault(trade.feeAsset(), 0L) + trade.feeRefundMicros();
-  move(Market.SPOT, trade.feeAsset(), micros / MICROS_PER_UNIT);
-  fractionMicros.put(trade.feeAsset(), micros % MICROS_PER_UNIT);
-} }
+        if (trade.feeRefundMicros() != 0) {
+            final long micros = fractionMicros.getOrDefault(trade.feeAsset(), 0L) + trade.feeRefundMicros();
+            move(Market.SPOT, trade.feeAsset(), micros / MICROS_PER_UNIT);
+            fractionMicros.put(trade.feeAsset(), micros % MICROS_PER_UNIT);
+        }
+    }
 
-/** Adds the fraction of a unit that unrounded fees have left in the wallet. */
-public BigDecimal withFraction(String asset, BigInteger units) {
-  final BigDecimal whole = new BigDecimal(units, -Decimals.MONEY_EXPONENT);
-  final long micros = fractionMicros.getOrDefault(asset, 0L);
-  return micros == 0 ? whole : whole.add(BigDecimal.valueOf(micros, PaperTrade.MICRO_DECIMALS));
-}
+    /** Adds the fraction of a unit that unrounded fees have left in the wallet. */
+    public BigDecimal withFraction(String asset, BigInteger units) {
+        final BigDecimal whole = new BigDecimal(units, -Decimals.MONEY_EXPONENT);
+        final long micros = fractionMicros.getOrDefault(asset, 0L);
+        return micros == 0 ? whole : whole.add(BigDecimal.valueOf(micros, PaperTrade.MICRO_DECIMALS));
+    }
 
     /** A booking on the USD-M wallet. */
     public void book(PaperIncome income) {

@@ -1,6 +1,5 @@
 package io.lockstep.venue.exchange.book;
 
-import java.util.Objects;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.OrderList;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +197,11 @@ public final class OrderRecorder implements PaperBook.Fills {
                 table.nextTradeId(),
                 listing.price(priceTicks),
                 listing.quantity(lots),
-                isInBase && Objects.requireNonNull(table.findAccount(order.account())).isUnified() ? fees.exactSpotFee(isMaker, tradedUnits).toPlainString() : Decimals.money(feeUnits),
+                isInBase
+                                && Objects.requireNonNull(table.findAccount(order.account()))
+                                        .isUnified()
+                        ? fees.exactSpotFee(isMaker, tradedUnits).toPlainString()
+                        : Decimals.money(feeUnits),
                 isInBase ? listing.rules().baseAsset() : listing.rules().quoteAsset(),
                 isMaker,
                 listing.market() == Market.USDM && table.truncatesPnl()));
@@ -230,7 +234,8 @@ public final class OrderRecorder implements PaperBook.Fills {
                         ? 0
                         : holding.position(PositionSide.BOTH)
                                 .realisedUnits(side, priceTicks, lots, table.truncatesPnl()),
-                PositionSide.BOTH, 0);
+                PositionSide.BOTH,
+                0);
         table.book(account, listing, trade);
         if (!holding.open().isEmpty()) {
             traded.add(holding);

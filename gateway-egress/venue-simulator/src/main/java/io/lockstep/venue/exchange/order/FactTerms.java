@@ -1,11 +1,11 @@
 package io.lockstep.venue.exchange.order;
 
-import java.math.RoundingMode;
-import java.math.BigDecimal;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /** Converts the decimal text of ledger facts to ticks and lots. Invalid text means a damaged ledger, and throws. */
 public final class FactTerms {
@@ -34,15 +34,18 @@ public final class FactTerms {
         return value;
     }
 
-/** A fee rounded up to units, and what that added, as in {@link PaperTrade}. */
-public record Fee(long units, long refundMicros) {}
+    /** A fee rounded up to units, and what that added, as in {@link PaperTrade}. */
+    public record Fee(long units, long refundMicros) {}
 
-public static Fee fee(String text) {
-  if (text.length() - text.indexOf('.') <= PaperTrade.MICRO_DECIMALS || !text.matches("-?[0-9]{1,10}\\.[0-9]{14}")) {
-    return new Fee(Decimals.parseSigned(text, Decimals.MONEY_EXPONENT), 0);
-  }
-  final BigDecimal exact = new BigDecimal(text);
-  final BigDecimal rounded = exact.setScale(-Decimals.MONEY_EXPONENT, RoundingMode.CEILING);
-  return new Fee(rounded.unscaledValue().longValueExact(), rounded.subtract(exact).unscaledValue().longValueExact());
-}
+    public static Fee fee(String text) {
+        if (text.length() - text.indexOf('.') <= PaperTrade.MICRO_DECIMALS
+                || !text.matches("-?[0-9]{1,10}\\.[0-9]{14}")) {
+            return new Fee(Decimals.parseSigned(text, Decimals.MONEY_EXPONENT), 0);
+        }
+        final BigDecimal exact = new BigDecimal(text);
+        final BigDecimal rounded = exact.setScale(-Decimals.MONEY_EXPONENT, RoundingMode.CEILING);
+        return new Fee(
+                rounded.unscaledValue().longValueExact(),
+                rounded.subtract(exact).unscaledValue().longValueExact());
+    }
 }

@@ -1,7 +1,7 @@
 package io.lockstep.venue.exchange.order;
 
-import java.math.BigDecimal;
 import io.lockstep.venue.exchange.listing.Market;
+import java.math.BigDecimal;
 
 /**
  * Trading fees in parts per million of the notional, in the quote asset. A negative fee is a rebate.
@@ -71,6 +71,9 @@ public record Fees(
         return notionalUnits / PPM * ppm + notionalUnits % PPM * ppm / PPM;
     }
 
-/** Unrounded, as OKX and Bybit charge a fee in the asset bought. */
-public BigDecimal exactSpotFee(boolean isMaker, long units) { return BigDecimal.valueOf(units).multiply(BigDecimal.valueOf(isMaker ? spotMakerPpm : spotTakerPpm, PaperTrade.MICRO_DECIMALS)); }
+    /** Unrounded, as OKX and Bybit charge a fee in the asset bought. */
+    public BigDecimal exactSpotFee(boolean isMaker, long units) {
+        return BigDecimal.valueOf(units)
+                .multiply(BigDecimal.valueOf(isMaker ? spotMakerPpm : spotTakerPpm, PaperTrade.MICRO_DECIMALS));
+    }
 }

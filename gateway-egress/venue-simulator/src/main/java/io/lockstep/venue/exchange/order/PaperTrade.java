@@ -1,7 +1,8 @@
 package io.lockstep.venue.exchange.order;
 
-import java.math.BigDecimal;
 import io.lockstep.venue.exchange.common.Decimals;
+import java.math.BigDecimal;
+
 /**
  * A trade of one of our orders.
  *
@@ -23,9 +24,14 @@ public record PaperTrade(
         String feeAsset,
         boolean isMaker,
         long realisedUnits,
-        PositionSide positionSide, long feeRefundMicros) {
-/** A unit of 10^-8 has a million micros. */
-public static final int MICRO_DECIMALS = 14;
+        PositionSide positionSide,
+        long feeRefundMicros) {
+    /** A unit of 10^-8 has a million micros. */
+    public static final int MICRO_DECIMALS = 14;
 
-public BigDecimal exactFee() { return BigDecimal.valueOf(feeUnits, -Decimals.MONEY_EXPONENT).subtract(BigDecimal.valueOf(feeRefundMicros, MICRO_DECIMALS)).stripTrailingZeros(); }
+    public BigDecimal exactFee() {
+        return BigDecimal.valueOf(feeUnits, -Decimals.MONEY_EXPONENT)
+                .subtract(BigDecimal.valueOf(feeRefundMicros, MICRO_DECIMALS))
+                .stripTrailingZeros();
+    }
 }

@@ -13,18 +13,22 @@ import org.jspecify.annotations.Nullable;
  * @param byApiKey what each account's signatures are verified with
  * @param isOpen whether API keys that are not listed are accounts too
  */
-public record AccountKeys(Map<String, AccountKey> byApiKey, boolean isOpen) {
+public record AccountKeys(Map<String, AccountKey> byApiKey, boolean isOpen, boolean isExpired) {
     /** Everybody is believed. */
     public static final AccountKeys NONE = new AccountKeys(Map.of(), true);
 
     private static final int CHARS = VenueLimits.API_KEY_CHARS;
+
+    public AccountKeys(Map<String, AccountKey> byApiKey, boolean isOpen) {
+        this(byApiKey, isOpen, false);
+    }
 
     /** An API key that may be named without a signature, for what only listens: a listen key, say. */
     public void requireKnown(String apiKey) throws Refusal {
         if (apiKey.isEmpty() || apiKey.length() > CHARS || !Parameters.isPrintable(apiKey)) {
             throw new Refusal(VenueError.API_KEY_FORMAT);
         }
-        if (!isOpen && !byApiKey.containsKey(apiKey)) {
+        if (isExpired || (!isOpen && !byApiKey.containsKey(apiKey))) {
             throw new Refusal(VenueError.API_KEY_REFUSED);
         }
     }

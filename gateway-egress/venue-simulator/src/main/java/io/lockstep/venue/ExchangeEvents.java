@@ -1,0 +1,103 @@
+package io.lockstep.venue;
+
+import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.server.VenueHandlers;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Ordinary events at an exchange, on request. They are not stored, so a restart of the venue ends them. */
+public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
+    private static final Pattern EVENT = Pattern.compile("([a-z-]+)=([a-z0-9.]+)(?:&symbol=(spot|usdm):([^&]+))?");
+    private static final String FORMS =
+            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, or one of delist-in=SECONDS, quantity-step=N"
+                    + " and price-step=N followed by &symbol=spot:NAME or &symbol=usdm:NAME";
+
+    /**
+     * To be called on the venue's thread.
+     *
+     * @throws IllegalArgumentException that lists the valid queries
+     */
+    public void apply(String query) {
+        final Matcher event = EVENT.matcher(query);
+        if (!event.matches()) {
+            throw invalid(query);
+        }
+        final String value = event.group(2);
+        switch (event.group(1) + (event.group(3) == null ? "" : " of a symbol")) {
+            case "maintenance" ->
+                handlers.setMaintenance(
+                        switch (value) {
+                            case "on" -> true;
+                            case "off" -> false;
+                            default -> throw invalid(query);
+                        });
+            case "keys-expire-in" -> venue.expireKeysIn(delayNs(value));
+            case "delist-in of a symbol" -> delist(listing(event), delayNs(value));
+            case "quantity-step of a symbol" -> changeStep(listing(event), value, false);
+            case "price-step of a symbol" -> changeStep(listing(event), value, true);
+            default -> throw invalid(query);
+        }
+    }
+
+    private static IllegalArgumentException invalid(String query) {
+        return new IllegalArgumentException("the event must be " + FORMS + ", but is \"" + query + '"');
+    }
+
+    private static long delayNs(String seconds) {
+        if (!seconds.matches("[0-9]{1,8}")) {
+            throw new IllegalArgumentException("the delay must be 0 to 99999999 seconds, but is " + seconds);
+        }
+        return TimeUnit.SECONDS.toNanos(Long.parseLong(seconds));
+    }
+
+    private Listing listing(Matcher event) {
+        final Listing listing =
+                venue.listings().find(event.group(3).equals("spot") ? Market.SPOT : Market.USDM, event.group(4));
+        if (listing == null) {
+            throw new IllegalArgumentException(
+                    "symbol must be one of " + venue.listings().all() + ", but is " + event.group(4));
+        }
+        return listing;
+    }
+
+    private void delist(Listing listing, long delayNs) {
+        listing.change(listing.rules()
+                .withTerms(listing.rules().terms().withExpiry(venue.time().epochNs() + delayNs)));
+        venue.later(
+                delayNs,
+                () -> listing.change(
+                        listing.rules().withTerms(listing.rules().terms().withStatus(InstrumentStatus.CLOSED))));
+    }
+
+    private static void changeStep(Listing listing, String text, boolean isPrice) {
+        final FeedInstrument old = listing.rules();
+        final int exponent = isPrice ? old.priceExponent() : old.quantityExponent();
+        final long step = Decimals.parse(text, exponent);
+        if (step <= 0 || step > Integer.MAX_VALUE || (!isPrice && step > old.maxQuantityLots())) {
+            throw new IllegalArgumentException("the step must be a positive multiple of 10^" + exponent
+                    + " within the symbol's range, but is " + text);
+        }
+        listing.change(new FeedInstrument(
+                old.instrumentId(),
+                old.venue(),
+                old.kind(),
+                old.symbol(),
+                old.baseAsset(),
+                old.quoteAsset(),
+                old.priceExponent(),
+                old.quantityExponent(),
+                isPrice ? step : old.priceStepTicks(),
+                isPrice ? old.quantityStepLots() : step,
+                isPrice ? old.minQuantityLots() : step,
+                old.maxQuantityLots(),
+                old.minNotionalUnits(),
+                old.terms(),
+                old.filters()));
+    }
+}
