@@ -1,8 +1,10 @@
 package io.lockstep.gatewayegress;
 
+import io.lockstep.gatewayegress.account.AccountSurvey;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One account of a gateway at one moment, for {@code /status} and {@code /metrics}.
@@ -20,8 +22,18 @@ record AccountStatus(
         boolean isGateClosed,
         boolean isKilled,
         List<Path> killFiles,
-        SessionFigures venue) {
+        SessionFigures venue,
+        String problem,
+        List<String> warnings,
+        AccountSurvey survey) {
     boolean isTrading() {
-        return isReconciled && !isGateClosed && !isKilled;
+        return isReconciled && !isGateClosed && !isKilled && problem.isEmpty();
+    }
+
+    /** The lines for {@code /health}. */
+    Stream<String> findings() {
+        return Stream.concat(Stream.of(problem), warnings.stream())
+                .filter(text -> !text.isEmpty())
+                .map(text -> "account " + id + ": " + text);
     }
 }

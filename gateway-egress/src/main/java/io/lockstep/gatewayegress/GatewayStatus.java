@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.venue.SessionFigures;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,6 +29,7 @@ public record GatewayStatus(
      *
      * @param epoch of its lease; 0 without one
      * @param gateClosed whether the gateway's pre-trade check has tripped
+     * @param problem why the venue does not serve the connected lease holder; empty if it does
      */
     public record Account(
             int id,
@@ -37,7 +39,15 @@ public record GatewayStatus(
             int inDoubt,
             boolean gateClosed,
             List<String> killFiles,
-            Session venue) {
+            Session venue,
+            String problem,
+            List<String> warnings) {
+        /** An earlier release reports neither problem nor warnings. */
+        public Account {
+            problem = Objects.requireNonNullElse(problem, "");
+            warnings = Objects.requireNonNullElse(warnings, List.of());
+        }
+
         static Account of(AccountStatus status) {
             return new Account(
                     status.id(),
@@ -47,7 +57,9 @@ public record GatewayStatus(
                     status.inDoubt(),
                     status.isGateClosed(),
                     status.killFiles().stream().map(Path::toString).toList(),
-                    Session.of(status.venue()));
+                    Session.of(status.venue()),
+                    status.problem(),
+                    status.warnings());
         }
     }
 

@@ -4,9 +4,12 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
+import io.lockstep.gatewayegress.account.AccountWatch;
+import io.lockstep.gatewayegress.account.CoverageFile;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.gatewayegress.discovery.Elections;
+import io.lockstep.gatewayegress.discovery.WhileConnected;
 import io.lockstep.gatewayegress.outbox.OutboxReader;
 import io.lockstep.gatewayegress.outbox.SendJournal;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
@@ -15,10 +18,12 @@ import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.wire.WireRecording;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.PlannedRestart;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.VenueExposure;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.WriterId;
 import io.lockstep.process.log.CellPin;
@@ -28,6 +33,7 @@ import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.secrets.SecretWatch;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusSampler;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.process.wake.Bell;
@@ -37,8 +43,11 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -54,7 +63,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private static final int DRAIN = 256;
 
     /** An account that this gateway may trade, whether it is elected or not. */
-    private record Account(Election election, OutboxReader outbox, AccountGateway gateway, AssetRiskGate gate) {
+    private record Account(
+            Election election, OutboxReader outbox, AccountGateway gateway, AssetRiskGate gate, AccountWatch watch) {
         AccountStatus status(long nowNs) {
             return new AccountStatus(
                     outbox.accountId(),
@@ -65,7 +75,10 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                     gate.isClosed(),
                     gate.killFiles().isAccountStopped(),
                     gate.killFiles().existing(),
-                    gateway.venueFigures(nowNs));
+                    gateway.venueFigures(nowNs),
+                    watch.problem(),
+                    watch.warnings(),
+                    watch.survey());
         }
 
         void onTimer(long nowNs, boolean isConnected) {
@@ -79,6 +92,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Account> accounts = new ArrayList<>();
+    private final ExecutorService fileWriter = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("file-writer").factory());
     private final KeyRotation keys;
     private final SendJournal journal;
     private final GatewayDisk disk;
@@ -129,6 +144,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 sampler.fresh(() -> status),
                 () -> writer.isConnected());
         statusServer.watch(free);
+        statusServer.warnOf(this::findings);
+        statusServer.show(VenueExposure.ROUTE, _ -> exposure());
+        GatewayAnnouncement.writeStatusAddress(runtime.path(), config.httpHost(), statusServer.port());
         statusServer.livesWhile(pulse::isFelt);
         LOG.info(
                 "gateway {} started, status at http://{}:{}/status",
@@ -156,7 +174,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         watch,
                         key -> sessions.open(account, key, recording.of(account.id()), route, listener)));
         gateway.reportFunds();
-        final Election election = elections.of(account.id());
+        final Election election = new WhileConnected(elections.of(account.id()), gateway::isConnected);
         return new Account(
                 election,
                 new OutboxReader(
@@ -167,7 +185,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         writer,
                         gateway),
                 gateway,
-                gate);
+                gate,
+                gateway.watch(
+                        new CoverageFile(config.dataDir().resolve("transfers-" + account.id() + ".json"), fileWriter)));
     }
 
     @Override
@@ -185,6 +205,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             pulse.beat(nowNs);
             disk.look();
             keys.poll(nowNs);
+            for (Account account : accounts) {
+                account.watch().poll(nowNs);
+            }
         }
         sampler.poll(nowNs);
         return work;
@@ -193,6 +216,20 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     @Override
     public IdleStrategy idle() {
         return driver.idle();
+    }
+
+    private String findings() {
+        return sampler.fresh(() -> accountStatuses).get().stream()
+                .flatMap(AccountStatus::findings)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String exposure() {
+        accounts.forEach(account -> account.watch().survey().refresh());
+        final long nowNs = ProcessClock.epochNs();
+        return StatusJson.write(new VenueExposure(sampler.fresh(() -> accountStatuses).get().stream()
+                .map(each -> each.survey().exposure(nowNs, each.epoch() != 0))
+                .toList()));
     }
 
     private void sampleStatus() {
@@ -271,7 +308,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             CloseHelper.quietClose(recording);
             return true;
         });
-        CloseHelper.quietCloseAll(driver, runtime, journal);
+        CloseHelper.quietCloseAll(driver, runtime, journal, fileWriter);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 }

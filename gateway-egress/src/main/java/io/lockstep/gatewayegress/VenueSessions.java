@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress;
 
-import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.GatewayConfig.Account;
 import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -14,7 +13,7 @@ import io.lockstep.gatewayegress.venue.protocol.WireJournal;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.Route;
 import io.netty.channel.EventLoopGroup;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Opens accounts' sessions over real sockets, each in the protocol of its venue. */
@@ -22,7 +21,9 @@ final class VenueSessions {
     private final GatewayConfig config;
     private final EventLoopGroup group;
     private final Mailbox mailbox;
-    private final Map<Venue, AddressLimits> addresses = new EnumMap<>(Venue.class);
+
+    /** Markets that share their hosts share the limits of an address. */
+    private final Map<String, AddressLimits> addresses = new HashMap<>();
 
     /** @param mailbox by which the sessions hear of what comes */
     VenueSessions(GatewayConfig config, EventLoopGroup group, Mailbox mailbox) {
@@ -40,7 +41,7 @@ final class VenueSessions {
                 config.maxClockDifferenceNs(),
                 config.environment() != Environment.PAPER,
                 config.environment() == Environment.TESTNET,
-                addresses.computeIfAbsent(account.venue(), _ -> new AddressLimits()));
+                addresses.computeIfAbsent(account.adapter().defaultHosts(account.venue()), _ -> new AddressLimits()));
         final VenueWire.Opener wires =
                 session -> new NettyVenueWire(group, config.hosts(account), route, mailbox, session);
         return account.adapter().openSession(settings, key, wires, journal, listener);

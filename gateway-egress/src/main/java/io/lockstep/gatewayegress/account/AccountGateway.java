@@ -94,18 +94,18 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
                 new Inquiry(session, shards, tradeReader, this::orders));
-        cancels = new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), this::doubt);
+        cancels = new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), id -> orders().doubt(id));
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
         sender = new Sender(session, journal, gate, statistics, orders);
-        killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, this::doubt, this::send);
+        killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, id -> orders().doubt(id), this::send);
         deadMan = new DeadManSwitch(session, shards, settings.countdownNs());
         books = new AccountBooks(session, shards.values(), tradeReader, bookings::book);
         final UnmanagedOrders unmanaged = new UnmanagedOrders(orders, sender, settings.isHaltedByForeignOrders());
         openOrders = new OpenOrders(
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
-        takeover = new Takeover(session, tradeReader, shards.values(), new Reconciled());
         holdingsCheck = new HoldingsCheck(session, bookings::count, books, bookings::seen, bookings.holdings());
+        takeover = new Takeover(session, tradeReader, openOrders, books, holdingsCheck, this::onReconciled);
     }
 
     /**
@@ -119,10 +119,10 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         orders.at(nowNs);
         session.onTimer(nowNs);
         int repeated = killSwitch.poll(nowNs);
-        if (state != State.NO_LEASE || killSwitch.isCancelling()) {
+        if (hasLease() || killSwitch.isCancelling()) {
             doubts.onTimer(nowNs);
         }
-        if (state != State.NO_LEASE) {
+        if (hasLease()) {
             deadMan.poll(nowNs, orders.onBook());
             margins.poll(nowNs);
         }
@@ -148,6 +148,18 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         if (session instanceof ProtocolSession venue) {
             bookings.funds().start(venue.review());
         }
+    }
+
+    /** Adds what only a gateway process needs. The caller polls the result. */
+    public AccountWatch watch(CoverageFile file) {
+        books.readMissedTransfers(file, this::isTrading);
+        sender.refusals().onSuspect(shard -> margins.refresh(shard.symbol())); sender.refusals().onSuspect(bookings.funds()::refresh);
+        final AccountSurvey survey = new AccountSurvey(accountId, settings.cell(), session, shards.values());
+        return new AccountWatch(this, (ProtocolSession) session, sender.refusals(), survey);
+    }
+
+    boolean hasLease() {
+        return state != State.NO_LEASE;
     }
 
     public int inDoubt() {
@@ -185,6 +197,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         epoch = newEpoch;
         lostOrders.onLease(newEpoch);
         reports.onLease(newEpoch);
+        takeover.stop();
         shards.clear();
         margins.onLease();
         newShards.forEach(this::onShard);
@@ -200,10 +213,14 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     @Override
     public void onShard(VenueShard shard) {
-        shards.put(shard.shardId(), shard);
+        final boolean isNew = shards.put(shard.shardId(), shard) == null;
         tradeReader.startAt(shard.shardId(), shard.lastTradeId());
         session.shards(List.of(shard));
         margins.onShard(shard);
+        if (isNew) { // its fills must be in the log before its wallet is opened
+            takeover.add(shard);
+            holdingsCheck.restart(nowNs);
+        }
     }
 
     @Override
@@ -227,6 +244,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         state = State.NO_LEASE;
         lostOrders.stopChecking();
         reports.onLeaseLost();
+        books.missed().ifPresent(MissedTransfers::onLeaseLost);
         endLease();
         takeover.stop();
     }
@@ -272,7 +290,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     private void place(PlaceRequest request) {
         if (!killSwitch.holdsBack(request)) {
-            deadMan.need(nowNs, request.id());
+            deadMan.onPlace(nowNs, request);
             send(request);
         }
     }
@@ -284,7 +302,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     @Override
     public void onReady() {
         LOG.info("account {}: connected to the venue", accountId);
-        if (state != State.NO_LEASE) {
+        if (hasLease()) {
             takeOver();
         }
     }
@@ -313,7 +331,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     @Override
     public void onUnclear(VenueShard shard, String clientOrderId) {
-        tradeReader.ifOurs(shard, clientOrderId, this::doubt);
+        tradeReader.ifOurs(shard, clientOrderId, orders::doubt);
     }
 
     private void report(AttemptId id, VenueTrade trade) {
@@ -321,13 +339,12 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         bookings.trade(id, trade);
     }
 
-    private void doubt(AttemptId id) {
-        orders.doubt(id);
-    }
+    
 
     @Override
     public void onTransfer(VenueTransfer transfer) {
         bookings.book(transfer);
+        books.missed().filter(_ -> hasLease()).ifPresent(missed -> missed.onStreamed(transfer));
     }
 
     @Override
@@ -352,36 +369,18 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     private void takeOver() {
         state = State.RECONCILING;
-        takeover.begin(nowNs);
-        if (session.isReady()) {
-            PositionMode.compare(nowNs, accountId, session, List.copyOf(shards.values()));
-        }
+        books.missed().ifPresent(missed -> missed.onTakeover(nowNs, epoch));
+        takeover.begin(nowNs, shards.values());
+        PositionMode.compare(nowNs, accountId, session, List.copyOf(shards.values()));
     }
 
-    private final class Reconciled implements Takeover.Listener {
-        @Override
-        public void onOpenOrders(VenueShard shard, List<VenueOrder> open) {
-            openOrders.compare(nowNs, shard, open);
+    private void onReconciled(Holdings holdings, boolean areBookingsRead) {
+        if (lostOrders.isUnreported()) {
+            return;
         }
-
-        /** Bookings go into the log before the first word on a wallet opens it: they are in it. */
-        @Override
-        public void onThrough() {
-            final int round = takeover.round();
-            books.readBookings(
-                    nowNs,
-                    () -> holdingsCheck.open(nowNs, holdings -> {
-                        if (state == State.RECONCILING && takeover.round() == round && !lostOrders.isUnreported()) {
-                            if (bookings.hasNeverTraded() && orders.isEmpty()) {
-                                bookings.holdings().onSettled(holdings, nowNs);
-                            }
-                            beginTrading();
-                        }
-                    }));
+        if (areBookingsRead && bookings.hasNeverTraded() && orders.isEmpty()) {
+            bookings.holdings().onSettled(holdings, nowNs);
         }
-    }
-
-    private void beginTrading() {
         LOG.info("account {}: trades and open orders are reconciled, trading", accountId);
         lostOrders.stopChecking();
         state = State.TRADING;

@@ -77,13 +77,14 @@ final class BookingReader {
     /** To be called while the lease is held. */
     void poll(long nowNs) {
         if (!isAsking && nowNs >= nextNs) {
-            read(nowNs, () -> {});
+            read(nowNs, () -> {}, () -> {});
         }
     }
 
-    /** Reads now, then calls back; where the venue does not answer, or is being asked, it does not call. */
-    void read(long nowNs, Runnable then) {
+    /** Reads now, then calls one of the callbacks unless the lease changes. It fails while another read is in progress. */
+    void read(long nowNs, Runnable then, Runnable failed) {
         if (isAsking) {
+            failed.run();
             return;
         }
         isAsking = true;
@@ -97,6 +98,8 @@ final class BookingReader {
                     fromNs = Math.max(fromNs, nowNs - LATE_NS);
                     handOn(bookings);
                     then.run();
+                } else {
+                    failed.run();
                 }
             }
         });

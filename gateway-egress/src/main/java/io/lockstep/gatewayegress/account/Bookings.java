@@ -63,12 +63,20 @@ final class Bookings {
     void book(VenueBooking booking) {
         count++;
         switch (booking) {
-            case VenueFunding funding -> reports.funding(shards, funding);
-            case VenueTransfer transfer -> {
-                feeWallets.onTransfer(transfer);
-                reports.transfer(transfer);
-            }
+            case VenueFunding funding ->
+                shards.stream()
+                        .filter(shard -> !shard.isSpot() && shard.symbol().equals(funding.symbol()))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                shard -> reports.funding(shard.shardId(), funding),
+                                () -> transfer(funding.asTransfer()));
+            case VenueTransfer transfer -> transfer(transfer);
         }
+    }
+
+    private void transfer(VenueTransfer transfer) {
+        feeWallets.onTransfer(transfer);
+        reports.transfer(transfer);
     }
 
     /** How many there were: while it does not change, nothing was booked. */

@@ -1,6 +1,8 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueSession;
@@ -26,7 +28,10 @@ final class DeadManSwitch {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long TRY_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A symbol's countdown. */
+    /** Further countdowns that an earlier lease may have left are stopped later, which leaves the rate limit to the takeover. */
+private static final int AT_ONCE = 8;
+
+/** A symbol's countdown. */
     private static final class Countdown {
         private final VenueShard shard;
         private long neededNs;
@@ -65,15 +70,22 @@ final class DeadManSwitch {
         countdowns = List.of();
     }
 
+    /** A market order does not rest, and a countdown for each would use up the rate limit when many stops trigger. */
+    void onPlace(long nowNs, PlaceRequest request) {
+        if (request.type() != OrderType.MARKET) {
+            need(nowNs, request.id());
+        }
+    }
+
     /** An order is at the venue, or on its way there. */
-    void need(long nowNs, AttemptId id) {
+    private void need(long nowNs, AttemptId id) {
         final VenueShard shard = shards.get(id.shardId());
         if (countdownNs == 0 || shard == null || (id.isStop() && session.countdownSparesStops())) {
             return;
         }
         Countdown countdown = byScope.get(session.countdownScope(shard));
         if (countdown == null) {
-            countdown = new Countdown(shard);
+            countdown = new Countdown(shard); countdown.notBeforeNs = id.isStop() && byScope.size() >= AT_ONCE ? nowNs + everyNs / 2 : 0;
             byScope.put(session.countdownScope(shard), countdown);
             countdowns = List.copyOf(byScope.values());
         }

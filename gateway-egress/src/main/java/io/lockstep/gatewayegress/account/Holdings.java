@@ -3,17 +3,29 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
+import io.lockstep.gatewayegress.venue.VenueSession;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** An account's wallets and positions as the venue reports them. What is not listed is zero. */
 record Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
+
+    static void query(long nowNs, VenueSession session, Consumer<VenueAnswer<Holdings>> then) {
+        session.balances(
+                nowNs,
+                VenueAnswer.onOk(
+                        balances -> session.positions(
+                                nowNs, VenueAnswer.map(positions -> new Holdings(balances, positions), then)),
+                        then));
+    }
 
     /** Whether wallets and positions are the same; what is available of them changes with every price. */
     boolean isSame(Holdings other) {

@@ -1,10 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
 import io.lockstep.gatewayegress.venue.VenueAnswer;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -21,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class HoldingsCheck {
     /** The account's trades and bookings at the venue. */
     interface Books {
-        /** Reads all of them, one shard after another, then calls back; it does not call if the venue does not respond. */
-        void read(long nowNs, Runnable then);
+        /** Reads all of them, one shard after another, then calls one of the callbacks. */
+        void read(long nowNs, Runnable then, Runnable failed);
 
         int shardCount();
     }
@@ -89,9 +86,17 @@ final class HoldingsCheck {
         certainInNext = booked.getAsLong();
     }
 
-    /** Asks once, where nothing happens: before orders are sent. Where the venue does not answer it does not call back. */
-    void open(long nowNs, Consumer<Holdings> then) {
-        session.balances(nowNs, balances -> session.positions(nowNs, positions -> handOn(balances, positions, then)));
+    /** Asks once, where nothing happens: before orders are sent. */
+    void open(long nowNs, Consumer<VenueAnswer<Holdings>> then) {
+        Holdings.query(
+                nowNs,
+                session,
+                VenueAnswer.map(
+                        holdings -> {
+                            seen.accept(holdings);
+                            return holdings;
+                        },
+                        then));
     }
 
     /** To be called while orders are sent: everything that was open is known. */
@@ -100,7 +105,7 @@ final class HoldingsCheck {
             return;
         }
         final long elapsedNs = nowNs - startedNs;
-        if (elapsedNs > intervalNs()) {
+        if (elapsedNs > intervalNs() && !isReading) {
             begin(nowNs);
             return;
         }
@@ -111,7 +116,7 @@ final class HoldingsCheck {
             isReading = true;
             final int thisRound = round;
             final Holdings first = before;
-            books.read(nowNs, () -> onBooksRead(nowNs, thisRound, first));
+            books.read(nowNs, () -> onBooksRead(nowNs, thisRound, first), () -> endReading(thisRound));
         }
     }
 
@@ -144,6 +149,7 @@ final class HoldingsCheck {
             return;
         }
         if (booked.getAsLong() != bookedBefore) {
+            endReading(ofRound);
             sample(first);
             return;
         }
@@ -165,27 +171,20 @@ final class HoldingsCheck {
     }
 
     private void ask(long nowNs, int ofRound, Consumer<Holdings> then) {
-        if (ofRound != round) {
-            return;
-        }
-        session.balances(
-                nowNs,
-                balances -> session.positions(nowNs, positions -> {
-                    if (ofRound == round) {
-                        handOn(balances, positions, then);
-                    }
-                }));
+        Holdings.query(nowNs, session, answer -> {
+            endReading(ofRound);
+            if (ofRound == round && answer instanceof VenueAnswer.Ok<Holdings>(var holdings)) {
+                seen.accept(holdings);
+                then.accept(holdings);
+            }
+        });
     }
 
-    private void handOn(
-            VenueAnswer<List<VenueBalance>> balances,
-            VenueAnswer<List<VenuePosition>> positions,
-            Consumer<Holdings> to) {
-        if (balances instanceof VenueAnswer.Ok<List<VenueBalance>>(var have)
-                && positions instanceof VenueAnswer.Ok<List<VenuePosition>>(var hold)) {
-            final Holdings holdings = new Holdings(have, hold);
-            seen.accept(holdings);
-            to.accept(holdings);
+    /** At a slow venue, reading takes longer than the interval. The next round waits for this call. */
+    private void endReading(int ofRound) {
+        if (ofRound == round) {
+            isReading = false;
+            before = null;
         }
     }
 }

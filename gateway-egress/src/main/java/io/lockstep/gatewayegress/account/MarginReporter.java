@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class MarginReporter {
     private static final Logger LOG = LoggerFactory.getLogger(MarginReporter.class);
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long REFRESH_PER_SHARD_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The engine ignores reports until it is upgraded to a level that uses them, and the gateway does not know when that is. */
@@ -59,7 +60,7 @@ final class MarginReporter {
         }
     }
 
-    /** The venue has announced a change. */
+    /** The venue has announced a change, or rejected an order. */
     void refresh(String symbol) {
         for (Entry entry : entries.values()) {
             if (entry.shard.symbol().equals(symbol)) {
@@ -79,7 +80,7 @@ final class MarginReporter {
         for (Entry entry : entries.values()) {
             if (nowNs >= entry.queryAtNs && !isQuerying && !session.isHeldUp()) {
                 isQuerying = true;
-                entry.queryAtNs = nowNs + REFRESH_NS;
+                entry.queryAtNs = nowNs + Math.max(REFRESH_NS, entries.size() * REFRESH_PER_SHARD_NS);
                 session.margin(nowNs, entry.shard, answer -> onAnswer(entry, answer));
             } else if (nowNs >= entry.reportAtNs) {
                 report(entry);

@@ -15,7 +15,7 @@ public final class PositionMode {
     private PositionMode() {}
 
     static void compare(long nowNs, int accountId, VenueSession session, Collection<VenueShard> shards) {
-        if (shards.stream().allMatch(VenueShard::isSpot)) {
+        if (!session.isReady() || shards.stream().allMatch(VenueShard::isSpot)) {
             return;
         }
         session.isHedging(nowNs, answer -> {

@@ -26,7 +26,6 @@ import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.LongConsumer;
@@ -115,18 +114,7 @@ final class ReportWriter {
         }
     }
 
-    /** Funding is of the shard that trades the symbol; where there is none the ledger cannot know it. */
-    void funding(Collection<VenueShard> shards, VenueFunding booked) {
-        for (VenueShard shard : shards) {
-            if (shard.symbol().equals(booked.symbol())) {
-                funding(shard.shardId(), booked);
-                return;
-            }
-        }
-        LOG.warn("funding of {} is not booked: no shard trades it", booked.symbol());
-    }
-
-    private void funding(int shardId, VenueFunding booked) {
+    void funding(int shardId, VenueFunding booked) {
         add(under -> writer.commit(writer.begin(funding)
                 .shardId(shardId)
                 .epoch(under)

@@ -71,6 +71,10 @@ final class Sender {
         isClosedTold = false;
     }
 
+    Refusals refusals() {
+        return refusals;
+    }
+
     void onReconciled(long nowNs) {
         gate.onReconciled(nowNs);
     }
@@ -123,7 +127,7 @@ final class Sender {
         gate.count(nowNs, request, shard);
         statistics.sent(request);
         outcome.onSend(request.id(), request.quantityLots());
-        session.place(nowNs, request, shard, answer -> onAnswer(request, answer));
+        session.place(nowNs, request, shard, answer -> onAnswer(request, shard, answer));
     }
 
     private void notSent(PlaceRequest request, Refusal refusal) {
@@ -134,16 +138,24 @@ final class Sender {
         outcome.onNotSent(request.id(), refusal.cause());
     }
 
-    private void onAnswer(PlaceRequest request, VenueAnswer<VenueOrder> answer) {
+    private void onAnswer(PlaceRequest request, VenueShard shard, VenueAnswer<VenueOrder> answer) {
         final AttemptId id = request.id();
         switch (answer) {
-            case VenueAnswer.Ok<VenueOrder>(var order) -> outcome.onAccepted(id, order);
+            case VenueAnswer.Ok<VenueOrder>(var order) -> {
+                refusals.setKeyRejection("");
+                outcome.onAccepted(id, order);
+            }
             case VenueAnswer.Refused<VenueOrder>(var code, var message) -> {
                 if (VenueSession.isNotSent(code)) {
                     outcome.onNotSent(
                             id, code == VenueSession.NOT_CONNECTED ? NotSentCause.DISCONNECTED : NotSentCause.of(code));
                 } else {
                     refusals.tell(id, code, message);
+                    if (session.isKeyRejected(code)) {
+                        refusals.setKeyRejection("the venue rejects the API key's orders: " + code + " " + message);
+                    } else if (!request.postOnly()) {
+                        refusals.suspect(shard);
+                    }
                     outcome.onRejected(id, code);
                 }
             }

@@ -65,6 +65,10 @@ final class SpotFundsReporter {
         }
     }
 
+    void refresh(VenueShard shard) {
+        feeDueNs.replace(shard.shardId(), 0L);
+    }
+
     private long dueNs(VenueShard shard) {
         return feeDueNs.getOrDefault(shard.shardId(), 0L);
     }

@@ -19,6 +19,7 @@ final class TradeCursor {
     private final SequencedMap<Long, Long> reported = new LinkedHashMap<>();
 
     private long cursor;
+    private long completeNs;
 
     TradeCursor(long cursor) {
         this.cursor = cursor;
@@ -27,6 +28,11 @@ final class TradeCursor {
     /** Where the next read starts. */
     long next() {
         return cursor + 1;
+    }
+
+    /** All fills before this time are reported; 0 if that is unknown. */
+    long completeNs(VenueShard shard) {
+        return shard.hasTextIds() ? cursor : completeNs;
     }
 
     /** Reads can overlap, so a response may contain fills that the cursor has passed meanwhile. */
@@ -46,6 +52,7 @@ final class TradeCursor {
         final long latest = trades.stream().mapToLong(VenueTrade::cursor).max().orElse(0);
         cursor = Math.max(
                 cursor, shard.hasTextIds() ? Math.max(latest - SeenIds.OVERLAP_NS, requestedNs - SETTLED_NS) : latest);
+        completeNs = Math.max(completeNs, requestedNs - SETTLED_NS);
         reported.values().removeIf(this::isPassed);
     }
 

@@ -177,28 +177,56 @@ final class TradeReader {
                 : new Owner(attempt(shard, trade.clientOrderId()), trade.origin());
     }
 
-    /** Reads all there is, then calls back; where the venue does not answer it does not call. */
-    void read(long nowNs, VenueShard shard, Runnable then) {
-        read(nowNs, shard, then, () -> {});
-    }
-
-    /** @param failed is called instead if the trades could not all be read */
+    /** Reads all there is, then calls one of the callbacks. */
     void read(long nowNs, VenueShard shard, Runnable then, Runnable failed) {
         final Read read = new Read(nowNs, shard, cursor(shard.shardId()), then, failed);
         session.trades(nowNs, shard, read.cursor.next(), answer -> {
             if (answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var page)) {
-                final List<VenueTrade> unreported =
-                        page.stream().filter(read::isUnreported).toList();
-                final Runnable report = () -> report(read, page, 0);
-                if (unreported.isEmpty()) {
-                    report.run();
-                } else {
-                    stops.identify(shard, () -> learnAll(nowNs, shard, unreported, report), failed);
-                }
+                onPage(read, page, List.of());
             } else {
                 failed.run();
             }
         });
+    }
+
+    /** From when on a list of the account's trades covers all these shards; 0 if that is unknown. */
+    long completeNs(List<VenueShard> shards) {
+        return shards.stream()
+                .mapToLong(shard -> cursor(shard.shardId()).completeNs(shard))
+                .min()
+                .orElse(0);
+    }
+
+    /**
+     * Reports a shard's part of the account's trades.
+     *
+     * @param open its orders, listed after the trades. A stop among them has not caused any of these
+     */
+    void onListed(
+            long requestedNs,
+            VenueShard shard,
+            List<VenueTrade> trades,
+            List<VenueOrder> open,
+            Runnable then,
+            Runnable failed) {
+        onPage(
+                new Read(requestedNs, shard, cursor(shard.shardId()), then, failed),
+                trades,
+                open.stream()
+                        .map(order -> attempt(shard, order.clientOrderId()))
+                        .toList());
+    }
+
+    private void onPage(Read read, List<VenueTrade> page, List<AttemptId> waiting) {
+        final List<VenueTrade> unreported =
+                page.stream().filter(read::isUnreported).toList();
+        final Runnable report = () -> report(read, page, 0);
+        if (unreported.isEmpty()) {
+            report.run();
+        } else {
+            stops.identify(
+                    read.shard, waiting, () -> learnAll(read.nowNs, read.shard, unreported, report), read.failed);
+        }
     }
 
     /** Names that are not known, where they are many: one list has most of them. What it lacks is asked for one by one. */

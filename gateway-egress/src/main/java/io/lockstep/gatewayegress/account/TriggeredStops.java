@@ -62,9 +62,14 @@ final class TriggeredStops {
                         .toList();
     }
 
-    /** Queries the shard's stops, and then calls one of the two callbacks. */
-    void identify(VenueShard shard, Runnable then, Runnable failed) {
-        identify(candidates(shard).iterator(), then, failed);
+    /** Queries the shard's stops, except those known to be waiting, and then calls one of the two callbacks. */
+    void identify(VenueShard shard, List<AttemptId> waiting, Runnable then, Runnable failed) {
+        identify(
+                candidates(shard).stream()
+                        .filter(stop -> !waiting.contains(stop))
+                        .iterator(),
+                then,
+                failed);
     }
 
     private void identify(Iterator<AttemptId> candidates, Runnable then, Runnable failed) {

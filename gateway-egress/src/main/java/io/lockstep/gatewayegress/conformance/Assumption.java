@@ -15,7 +15,12 @@ public enum Assumption {
     BACKSTOP("a stop order has a deadline, outlives the connection, is listed and can be cancelled"),
     DEAD_MAN_SWITCH("the dead-man switch cancels a resting order"),
     DEAD_MAN_SPARES_BACKSTOP("the dead-man switch does not delete a backstop"),
-    BACKSTOP_FILL("a triggered stop closes the position, and its fills can be identified");
+    ACCOUNT_LISTS(
+            "the lists of the whole account have its orders, stops and fills, and its transfer history can be read"),
+    BACKSTOP_OVERLAP("a stop and its replacement can rest together"),
+    BACKSTOP_FILL("a triggered stop closes the position, and its fills can be identified"),
+    WALLET("the settlement wallet changes by exactly the fills, fees and bookings"),
+    TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
 
     private final String statement;
 

@@ -28,6 +28,7 @@ public final class Conformance {
     private final TestPlan plan;
     private final Probe probe;
     private final TestOrders orders;
+    private final AccountTrials account;
     private boolean hasBegun;
     private boolean hadPosition;
     private boolean isCountingDown;
@@ -42,6 +43,7 @@ public final class Conformance {
         this.plan = plan;
         this.probe = probe;
         orders = new TestOrders(probe, plan);
+        account = new AccountTrials(probe, plan, orders);
     }
 
     /** Takes at most four and a half minutes. */
@@ -84,7 +86,11 @@ public final class Conformance {
                 case BACKSTOP -> backstop();
                 case DEAD_MAN_SWITCH -> deadManSwitch();
                 case DEAD_MAN_SPARES_BACKSTOP -> deadManSparesBackstop();
+                case BACKSTOP_OVERLAP -> backstopOverlap();
                 case BACKSTOP_FILL -> backstopFill();
+                case ACCOUNT_LISTS -> account.lists(doStopsRest);
+                case WALLET -> account.wallet();
+                case TAKEOVER -> account.takeover();
             }
             return new Findings.Finding(assumption, Verdict.HELD, "");
         } catch (CheckEnded e) {
@@ -102,6 +108,7 @@ public final class Conformance {
         try {
             if (!hasBegun) {
                 hadPosition = orders.begin();
+                account.begin();
                 hasBegun = true;
             }
             if (hadPosition) {
@@ -266,17 +273,33 @@ public final class Conformance {
                                 : "The gateway already turns the switch off for a symbol with a backstop"));
     }
 
+    private void backstopOverlap() throws CheckEnded {
+        skipUnless(!plan.shard().isSpot(), "on spot, a backstop is cancelled before it is replaced");
+        skipUnless(doStopsRest, "the backstop test placed no stop");
+        final AttemptId first = orders.place(Kind.STOP);
+        final AttemptId second = orders.newId(Kind.STOP);
+        final VenueAnswer<VenueOrder> answer = orders.place(second, Kind.STOP, false);
+        violatedUnless(
+                !(answer instanceof VenueAnswer.Refused<VenueOrder>), "the second stop was " + Probe.describe(answer));
+        requireResting(second);
+        requireResting(first);
+    }
+
     private void backstopFill() throws CheckEnded {
         skipUnless(doStopsRest, "the backstop test placed no stop");
-        final StopTrial trial = new StopTrial(probe, plan, orders);
+        final StopTrial trial = new StopTrial(probe, plan, orders, new ArrayList<>());
         boolean hasTriggered = false;
         for (int i = 0; i < STOP_TRIALS && !hasTriggered; i++) {
             requireNoForeignOrders();
             hasTriggered = trial.run();
         }
+        if (trial.rejections().size() == STOP_TRIALS) {
+            throw CheckEnded.failed("no stop next to the price was accepted: " + trial.rejections());
+        }
         skipUnless(
                 hasTriggered,
-                "none of " + STOP_TRIALS + " stops next to the price was triggered: repeat this in a livelier market");
+                "none of " + STOP_TRIALS + " stops next to the price was triggered: repeat this in a livelier market"
+                        + (trial.rejections().isEmpty() ? "" : ". Not accepted: " + trial.rejections()));
     }
 
     private void countDown(long lengthNs) throws CheckEnded {

@@ -9,17 +9,30 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueOrder.Status;
 import java.util.List;
 
-/** Places a stop one price step beyond the market, and waits for the market to trigger it. */
-record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
+/** Places a stop one price step beyond the market, and waits for the market to trigger it. On a derivative, a
+ * reduce-only target for the whole position rests beside it.
+ *
+ * @param rejections collects the venue's reasons, of which one may be that the price has passed the stop
+ */
+record StopTrial(Probe probe, TestPlan plan, TestOrders orders, List<String> rejections) {
     /** Returns false, with the position still open, if the market has not triggered the stop. */
     boolean run() throws CheckEnded {
+        orders.cancelOpen();
         // A session has no market data, so reopening the position provides the current prices.
         final long worstTicks = plan.direction() * Math.min(trade(Kind.EXIT), trade(Kind.ENTRY));
         final long lots = orders.closableLots();
+        if (!plan.shard().isSpot()) {
+            orders.place(Kind.TARGET);
+        }
         final AttemptId stop = orders.newId(Kind.STOP);
         orders.moveStopsTo((worstTicks / plan.priceStepTicks() - plan.direction()) * plan.priceStepTicks());
-        if (orders.place(stop, Kind.STOP, false) instanceof VenueAnswer.Refused<VenueOrder>) {
-            return false; // the price has already passed it
+        final VenueAnswer<VenueOrder> answer = orders.place(stop, Kind.STOP, false);
+        if (answer instanceof VenueAnswer.Refused<VenueOrder>) {
+            rejections.add(Probe.describe(answer));
+            return false;
+        } else if (answer instanceof VenueAnswer.Ok<VenueOrder>(var order) && order.status() == Status.EXPIRED) {
+            rejections.add("rejected after its receipt");
+            return false;
         }
         if (!probe.eventually(() -> status(stop) != Status.OPEN)) {
             orders.cancelOpen();
@@ -34,7 +47,11 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders) {
                 probe.eventually(() -> filledLots(stop) == lots),
                 "the stream lacks fills that can be traced to the stop");
         violatedUnless(
-                probe.eventually(() -> orders.gainedLots().abs().longValue() < plan.stepLots()),
+                probe.eventually(() -> orders.gainedLots()
+                                .abs()
+                                .subtract(orders.roundingLots())
+                                .longValue()
+                        < plan.stepLots()),
                 "the position is not closed");
         return true;
     }

@@ -21,8 +21,17 @@ final class StreamedEvents implements VenueSession.Listener {
     record End(VenueOrder.Status status, long filledLots) {}
 
     private final Set<VenueTrade> fills = new LinkedHashSet<>();
+    private final Set<VenueTransfer> transfers = new LinkedHashSet<>();
     private final Set<String> opened = new HashSet<>();
     private final Map<String, End> ends = new HashMap<>();
+
+    List<VenueTrade> fills() {
+        return List.copyOf(fills);
+    }
+
+    List<VenueTransfer> transfers() {
+        return List.copyOf(transfers);
+    }
 
     List<VenueTrade> fills(String name) {
         return fills.stream().filter(fill -> fill.clientOrderId().equals(name)).toList();
@@ -75,7 +84,9 @@ final class StreamedEvents implements VenueSession.Listener {
     public void onPosition(VenuePosition position) {}
 
     @Override
-    public void onTransfer(VenueTransfer transfer) {}
+    public void onTransfer(VenueTransfer transfer) {
+        transfers.add(transfer);
+    }
 
     @Override
     public void onUnclear(VenueShard shard, String clientOrderId) {}

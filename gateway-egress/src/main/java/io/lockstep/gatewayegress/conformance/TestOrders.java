@@ -35,6 +35,7 @@ final class TestOrders {
         IMMEDIATE(OrderType.LIMIT, false),
         ENTRY(OrderType.MARKET, false),
         EXIT(OrderType.MARKET, true),
+        TARGET(OrderType.LIMIT, true),
         STOP(OrderType.STOP_MARKET, true);
 
         private final OrderType type;
@@ -116,6 +117,7 @@ final class TestOrders {
                 switch (kind) {
                     case ENTRY, EXIT -> 0;
                     case STOP -> stopTicks;
+                    case TARGET -> plan.awayTicks(-TestPlan.AWAY_PERCENT);
                     case RESTING, IMMEDIATE -> plan.awayTicks(TestPlan.AWAY_PERCENT - (id.attempt() == 2 ? 1 : 0));
                 },
                 lots,
@@ -161,7 +163,14 @@ final class TestOrders {
     }
 
     boolean areHoldingsCurrent() throws CheckEnded {
-        return gainedLots().subtract(ownLots()).abs().compareTo(BigDecimal.ONE) < 0;
+        return gainedLots().subtract(ownLots()).abs().subtract(roundingLots()).compareTo(BigDecimal.ONE) < 0;
+    }
+
+    /** Each fee in the base asset was rounded up by less than a unit, which stays in the wallet. */
+    BigDecimal roundingLots() {
+        return lots(BigInteger.valueOf(probe.events.fills().stream()
+                .filter(fill -> shard.isSpot() && fill.feeAsset().equals(shard.baseAsset()))
+                .count()));
     }
 
     private BigDecimal held() throws CheckEnded {
@@ -250,7 +259,7 @@ final class TestOrders {
         probe.pause(Probe.SECOND_NS);
     }
 
-    private void closePosition() throws CheckEnded {
+    void closePosition() throws CheckEnded {
         String failure = "the holdings do not match the test's fills";
         for (int attempt = 0; ; attempt++) {
             for (final AttemptId id : sent.keySet()) {
@@ -260,7 +269,7 @@ final class TestOrders {
                     queriedLots.put(id, Decimals.parse(order.filledQuantity(), shard.quantityExponent()));
                 }
             }
-            if (ownLots().max(gainedLots()).longValue() < plan.stepLots()) {
+            if (ownLots().max(gainedLots().subtract(roundingLots())).longValue() < plan.stepLots()) {
                 return;
             }
             if (attempt == CLOSE_ATTEMPTS) {

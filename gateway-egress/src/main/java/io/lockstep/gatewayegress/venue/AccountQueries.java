@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** What can be asked about an account at a venue. Questions may wait for the venue's limits; each gets exactly one answer. */
@@ -47,5 +48,29 @@ public interface AccountQueries {
     /** Leverage, margin mode and brackets of a derivative shard. */
     default void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
         then.accept(new VenueAnswer.Unknown<>("this venue has no margin terms"));
+    }
+
+    /** The open orders and stops of all symbols of the market. */
+    default void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        then.accept(new VenueAnswer.Unknown<>("this venue lists orders only by symbol"));
+    }
+
+    /**
+     * The trades of many shards from one list of the account, oldest first, by shard id. It fails if the venue has no such list, or if
+     * that is so long that {@link #trades} is quicker.
+     *
+     * @param fromNs earlier trades may be left out; 0 reads as far back as {@link #trades} does without a cursor
+     */
+    default void accountTrades(
+            long nowNs,
+            List<VenueShard> shards,
+            long fromNs,
+            Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> then) {
+        then.accept(new VenueAnswer.Unknown<>("this venue lists trades only by symbol"));
+    }
+
+    /** The history of the transfers that the stream reports and {@link #bookings} lacks. Their ids differ from those on the stream. */
+    default void transferHistory(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
+        then.accept(new VenueAnswer.Ok<>(List.of()));
     }
 }

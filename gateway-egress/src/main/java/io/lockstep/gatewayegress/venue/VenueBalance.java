@@ -48,11 +48,15 @@ public record VenueBalance(
 
     /** @throws IOException where the text is not an amount */
     public static BigInteger exactUnits(String amount) throws IOException {
+        return rounded(amount, RoundingMode.HALF_EVEN);
+    }
+
+    private static BigInteger rounded(String amount, RoundingMode mode) throws IOException {
         if (!AMOUNT.matcher(amount).matches()) {
             throw new IOException("invalid asset amount: " + amount);
         }
         final BigInteger units = new BigDecimal(amount)
-                .setScale(DECIMALS, RoundingMode.HALF_EVEN) // some venues have more decimals
+                .setScale(DECIMALS, mode) // some venues have more decimals
                 .unscaledValue();
         if (units.signum() < 0 && units.bitLength() >= Long.SIZE) {
             throw new IOException("the negative balance is out of range: " + amount);
@@ -61,12 +65,12 @@ public record VenueBalance(
     }
 
     /**
-     * An amount, at most {@link #MOST_UNITS}.
+     * An available amount, rounded down, at most {@link #MOST_UNITS}.
      *
      * @throws IOException where the text is not an amount
      */
     public static long units(String amount) throws IOException {
-        return clamp(exactUnits(amount));
+        return clamp(rounded(amount, RoundingMode.FLOOR));
     }
 
     private static long clamp(BigInteger units) {

@@ -6,4 +6,8 @@ public sealed interface VenueBooking permits VenueFunding, VenueTransfer {
     long transactionId();
 
     long venueTimeNs();
+
+    String asset();
+
+    long amountUnits();
 }

@@ -84,6 +84,15 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
         return true;
     }
 
+    default boolean hasTransferHistory() {
+        return false;
+    }
+
+    /** Whether an error code means that the API key is invalid, expired, or lacks a permission. */
+    default boolean isKeyRejected(int code) {
+        return false;
+    }
+
     /** Time passes: connects, keeps alive, gives up on answers. */
     void onTimer(long nowNs);
 

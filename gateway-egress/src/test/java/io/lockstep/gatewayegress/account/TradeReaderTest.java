@@ -45,7 +45,7 @@ final class TradeReaderTest {
 
     private List<String> read() {
         told.clear();
-        reader.read(0, SHARD, () -> {});
+        reader.read(0, SHARD, () -> {}, () -> {});
         return told;
     }
 
@@ -77,7 +77,7 @@ final class TradeReaderTest {
         reader.startAt(3, 0);
         told.clear();
         queries.getFirst().accept(new VenueAnswer.Ok<>(new VenueOrder("algo-2", 8, VenueOrder.Status.FILLED)));
-        reader.read(0, SHARD, () -> {});
+        reader.read(0, SHARD, () -> {}, () -> {});
         assertThat(told).containsExactly("41 of 9 ORDER", "47 of 0 ORDER", "48 of 0 " + origin);
     }
 
@@ -115,7 +115,7 @@ final class TradeReaderTest {
                     timeNs,
                     FillOrigin.ORDER,
                     new VenueTrade.OriginalIds("t" + id, "o")));
-            reader.read(nowNs, shard, () -> {});
+            reader.read(nowNs, shard, () -> {}, () -> {});
         }
         assertThat(told).containsExactly("900 of 0 ORDER", "20 of 0 ORDER", "500 of 0 ORDER");
     }

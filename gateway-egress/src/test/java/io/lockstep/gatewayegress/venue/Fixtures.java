@@ -35,4 +35,11 @@ public final class Fixtures {
                     .toList();
         }
     }
+
+    /** The message of a sample in {@code venue-replies}, without the request that precedes it. */
+    public static String reply(String name) throws IOException {
+        final String text = Files.readString(folder("../venue-replies").resolve(name + ".txt"));
+        final int separator = text.indexOf("\n=");
+        return separator < 0 ? text.split("\n", 4)[3] : text.substring(separator + 2);
+    }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The file in a gateway's runtime directory by which {@code lockstep command kill} finds the gateway without the cluster. It has one
@@ -15,6 +16,7 @@ import java.util.List;
  */
 public record GatewayAnnouncement(List<String> members, Path killDirectory, String principal) {
     private static final String FILE = "kill-switch";
+    private static final String STATUS_FILE = "status-address";
 
     /** Creates the kill directory, and publishes the announcement in a runtime directory. */
     public void write(Path runtimeDirectory) throws IOException {
@@ -36,5 +38,22 @@ public record GatewayAnnouncement(List<String> members, Path killDirectory, Stri
         }
         return new GatewayAnnouncement(
                 List.of(lines.get(0).split(",")), Path.of(lines.get(1)), lines.size() > 2 ? lines.get(2) : "");
+    }
+
+    /** The status port is known only later than the rest, so it has its own file. */
+    public static void writeStatusAddress(Path runtimeDirectory, String host, int port) throws IOException {
+        Files.write(
+                runtimeDirectory.resolve(STATUS_FILE),
+                List.of(List.of("0.0.0.0", "::").contains(host) ? "127.0.0.1" : host, Integer.toString(port)));
+    }
+
+    /** Empty for a gateway that is starting, or of an earlier release. */
+    public static Optional<HostPort> statusAddress(Path runtimeDirectory) {
+        try {
+            return Optional.of(HostPort.parse(
+                    STATUS_FILE, String.join(":", Files.readAllLines(runtimeDirectory.resolve(STATUS_FILE)))));
+        } catch (IOException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 }

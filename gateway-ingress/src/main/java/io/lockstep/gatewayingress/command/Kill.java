@@ -3,16 +3,23 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.HaltTrading;
+import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.session.Flatten;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.StatusClient;
+import io.lockstep.process.status.StatusJson;
+import io.lockstep.statemachine.engine.risk.Scope;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code command kill}: stops the gateways on this machine, halts trading in the engine, and reports what it could not stop. */
 final class Kill {
+    private static final String NOT_CLOSED = "NOT CLOSED, although trading is halted:";
     private static final long CONFIRMATION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final OperatorConfig config;
@@ -28,6 +36,7 @@ final class Kill {
     private final PrintWriter err;
     private final LocalGateways gateways;
     private @Nullable Path deploymentFile;
+    private @Nullable Path cellFile;
 
     Kill(OperatorConfig config, CommandMain.Connector connector, PrintWriter out, PrintWriter err) {
         this.config = config;
@@ -40,6 +49,12 @@ final class Kill {
     /** A deployment names the gateways, which a person's own secret file does not. */
     Kill withDeployment(@Nullable Path file) {
         deploymentFile = file;
+        return this;
+    }
+
+    /** A cell file can list shards that a restored log lacks. */
+    Kill withCell(@Nullable Path file) {
+        cellFile = file;
         return this;
     }
 
@@ -102,15 +117,64 @@ final class Kill {
                     shard -> commands.query(cell -> cell.status(shard)),
                     close -> out.println(commands.execute(close)),
                     commands.timeoutNs());
-            list("NOT CLOSED, although trading is halted:", failures);
-            if (failures.isEmpty()) {
-                out.println(target.name() + ": all positions are closed");
-            }
-            return failures.isEmpty();
+            list(NOT_CLOSED, failures);
+            return failures.isEmpty() && confirm(commands.directory(), target);
         } catch (IOException e) {
             err.println("Trading is halted, but positions may still be open: " + e.getMessage());
             return false;
         }
+    }
+
+    private boolean confirm(Directory directory, Target target) {
+        final List<HostPort> addresses = new ArrayList<>(gateways.statusAddresses());
+        final List<String> failures = new ArrayList<>();
+        try {
+            if (deploymentFile != null) {
+                Deployment.load(deploymentFile)
+                        .all(ProcessKind.GATEWAY)
+                        .forEach(gateway -> addresses.add(gateway.status()));
+            }
+            failures.addAll(missingShards(directory, target));
+        } catch (RuntimeException e) {
+            err.println("WARNING: the cell's file could not be compared with the log: " + e.getMessage());
+        }
+        final FlatConfirmation venues;
+        try (StatusClient http = new StatusClient(Duration.ofNanos(CONFIRMATION_TIMEOUT_NS))) {
+            venues = FlatConfirmation.await(
+                    () -> http.pages(addresses, VenueExposure.ROUTE).stream()
+                            .flatMap(page -> StatusJson.read(page, VenueExposure.class).stream())
+                            .toList(),
+                    directory.shardsOf(target).stream()
+                            .map(Directory.Shard::accountId)
+                            .distinct()
+                            .toList(),
+                    shardId -> target.scope() != Scope.SHARD || shardId == target.id(),
+                    config.timeoutNs());
+        }
+        failures.addAll(venues.failures());
+        list(NOT_CLOSED, failures);
+        if (!venues.unreached().isEmpty()) {
+            err.println("WARNING: NOT CONFIRMED by the venue: no gateway that trades the accounts " + venues.unreached()
+                    + " was reached from this machine. Check their positions at the venue.");
+        }
+        if (failures.isEmpty()) {
+            out.println(target.name() + ": all positions are closed"
+                    + (venues.unreached().isEmpty() ? "" : " in the ledger"));
+        }
+        return failures.isEmpty();
+    }
+
+    /** The venue cannot tell the coins of such a spot shard from the account holder's own. */
+    private List<String> missingShards(Directory directory, Target target) {
+        if (cellFile == null || target.scope() == Scope.SHARD) {
+            return List.of();
+        }
+        return CellConfig.load(cellFile, List.of()).shards().stream()
+                .filter(shard -> target.scope() == Scope.TOTAL || shard.accountId() == target.id())
+                .filter(shard -> directory.shards().stream().noneMatch(known -> known.id() == shard.id()))
+                .map(shard -> "shard " + shard.id() + " is in " + cellFile
+                        + ", but not in the log, so its position is unknown. Run apply, and repeat the command")
+                .toList();
     }
 
     private void listPositions(Commands commands, Target target) {

@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.process.GatewayAnnouncement;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -27,6 +28,7 @@ final class LocalGateways {
     private final List<Path> killFiles = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
     private final List<String> unreached = new ArrayList<>();
+    private final List<HostPort> statusAddresses = new ArrayList<>();
     private final Set<String> foundPrincipals = new HashSet<>();
 
     LocalGateways(MemberAddresses cluster) {
@@ -87,10 +89,15 @@ final class LocalGateways {
         DurableFiles.forceCreated(file);
         if (isRunning) {
             stopped.add(gateway + ": " + file);
+            GatewayAnnouncement.statusAddress(directory).ifPresent(statusAddresses::add);
         } else {
             unreached.add(
                     gateway + ": has died, so it cannot cancel its orders. " + file + " stops it after a restart");
         }
+    }
+
+    List<HostPort> statusAddresses() {
+        return List.copyOf(statusAddresses);
     }
 
     /** The gateways that were stopped, each with its kill file. */

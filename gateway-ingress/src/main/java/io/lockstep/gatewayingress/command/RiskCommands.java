@@ -51,6 +51,7 @@ final class RiskCommands {
                     Routing.of(halt),
                     call -> new Kill(call.config(), parent.connector(), call.out(), call.err())
                             .withDeployment(call.cell().deploymentFile())
+                            .withCell(parent.cellFile(call.cell()))
                             .run(halt));
         }
     }

@@ -20,6 +20,7 @@ import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
+import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
@@ -37,6 +38,7 @@ import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.exchange.request.RequestSignature;
 import io.lockstep.venue.faults.Deviation;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -75,6 +77,10 @@ final class ConformanceTest {
         private final List<ModelledWire> wires = new ArrayList<>();
 
         Run(Venue market) {
+            this(market, VirtualTime.MS);
+        }
+
+        Run(Venue market, long responseNs) {
             final Listings listings = new Listings(TradedWorld.listed(VenueRegistry.exchange(market), false));
             listing = listings.all().stream()
                     .filter(each -> each.rules().venue() == market)
@@ -84,13 +90,16 @@ final class ConformanceTest {
                     time.nowNs(),
                     listings,
                     new Fees(1_000, 1_000, 200, 500, true),
-                    new Latency(new Latency.Bounds(VirtualTime.MS, 0, VirtualTime.MS, 0), 1),
+                    new Latency(new Latency.Bounds(VirtualTime.MS, 0, responseNs, 0), 1),
                     Map.of("USDT", START_UNITS, "BTC", START_UNITS));
             exchange.keys(new AccountKeys(Map.of(API_KEY, AccountKey.ofSecret(SECRET)), false));
             exchange.checkFunds();
             account = exchange.account(API_KEY);
             venue = new ModelledVenue(time, 1, exchange, 6_000, 100);
-            venue.serve(VenueRegistry.exchange(market));
+            final VenueConfig strict = VenueConfig.load(
+                    null,
+                    List.of("restrictions.bybit-late-rejections=true", "restrictions.bybit-last-page-cursor=true"));
+            strict.frontEnds().forEach(each -> venue.handlers().add(each.open(exchange, strict.server(), () -> {})));
             final int id = listing.instrumentId();
             exchange.marketData().feedState(id, FeedState.SYNCED);
             exchange.marketData().bestQuote(time.nowNs(), id, 1, PRICE_TICKS, 1_000_000, PRICE_TICKS + 1, 1_000_000);
@@ -233,7 +242,7 @@ final class ConformanceTest {
                 Set.of(Venue.BINANCE_USDM, Venue.OKX_SPOT, Venue.OKX_SWAP).contains(market);
         assertThat(findings.with(Verdict.HELD))
                 .as("%s", findings)
-                .hasSize(Assumption.values().length - (hasSwitch ? 0 : 2));
+                .hasSize(Assumption.values().length - (hasSwitch ? 0 : 2) - (VenueRegistry.isSpot(market) ? 1 : 0));
         assertThat(findings.isComplete()).isTrue();
         run.assertClean(findings);
         assertThat(Traffic.replay(file)).isEqualTo(findings);
@@ -335,5 +344,70 @@ final class ConformanceTest {
         });
         assertThat(run.certify().leftovers()).anyMatch(each -> each.contains("test position of 0.00001 BTCUSDT"));
         assertThat(run.time.nowNs() - VirtualTime.START_NS).isLessThan(300 * VirtualTime.SECOND);
+    }
+
+    @ParameterizedTest
+    @MethodSource("markets")
+    void shouldFindAChargeThatNoFillReports(Venue market) throws Exception {
+        final Run run = new Run(market);
+        run.exchange.later(
+                5 * VirtualTime.SECOND,
+                () -> run.exchange
+                        .accounts()
+                        .transfers()
+                        .transfer(API_KEY, run.listing.market(), "USDT", new BigDecimal("-0.00001"), false));
+
+        assertThat(run.certify().with(Verdict.VIOLATED)).map(Assumption::id).containsExactly("wallet");
+    }
+
+    @ParameterizedTest
+    @MethodSource("perpetuals")
+    void shouldNotBlameTheMarketForRejectedStops(Venue market) throws Exception {
+        final Run run = new Run(market);
+        run.isPriceMoving = false;
+        run.exchange.listen(_ -> run.exchange.later(
+                1,
+                () -> run.exchange
+                        .marketData()
+                        .trade(
+                                run.time.nowNs(),
+                                run.listing.instrumentId(),
+                                Side.SELL,
+                                ++run.tradeId,
+                                PRICE_TICKS - 100,
+                                1)));
+
+        final Findings findings = run.certify();
+
+        assertThat(findings.isComplete()).isFalse();
+        assertThat(findings.assumptions()
+                        .get(Assumption.BACKSTOP_FILL.ordinal())
+                        .detail())
+                .contains("rejected");
+        run.assertClean(findings);
+    }
+
+    @Test
+    void shouldFindThatOnlyOneStopMayRest() throws Exception {
+        final Run run = new Run(Venue.BINANCE_USDM);
+        run.exchange.listenToAlgos(_ -> {
+            if (run.exchange.orders().algos().waiting().size() > 1) {
+                run.exchange.later(1, () -> run.exchange.algos().cancelAll(API_KEY, run.listing));
+            }
+        });
+
+        assertThat(run.certify().with(Verdict.VIOLATED)).map(Assumption::id).containsExactly("backstop-overlap");
+    }
+
+    @ParameterizedTest
+    @MethodSource("perpetuals")
+    void shouldHoldAtASlowVenue(Venue market) throws Exception {
+        final Findings findings = new Run(market, 800 * VirtualTime.MS).certify();
+
+        assertThat(findings.with(Verdict.HELD))
+                .as("%s", findings)
+                .map(Assumption::id)
+                .contains("takeover", "wallet", "backstop-fill");
+        assertThat(findings.with(Verdict.VIOLATED)).isEmpty();
     }
 }

@@ -38,6 +38,7 @@ final class LogAlertSource implements AlertSource {
     private final CellLog log;
     private final Thresholds thresholds;
     private final Outbox outbox;
+    private final GatewayAlerts accounts = new GatewayAlerts();
     private final DiskAlerts disks = new DiskAlerts();
     private final StatusPoller<GatewayStatus> gateways;
     private final StatusPoller<ConnectorWatch.Peer> instances;
@@ -69,7 +70,9 @@ final class LogAlertSource implements AlertSource {
     /** A gateway that does not respond is left to the rule for expired leases. */
     private void pollStatus() {
         try {
-            disconnectedAccounts = disconnectedAccounts(gateways.poll());
+            final List<GatewayStatus> statuses = gateways.poll();
+            disconnectedAccounts = disconnectedAccounts(statuses);
+            accounts.update(statuses);
             peers = instances.poll();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -95,7 +98,7 @@ final class LogAlertSource implements AlertSource {
             open(now);
         }
         if (current != null) {
-            current.setExternal(disks.addTo(failingConnectors(now)));
+            current.setExternal(accounts.addTo(disks.addTo(failingConnectors(now))));
         }
         if (stream != null) {
             position = Math.max(position, stream.position());
@@ -139,7 +142,7 @@ final class LogAlertSource implements AlertSource {
                     outbox.add(notifications, state.get());
                     outbox.setPositions(Objects.requireNonNull(current).openPositions());
                 });
-        monitor.setExternal(disks.addTo(failingConnectors(now)));
+        monitor.setExternal(accounts.addTo(disks.addTo(failingConnectors(now))));
         current = monitor;
         try {
             final LiveEventStream opened = log.openLive(start.streamStart(), NotifyConnector.NAME);

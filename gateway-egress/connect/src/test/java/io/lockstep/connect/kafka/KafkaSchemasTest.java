@@ -1,6 +1,5 @@
 package io.lockstep.connect.kafka;
 
-import com.networknt.schema.SchemaLocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.classmate.ResolvedType;
@@ -16,6 +15,7 @@ import com.github.victools.jsonschema.generator.SchemaBuilder;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
+import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.lockstep.connect.SampleEvents;
@@ -61,7 +61,10 @@ final class KafkaSchemasTest {
             types.forEach(type -> choices.add(builder.createSchemaReference(type)));
         });
         definitions.setAll(builder.collectDefinitions("$defs"));
-        topics().values().stream().flatMap(List::stream).distinct().forEach(type -> addEnvelope(definitions, type.getSimpleName()));
+        topics().values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(type -> addEnvelope(definitions, type.getSimpleName()));
         return root;
     }
 
@@ -137,8 +140,11 @@ final class KafkaSchemasTest {
         }
     }
 
-@Test void shouldBeAValidJsonSchema() {
- final var metaSchema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(SchemaLocation.of(SchemaVersion.DRAFT_2020_12.getIdentifier()));
+    @Test
+    void shouldBeAValidJsonSchema() {
+        final var metaSchema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(SchemaLocation.of(SchemaVersion.DRAFT_2020_12.getIdentifier()));
 
- assertThat(metaSchema.validate(generate())).isEmpty(); }
+        assertThat(metaSchema.validate(generate())).isEmpty();
+    }
 }

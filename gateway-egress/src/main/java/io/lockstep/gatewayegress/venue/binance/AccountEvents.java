@@ -9,6 +9,7 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession.Listener;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.Anomalies;
+import io.lockstep.gatewayegress.venue.protocol.EndReasons;
 import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget;
@@ -170,6 +171,7 @@ final class AccountEvents {
             if (shard == null || !ClientOrderId.isOurs(name) || status.equals("NEW")) {
                 return true;
             }
+            EndReasons.log(name, json, "o.", "rm");
             if (status.equals("CANCELED")) {
                 listener.onOrder(
                         shard,
@@ -227,6 +229,9 @@ final class AccountEvents {
                 listener.onOrder(shard, order, timeNs);
             }
         } else if (CHANGES.contains(execution)) {
+            if (order.status() == VenueOrder.Status.EXPIRED || order.status() == VenueOrder.Status.REJECTED) {
+                EndReasons.log(order.clientOrderId(), json, p, "r", "eR");
+            }
             listener.onOrder(shard, order, json.timeNs(json.path(p, "T")));
         } else {
             throw new IOException("Binance sent the unknown execution type " + execution);

@@ -75,10 +75,7 @@ final class BinanceInspector implements AccountInspector {
 
         final URI host =
                 USDM_HOST.equals(client.host().getHost()) ? client.host(BinanceVenueAdapter.SPOT_HOSTS) : client.host();
-        final FlatJson json = getSigned(host, "/sapi/v1/account/apiRestrictions", Map.of());
-        final boolean mayTrade =
-                json.flag(venue == Venue.BINANCE_SPOT ? "enableSpotAndMarginTrading" : "enableFutures");
-        return new AccountReview.Rights(true, mayTrade, json.flag("enableWithdrawals"), json.flag("ipRestrict"));
+        return BinanceReview.readKey(getSigned(host, BinanceReview.KEY_PATH, Map.of()), venue == Venue.BINANCE_SPOT);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
+import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -9,6 +10,7 @@ import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.binance.IncomeReading.Income;
 import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
 import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** What a session asks over REST: path, weight, parameters, and how the answer is read. */
 final class BinanceQueries implements AccountQueries {
@@ -84,6 +87,48 @@ final class BinanceQueries implements AccountQueries {
                 BinanceFields.ALGO_ORDER,
                 then,
                 documents -> BinanceLists.read(documents, json -> AlgoOrders.order(json, "", VenueOrder.Status.OPEN)));
+    }
+
+    @Override
+    public void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        if (dialect == BinanceDialect.SPOT) {
+            listAll(nowNs, "/openOrders", BinanceFields.ORDER, BinanceDialect::openOrder, then);
+            return;
+        }
+        final Consumer<VenueAnswer<List<ListedOrder>>> joined = VenueAnswer.joining(2, then);
+        listAll(nowNs, "/openOrders", BinanceFields.ORDER, BinanceDialect::openOrder, joined);
+        listAll(
+                nowNs,
+                "/openAlgoOrders",
+                BinanceFields.ALGO_ORDER,
+                json -> AlgoOrders.order(json, "", VenueOrder.Status.OPEN),
+                joined);
+    }
+
+    private void listAll(
+            long nowNs,
+            String path,
+            BinanceFields known,
+            BinanceLists.Element<VenueOrder> order,
+            Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        rest(
+                nowNs,
+                dialect.restPath() + path,
+                dialect == BinanceDialect.SPOT ? 80 : 40,
+                new LinkedHashMap<>(),
+                known,
+                then,
+                documents ->
+                        BinanceLists.read(documents, json -> new ListedOrder(json.text("symbol"), order.read(json))));
+    }
+
+    @Override
+    public void transferHistory(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
+        if (session.hasTransferHistory()) {
+            WalletHistory.readAll(this, nowNs, fromNs, then);
+        } else {
+            AccountQueries.super.transferHistory(nowNs, fromNs, then);
+        }
     }
 
     void algoOrder(long nowNs, String name, Consumer<VenueAnswer<ConditionalOrder>> then) {
@@ -235,7 +280,7 @@ final class BinanceQueries implements AccountQueries {
             String path,
             int weight,
             Map<String, String> params,
-            BinanceFields known,
+            @Nullable BinanceFields known,
             Consumer<VenueAnswer<T>> then,
             BinanceRequests.Reader<T> reader) {
         session.ask(nowNs, Use.QUERY, weight, then, atNs -> send(atNs, path, params, known, then, reader, wire::get));
@@ -249,7 +294,7 @@ final class BinanceQueries implements AccountQueries {
             long nowNs,
             String path,
             Map<String, String> params,
-            BinanceFields known,
+            @Nullable BinanceFields known,
             Consumer<VenueAnswer<T>> then,
             BinanceRequests.Reader<T> reader,
             Verb verb) {
@@ -259,7 +304,9 @@ final class BinanceQueries implements AccountQueries {
         }
         final long id = requests.addRest(nowNs, then, documents -> {
             final T read = reader.read(documents);
-            documents.forEach(document -> fields.look(known, document, ""));
+            if (known != null) {
+                documents.forEach(document -> fields.look(known, document, ""));
+            }
             return read;
         });
         verb.send(id, path + "?" + RequestText.query(params), Map.of("X-MBX-APIKEY", key.apiKey()));

@@ -4,6 +4,8 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -11,10 +13,14 @@ import java.util.function.Consumer;
 
 /** How an account is set at Binance. */
 final class BinanceReview implements AccountReview {
+    static final String KEY_PATH = "/sapi/v1/account/apiRestrictions";
+
     private final BinanceDialect dialect;
     private final BinanceQueries queries;
+    private final boolean hasWalletApi;
 
-    BinanceReview(BinanceDialect dialect, BinanceQueries queries) {
+    BinanceReview(BinanceDialect dialect, BinanceQueries queries, boolean hasWalletApi) {
+        this.hasWalletApi = hasWalletApi;
         this.dialect = dialect;
         this.queries = queries;
     }
@@ -36,6 +42,34 @@ final class BinanceReview implements AccountReview {
                     final FlatJson account = FlatJson.only(documents);
                     return new Rights(false, account.flag("canTrade"), account.flag("canWithdraw"), false);
                 });
+    }
+
+    @Override
+    public void keyRights(long nowNs, Consumer<VenueAnswer<Rights>> then) {
+        if (hasWalletApi) {
+            queries.rest(
+                    nowNs,
+                    KEY_PATH,
+                    1,
+                    new LinkedHashMap<>(),
+                    null,
+                    then,
+                    documents -> readKey(FlatJson.only(documents), true));
+        } else {
+            then.accept(new VenueAnswer.Unknown<>("this host does not report the key's permissions"));
+        }
+    }
+
+    /** The expiry concerns only the permission to trade spot. */
+    static Rights readKey(FlatJson json, boolean isSpot) throws IOException {
+        final String field = "tradingAuthorityExpirationTime";
+        final long expiryMs = isSpot && json.has(field) ? json.number(field) : 0;
+        return new Rights(
+                true,
+                json.flag(isSpot ? "enableSpotAndMarginTrading" : "enableFutures"),
+                json.flag("enableWithdrawals"),
+                json.flag("ipRestrict"),
+                expiryMs > 0 ? Instant.ofEpochMilli(expiryMs) : null);
     }
 
     @Override

@@ -35,8 +35,14 @@ public final class BinanceSession extends ProtocolSession {
     /** Unknown, or closed for good. */
     private static final Set<Integer> UNLISTED = Set.of(-1121, -4141);
 
+    private static final Set<Integer> KEY_REJECTED = Set.of(-1002, -1022, -2014, -2015);
+
     private final BinanceDialect dialect;
     private final int cell;
+
+    /** Only the live spot host serves {@code /sapi}. */
+    private final boolean hasWalletApi;
+
     private final VenueKey key;
     private final BinanceProtocol protocol;
     private final RateLimitWords limits;
@@ -54,6 +60,7 @@ public final class BinanceSession extends ProtocolSession {
         this.dialect = dialect;
         this.protocol = protocol;
         cell = settings.cell();
+        hasWalletApi = dialect == BinanceDialect.SPOT && !settings.isTestnet();
         this.key = key;
         limits = new RateLimitWords(budget);
         requests = new BinanceRequests(dialect, fields, pending);
@@ -69,7 +76,7 @@ public final class BinanceSession extends ProtocolSession {
 
     @Override
     public AccountReview review() {
-        return new BinanceReview(dialect, queries);
+        return new BinanceReview(dialect, queries, hasWalletApi);
     }
 
     @Override
@@ -93,6 +100,16 @@ public final class BinanceSession extends ProtocolSession {
     @Override
     protected boolean isUnlisted(int code) {
         return UNLISTED.contains(code);
+    }
+
+    @Override
+    public boolean isKeyRejected(int code) {
+        return KEY_REJECTED.contains(code);
+    }
+
+    @Override
+    public boolean hasTransferHistory() {
+        return hasWalletApi;
     }
 
     // What the wire tells

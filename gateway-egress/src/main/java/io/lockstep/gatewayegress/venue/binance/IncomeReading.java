@@ -32,11 +32,13 @@ final class IncomeReading {
             final String kind = json.text("incomeType");
             final long units = BinanceDialect.units(json.text("income"));
             final long timeNs = json.timeNs("time");
+            final String asset = BinanceDialect.asset(json.text("asset"));
             if (kind.equals(FUNDING)) {
                 return new Income(
-                        kind, units, new VenueFunding(json.text("symbol"), json.number("tranId"), units, timeNs));
+                        kind,
+                        units,
+                        new VenueFunding(json.text("symbol"), json.number("tranId"), units, timeNs, asset));
             }
-            final String asset = BinanceDialect.asset(json.text("asset"));
             return new Income(
                     kind, units, new VenueTransfer(asset, number(kind, asset, json.number("tranId")), units, timeNs));
         }

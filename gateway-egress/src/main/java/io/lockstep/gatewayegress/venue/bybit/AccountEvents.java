@@ -22,11 +22,13 @@ final class AccountEvents {
 
     private final Collection<VenueShard> shards;
     private final VenueSession.Listener listener;
+    private final StopReceipts receipts;
     private final ReportedFills<Long> fills = new ReportedFills<>();
     private final SequencedMap<Long, End> waiting = new LinkedHashMap<>();
 
     /** @param shards a live view */
-    AccountEvents(Collection<VenueShard> shards, VenueSession.Listener listener) {
+    AccountEvents(Collection<VenueShard> shards, VenueSession.Listener listener, StopReceipts receipts) {
+        this.receipts = receipts;
         this.shards = shards;
         this.listener = listener;
     }
@@ -87,6 +89,7 @@ final class AccountEvents {
             endIfComplete(order.venueOrderId());
         } else if (filledLots == 0) {
             listener.onOrder(shard, order, timeNs);
+            receipts.onEvent(order);
         }
     }
 
@@ -105,6 +108,7 @@ final class AccountEvents {
         if (end != null && end.filledLots == fills.lots(orderId)) {
             waiting.remove(orderId);
             listener.onOrder(end.shard, end.order, end.venueTimeNs);
+            receipts.onEvent(end.order);
         }
     }
 }

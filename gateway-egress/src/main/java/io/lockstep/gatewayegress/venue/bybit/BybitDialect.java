@@ -11,6 +11,7 @@ import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.gatewayegress.venue.protocol.EndReasons;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestText;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
@@ -116,6 +117,7 @@ enum BybitDialect {
     }
 
     static VenueOrder order(FlatJson json, String p) throws IOException {
+        EndReasons.log(json.text(p + "orderLinkId"), json, p, "rejectReason", "cancelType");
         return new VenueOrder(
                 json.text(p + "orderLinkId"),
                 TextIds.number(id(json, p + "orderId")),

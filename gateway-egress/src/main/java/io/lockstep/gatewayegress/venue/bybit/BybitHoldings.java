@@ -27,18 +27,19 @@ final class BybitHoldings {
         return body.list("result.list.0.coin", (json, p) -> {
             final BigDecimal wallet = VenueNumbers.decimal(json.text(p + "walletBalance"))
                     .subtract(BybitDialect.amount(json, p + "spotBorrow"));
-            BigDecimal available = wallet;
+            BigDecimal available = wallet.subtract(BybitDialect.amount(json, p + "locked"));
             if (dialect == BybitDialect.LINEAR) {
                 available = available.add(BybitDialect.amount(json, p + "unrealisedPnl"));
-                for (final String used : List.of("totalPositionIM", "totalOrderIM", "locked")) {
+                for (final String used : List.of("totalPositionIM", "totalOrderIM")) {
                     available = available.subtract(BybitDialect.amount(json, p + used));
                 }
             }
-            return new VenueBalance(
+            final VenueBalance balance = new VenueBalance(
                     json.text(p + "coin"),
                     VenueBalance.exactUnits(wallet.toPlainString()),
                     VenueBalance.units(available.max(BigDecimal.ZERO).toPlainString()),
                     0);
+            return dialect == BybitDialect.SPOT ? balance.withAllAvailable() : balance;
         });
     }
 
@@ -72,7 +73,7 @@ final class BybitHoldings {
         final long id = TextIds.number(json.text(p + "id") + " " + asset + " " + units + " " + timeNs);
         return Optional.of(
                 type.equals("SETTLEMENT")
-                        ? new VenueFunding(json.text(p + "symbol"), id, units, timeNs)
+                        ? new VenueFunding(json.text(p + "symbol"), id, units, timeNs, asset)
                         : new VenueTransfer(asset, id, units, timeNs));
     }
 }

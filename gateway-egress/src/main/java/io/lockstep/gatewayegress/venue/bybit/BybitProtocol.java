@@ -30,6 +30,11 @@ record BybitProtocol(BybitDialect dialect, VenueKey key) implements VenueProtoco
     }
 
     @Override
+    public long banNs() {
+        return TimeUnit.MINUTES.toNanos(10);
+    }
+
+    @Override
     public RequestBudget budget(boolean areLimitsDocumented, AddressLimits address) {
         final long secondNs = TimeUnit.SECONDS.toNanos(1);
         return new RequestBudget(address)

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue.bybit;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
+import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -15,12 +16,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The REST queries of a session. They run at the session's own time. */
 final class BybitQueries implements AccountQueries {
@@ -33,9 +35,11 @@ final class BybitQueries implements AccountQueries {
     private static final long FIRST_READ_MS = TimeUnit.DAYS.toMillis(90);
 
     private static final int FIRST_READ_FILLS = 5_000;
+    private static final long ACCOUNT_WINDOW_MS = TimeUnit.DAYS.toMillis(2);
+    private static final int ACCOUNT_PAGES = 500;
 
-    /** Further back, trades fill many pages of the transaction log, so the other types are queried one by one. */
-    private static final long SHORT_LOG_MS = TimeUnit.HOURS.toMillis(1);
+    /** If trades fill more pages of the transaction log, only the common types are read further back. */
+    private static final int UNFILTERED_PAGES = 100;
 
     private static final List<String> BOOKING_TYPES = List.of(
             "SETTLEMENT",
@@ -45,7 +49,10 @@ final class BybitQueries implements AccountQueries {
             "FEE_REFUND",
             "INTEREST",
             "CURRENCY_BUY",
-            "CURRENCY_SELL");
+            "CURRENCY_SELL",
+            "CONVERT",
+            "AIRDROP",
+            "BONUS_RECOLLECT");
 
     private record Listed(VenueOrder order, BigDecimal filled, long createdMs) {
         static Listed read(FlatJson json, String p) throws IOException {
@@ -136,14 +143,73 @@ final class BybitQueries implements AccountQueries {
                 (json, p) -> Execution.isFill(json, p) && Execution.isOf(shard, json, p)
                         ? Optional.of(Execution.read(json, p, shard))
                         : Optional.empty();
-        final Function<List<Execution>, List<VenueTrade>> sorted = fills -> fills.stream()
-                .sorted(Execution.OLDEST_FIRST)
+        final Consumer<VenueAnswer<List<Execution>>> sorted =
+                VenueAnswer.map(fills -> oldestFirst(fills.stream(), fromNs), then);
+        final List<String> windows = windows(dialect.about(shard) + "&limit=100", fromMs);
+        final int enough = isFirst ? FIRST_READ_FILLS : Integer.MAX_VALUE;
+        new Pages<>(session, "execution/list", fill).upTo(enough).readConcurrently(windows, answer -> {
+            if (answer instanceof VenueAnswer.Ok<List<Execution>>(var fills) && fills.size() >= enough) {
+                // Only a read in order leaves no gap among the latest fills.
+                new Pages<>(session, "execution/list", fill).upTo(enough).read(windows, sorted);
+            } else {
+                sorted.accept(answer);
+            }
+        });
+    }
+
+    private static List<VenueTrade> oldestFirst(Stream<Execution> fills, long fromNs) {
+        return fills.sorted(Execution.OLDEST_FIRST)
                 .map(Execution::trade)
                 .filter(trade -> trade.cursor() >= fromNs)
                 .toList();
-        new Pages<>(session, "execution/list", fill)
-                .upTo(isFirst ? FIRST_READ_FILLS : Integer.MAX_VALUE)
-                .read(windows(dialect.about(shard) + "&limit=100", fromMs), VenueAnswer.map(sorted, then));
+    }
+
+    /** Short periods are read concurrently, because the funding of many positions fills a week with pages. */
+    @Override
+    public void accountTrades(
+            long nowNs,
+            List<VenueShard> wanted,
+            long fromNs,
+            Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> then) {
+        final long fromMs = fromNs == 0 ? session.venueMs() - FIRST_READ_MS : TimeUnit.NANOSECONDS.toMillis(fromNs);
+        final Pages<Map.Entry<Integer, Execution>> pages = new Pages<>(session, "execution/list", (json, p) -> {
+            for (final VenueShard shard : wanted) {
+                if (Execution.isFill(json, p) && Execution.isOf(shard, json, p)) {
+                    return Optional.of(Map.entry(shard.shardId(), Execution.read(json, p, shard)));
+                }
+            }
+            return Optional.empty();
+        });
+        final Consumer<List<Map.Entry<Integer, Execution>>> group = all -> {
+            final Map<Integer, List<VenueTrade>> byShard = new HashMap<>();
+            wanted.forEach(shard -> byShard.put(
+                    shard.shardId(),
+                    oldestFirst(
+                            all.stream()
+                                    .filter(each -> each.getKey() == shard.shardId())
+                                    .map(Map.Entry::getValue),
+                            fromNs)));
+            then.accept(pages.isCut() ? new VenueAnswer.Unknown<>("too many fills") : new VenueAnswer.Ok<>(byShard));
+        };
+        pages.upToPages(ACCOUNT_PAGES)
+                .readConcurrently(
+                        windows("category=" + dialect.category + "&limit=100", fromMs, ACCOUNT_WINDOW_MS),
+                        VenueAnswer.onOk(group, then));
+    }
+
+    @Override
+    public void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        final List<String> queries = shards.stream()
+                .map(shard -> "category=" + dialect.category + "&limit=50"
+                        + (shard.isSpot() ? "" : "&settleCoin=" + shard.settleAsset()))
+                .distinct()
+                .toList();
+        new Pages<>(
+                        session,
+                        "order/realtime",
+                        (json, p) ->
+                                Optional.of(new ListedOrder(json.text(p + "symbol"), BybitDialect.openOrder(json, p))))
+                .read(queries, then);
     }
 
     @Override
@@ -156,23 +222,33 @@ final class BybitQueries implements AccountQueries {
         final long fromMs =
                 Math.max(TimeUnit.NANOSECONDS.toMillis(fromNs), session.venueMs() + AHEAD_MS - WINDOW_MS + 1);
         final String all = "accountType=UNIFIED&limit=50";
-        final List<String> queries = session.venueMs() - fromMs <= SHORT_LOG_MS
-                ? windows(all, fromMs)
-                : BOOKING_TYPES.stream()
+        final Consumer<VenueAnswer<List<VenueBooking>>> sorted = VenueAnswer.map(
+                found -> found.stream()
+                        .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
+                        .toList(),
+                then);
+        final Pages<VenueBooking> log = new Pages<>(session, "account/transaction-log", BybitHoldings::booking);
+        log.upToPages(UNFILTERED_PAGES).read(windows(all, fromMs), answer -> {
+            if (answer instanceof VenueAnswer.Ok && log.isCut()) {
+                final List<String> byType = BOOKING_TYPES.stream()
                         .flatMap(type -> windows(all + "&type=" + type, fromMs).stream())
                         .toList();
-        final Function<List<VenueBooking>, List<VenueBooking>> sorted = found -> found.stream()
-                .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
-                .toList();
-        new Pages<>(session, "account/transaction-log", BybitHoldings::booking)
-                .read(queries, VenueAnswer.map(sorted, then));
+                log.upToPages(Integer.MAX_VALUE).read(byType, sorted);
+            } else {
+                sorted.accept(answer);
+            }
+        });
     }
 
     /** One query for each seven days until now, the latest first. */
     private List<String> windows(String query, long fromMs) {
+        return windows(query, fromMs, WINDOW_MS);
+    }
+
+    private List<String> windows(String query, long fromMs, long lengthMs) {
         final List<String> queries = new ArrayList<>();
-        for (long endMs = session.venueMs() + AHEAD_MS; endMs >= fromMs; endMs -= WINDOW_MS) {
-            queries.add(query + "&startTime=" + Math.max(fromMs, endMs - WINDOW_MS + 1) + "&endTime=" + endMs);
+        for (long endMs = session.venueMs() + AHEAD_MS; endMs >= fromMs; endMs -= lengthMs) {
+            queries.add(query + "&startTime=" + Math.max(fromMs, endMs - lengthMs + 1) + "&endTime=" + endMs);
         }
         return queries;
     }

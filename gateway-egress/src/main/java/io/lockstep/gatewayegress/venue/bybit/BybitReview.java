@@ -5,8 +5,11 @@ import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the API key's permissions, and the account's mode and fees. */
 record BybitReview(BybitDialect dialect, BybitSession session) implements AccountReview {
@@ -27,7 +30,17 @@ record BybitReview(BybitDialect dialect, BybitSession session) implements Accoun
                 true,
                 mayWrite && mayTrade,
                 mayWrite && contains(body, "permissions.Wallet", "Withdraw"),
-                body.size("result.ips") > 0 && !contains(body, "ips", "*"));
+                body.size("result.ips") > 0 && !contains(body, "ips", "*"),
+                expiry(body.optional("result.expiredAt")));
+    }
+
+    /** A key that does not expire has the start of 1970. */
+    private static @Nullable Instant expiry(String text) throws IOException {
+        try {
+            return text.isEmpty() || !Instant.parse(text).isAfter(Instant.EPOCH) ? null : Instant.parse(text);
+        } catch (DateTimeException e) {
+            throw new IOException("invalid expiredAt " + text, e);
+        }
     }
 
     private static boolean contains(FlatJson body, String list, String value) {

@@ -43,6 +43,7 @@ final class BybitSession extends ProtocolSession {
     private final VenueKey key;
     private final Map<Integer, VenueShard> shards = new TreeMap<>();
     private final Map<String, EndpointLimit> limits = new HashMap<>();
+    private final StopReceipts receipts = new StopReceipts();
     private final AccountEvents events;
     private final BybitQueries queries;
 
@@ -52,7 +53,7 @@ final class BybitSession extends ProtocolSession {
         this.settings = settings;
         this.key = key;
         dialect = BybitDialect.of(settings.venue());
-        events = new AccountEvents(shards.values(), listener);
+        events = new AccountEvents(shards.values(), listener, receipts);
         queries = new BybitQueries(dialect, this, shards.values());
     }
 
@@ -82,9 +83,15 @@ final class BybitSession extends ProtocolSession {
     }
 
     @Override
+    public boolean isKeyRejected(int code) {
+        return Responses.KEY_REJECTED.contains(code);
+    }
+
+    @Override
     public void onTimer(long atNs) {
         super.onTimer(atNs);
         events.onTimer(atNs);
+        receipts.onTimer(atNs);
     }
 
     @Override
@@ -137,6 +144,8 @@ final class BybitSession extends ProtocolSession {
             then.accept(refusal);
             return;
         }
+        final Consumer<VenueAnswer<VenueOrder>> onResponse =
+                request.id().isStop() ? receipts.expect(request.id().clientOrderId(settings.cell()), then) : then;
         send(
                 "order.create",
                 TimeUnit.NANOSECONDS.toMillis(request.committedTimeNs()),
@@ -145,7 +154,7 @@ final class BybitSession extends ProtocolSession {
                 answer -> {
                     budget.answeredOrder();
                     backOffIfLimited(answer, true);
-                    then.accept(answer);
+                    onResponse.accept(answer);
                 });
     }
 

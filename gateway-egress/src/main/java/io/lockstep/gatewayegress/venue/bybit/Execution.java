@@ -54,7 +54,9 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
         };
         final String name = json.text(p + "orderLinkId");
         final String price = json.text(p + "execPrice");
-        final long feeUnits = VenueNumbers.units(json.text(p + "execFee"));
+        final BigDecimal fee = VenueNumbers.decimal(json.text(p + "execFee"));
+        final String feeAsset = fee.signum() == 0 ? "" : feeAsset(json, p, shard, fee.signum() > 0);
+        final long feeUnits = VenueNumbers.feeUnits(fee, feeAsset, shard);
         final VenueTrade trade = new VenueTrade(
                 name.isEmpty() ? ids.order() : name,
                 TextIds.number(ids.order()),
@@ -65,7 +67,7 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
                         : VenueNumbers.calculatedPrice(price, shard.priceExponent()),
                 VenueNumbers.exact(json.text(p + "execQty"), shard.quantityExponent()),
                 feeUnits,
-                feeUnits == 0 ? "" : feeAsset(json, p, shard, feeUnits),
+                feeUnits == 0 ? "" : feeAsset,
                 json.flag(p + "isMaker"),
                 json.timeNs(p + "execTime"),
                 origin,
@@ -75,14 +77,12 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
     }
 
     /** Unless it is named, a spot fee is in the asset received, and a rebate in the asset paid. */
-    private static String feeAsset(FlatJson json, String p, VenueShard shard, long feeUnits) throws IOException {
+    private static String feeAsset(FlatJson json, String p, VenueShard shard, boolean isPaid) throws IOException {
         final String named = json.optional(p + "feeCurrency");
         if (!named.isEmpty()) {
             return AssetNames.checked(named);
         }
-        return shard.isSpot() && (side(json, p) == Side.BUY) == (feeUnits > 0)
-                ? shard.baseAsset()
-                : shard.settleAsset();
+        return shard.isSpot() && (side(json, p) == Side.BUY) == isPaid ? shard.baseAsset() : shard.settleAsset();
     }
 
     private static Side side(FlatJson json, String p) throws IOException {

@@ -22,6 +22,7 @@ final class Pages<T> {
     private final FlatJson.Element<Optional<T>> element;
     private final Set<T> found = new LinkedHashSet<>();
     private int enough = Integer.MAX_VALUE;
+    private int enoughPages = Integer.MAX_VALUE;
     private int pages;
 
     /** @param element returns nothing for a row to skip */
@@ -37,12 +38,33 @@ final class Pages<T> {
         return this;
     }
 
+    Pages<T> upToPages(int count) {
+        enoughPages = count;
+        return this;
+    }
+
+    /** Whether {@link #upToPages} may have ended the read early. */
+    boolean isCut() {
+        return pages >= enoughPages;
+    }
+
     void read(List<String> queries, Consumer<VenueAnswer<List<T>>> then) {
         read(queries, "", then);
     }
 
+    /** For queries whose order does not matter. */
+    void readConcurrently(List<String> queries, Consumer<VenueAnswer<List<T>>> then) {
+        if (queries.size() <= 1) {
+            read(queries, then);
+            return;
+        }
+        final Consumer<VenueAnswer<List<T>>> joined =
+                VenueAnswer.joining(queries.size(), VenueAnswer.map(_ -> List.copyOf(found), then));
+        queries.forEach(query -> read(List.of(query), VenueAnswer.map(_ -> List.of(), joined)));
+    }
+
     private void read(List<String> queries, String cursor, Consumer<VenueAnswer<List<T>>> then) {
-        if (queries.isEmpty() || found.size() >= enough) {
+        if (queries.isEmpty() || found.size() >= enough || isCut()) {
             then.accept(new VenueAnswer.Ok<>(List.copyOf(found)));
             return;
         }

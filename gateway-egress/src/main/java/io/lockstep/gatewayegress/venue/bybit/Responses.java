@@ -14,14 +14,20 @@ final class Responses {
     /** The order service is restarting, and a new connection reaches another instance. */
     static final int RESTARTING = -10019;
 
+    /** The only code that Bybit sends with a minus sign. */
+    private static final int SPOT_KEY_EXPIRED = -2015;
+
     private static final int INVALID_PARAMETER = 10001;
     private static final int SERVER_ERROR = 500;
 
     /** Timeouts, internal errors, and duplicate ids, which show that an earlier request arrived. */
     private static final Set<Integer> UNKNOWN_OUTCOME = Set.of(
-            10000, 10014, 10016, 20006, 110072, 110079, 170001, 170007, 170032, 170141, 170146, 170147, 170149, 170150);
+            10000, 10014, 10016, 20006, 110072, 110079, 170001, 170007, 170032, 170141, 170146, 170147, 170149, 170150,
+            170234, 3400214);
 
-    private static final Set<Integer> RATE_LIMITED = Set.of(10006, 10018, 10403, 10429, 20003, 170005, 170222);
+    private static final Set<Integer> RATE_LIMITED = Set.of(429, 10006, 10018, 10403, 10429, 20003, 170005, 170222);
+
+    static final Set<Integer> KEY_REJECTED = Set.of(-2015, -10003, -10004, -10005, -10007, -10010, -33004);
 
     /** Reads a successful response. */
     interface Reader<T> {
@@ -34,10 +40,10 @@ final class Responses {
         return (status, documents) -> {
             final FlatJson body = FlatJson.only(documents);
             final long number = body.number("retCode");
-            if (number < 0 || number > Integer.MAX_VALUE) {
+            if ((number < 0 && number != SPOT_KEY_EXPIRED) || number > Integer.MAX_VALUE) {
                 throw new IOException("invalid retCode " + number);
             }
-            final int code = (int) number;
+            final int code = Math.abs((int) number);
             final String message = body.optional("retMsg");
             if (status >= SERVER_ERROR || UNKNOWN_OUTCOME.contains(code)) {
                 return new VenueAnswer.Unknown<>(code + " " + message);

@@ -29,12 +29,13 @@ record Bill(String kind, long units, VenueBooking booking) {
         final long units = VenueNumbers.units(json.text(p + "balChg"));
         final long id = json.number(p + "billId");
         final long timeNs = json.timeNs(p + "ts");
+        final String asset = OkxDialect.asset(json.text(p + "ccy"));
         return new Bill(
                 kind,
                 units,
                 kind.equals(FUNDING)
-                        ? new VenueFunding(json.text(p + "instId"), id, units, timeNs)
-                        : new VenueTransfer(OkxDialect.asset(json.text(p + "ccy")), id, units, timeNs));
+                        ? new VenueFunding(json.text(p + "instId"), id, units, timeNs, asset)
+                        : new VenueTransfer(asset, id, units, timeNs));
     }
 
     /** What was booked beside trades, oldest first. */

@@ -2,19 +2,24 @@ package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
+import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The venue's numbers of instruments, and the sizes of their contracts: requests about orders over web socket name an
- * instrument by its number, not by its symbol. Each is asked for when its shard is told, one after the other, and again
+ * instrument by its number, not by its symbol. Each is asked for when its shard is told, and again
  * where there was no answer.
  */
 final class InstrumentCodes {
@@ -25,14 +30,16 @@ final class InstrumentCodes {
      */
     record Told(long code, long contractUnits) {}
 
-    /** Asks the venue for an instrument. */
-    interface Question {
-        void ask(long nowNs, String symbol, Consumer<VenueAnswer<Told>> then);
-    }
+    private static final String PATH = "/api/v5/public/instruments";
+    private static final int WEIGHT = 3;
+
+    /** More are first looked up in the list of all instruments. */
+    private static final int ONE_BY_ONE = 8;
 
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Question question;
+    private final OkxDialect dialect;
+    private final OkxRest rest;
     private final Map<String, Told> instruments = new HashMap<>();
     private final Set<String> wanted = new HashSet<>();
     private final Deque<String> toAsk = new ArrayDeque<>();
@@ -40,8 +47,9 @@ final class InstrumentCodes {
     private long askedNs = Long.MIN_VALUE / 2;
     private boolean isRefused;
 
-    InstrumentCodes(Question question) {
-        this.question = question;
+    InstrumentCodes(OkxDialect dialect, OkxRest rest) {
+        this.dialect = dialect;
+        this.rest = rest;
     }
 
     void shards(Iterable<VenueShard> shards) {
@@ -63,17 +71,58 @@ final class InstrumentCodes {
         if (toAsk.isEmpty() || isAsking || (isRefused && nowNs - askedNs < ASK_AGAIN_NS)) {
             return;
         }
-        final String symbol = toAsk.removeFirst();
         isAsking = true;
         askedNs = nowNs;
-        question.ask(nowNs, symbol, answer -> {
-            isAsking = false;
-            isRefused = !(answer instanceof VenueAnswer.Ok<Told>);
-            if (answer instanceof VenueAnswer.Ok<Told>(var told)) {
-                instruments.put(symbol, told);
-            } else {
-                toAsk.addLast(symbol);
+        final Map<String, String> params = new LinkedHashMap<>(Map.of("instType", dialect.name()));
+        final boolean listsAll = toAsk.size() > ONE_BY_ONE && !isRefused;
+        final String symbol = toAsk.removeFirst();
+        toAsk.addLast(symbol);
+        if (!listsAll) {
+            params.put("instId", symbol);
+        }
+        rest.get(
+                nowNs,
+                PATH,
+                WEIGHT,
+                params,
+                null,
+                this::onAnswer,
+                body -> listsAll ? readAll(body) : Map.of(symbol, told(body, "data.0.")));
+    }
+
+    private void onAnswer(VenueAnswer<Map<String, Told>> answer) {
+        isAsking = false;
+        if (answer instanceof VenueAnswer.Ok<Map<String, Told>>(var found)) {
+            instruments.putAll(found);
+        }
+        isRefused = !toAsk.removeIf(instruments::containsKey);
+    }
+
+    private Map<String, Told> readAll(FlatJson body) throws IOException {
+        final Map<String, Told> found = new HashMap<>();
+        for (final String p : body.list("data", (_, prefix) -> prefix)) {
+            if (wanted.contains(body.text(p + "instId"))) {
+                found.put(body.text(p + "instId"), told(body, p));
             }
-        });
+        }
+        return found;
+    }
+
+    /** Spot has no contracts. */
+    private static Told told(FlatJson body, String p) throws IOException {
+        final long code = body.number(p + "instIdCode");
+        final String value = body.find(p + "ctVal");
+        if (value == null || value.isEmpty()) {
+            return new Told(code, VenueSession.ONE);
+        }
+        final String factor = Objects.requireNonNullElse(body.find(p + "ctMult"), "1");
+        try {
+            final BigDecimal units = new BigDecimal(value)
+                    .multiply(factor.isEmpty() ? BigDecimal.ONE : new BigDecimal(factor))
+                    .multiply(BigDecimal.valueOf(VenueSession.ONE));
+            return new Told(code, units.longValueExact());
+        } catch (ArithmeticException | NumberFormatException e) {
+            throw new IOException("invalid contract value " + value, e);
+        }
     }
 }

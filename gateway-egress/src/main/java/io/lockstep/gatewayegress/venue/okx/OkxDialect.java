@@ -46,6 +46,9 @@ enum OkxDialect {
     /** Too many requests, of ours or of all: nothing was done, and the next should wait. */
     private static final Set<Long> TOO_MANY = Set.of(50011L, 50013L, 50040L, 50061L, 60014L);
 
+    /** Frozen, of another environment, wrong passphrase, address, key or signature, unknown, or without the permission. */
+    static final Set<Integer> KEY_REJECTED = Set.of(-50100, -50101, -50105, -50110, -50111, -50113, -50119, -50120);
+
     static final TimeQuestions.Question TIME =
             new TimeQuestions.Question("/api/v5/public/time", "data.0.ts", OkxFields.TIME);
 
@@ -180,8 +183,10 @@ enum OkxDialect {
      */
     private static VenueTrade trade(FlatJson json, String p, VenueShard shard, String fee, String feeAsset, String time)
             throws IOException {
-        final String feeText = json.text(p + fee);
-        final long feeUnits = feeText.isEmpty() ? 0 : -VenueNumbers.units(feeText); // what is paid is negative there
+        final String feeText = json.text(p + fee); // negative if paid
+        final long feeUnits = feeText.isEmpty()
+                ? 0
+                : VenueNumbers.feeUnits(VenueNumbers.decimal(feeText).negate(), json.optional(p + feeAsset), shard);
         final long tradeId = json.number(p + "tradeId");
         final FillOrigin origin = ForcedClose.origin(json.find(p + "subType"), tradeId);
         final String number = json.text(p + "ordId");

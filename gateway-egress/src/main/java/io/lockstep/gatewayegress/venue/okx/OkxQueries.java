@@ -2,34 +2,28 @@ package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
+import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
-import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.okx.OkxPages.Element;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** What a session asks over REST. Lists come a hundred at a time, the newest first: each is read to where it began. */
 final class OkxQueries implements AccountQueries {
-    private static final int PAGE = 100;
-
-    /** A list that is longer is not read to its end: it is more than an account has in seven days. */
-    private static final int LINES_MAX = 50_000;
 
     /** Of a shard of which the engine knows no trade, or a few hundred at most: whatever it missed is among the latest. */
     private static final int LATEST = 1_000;
@@ -37,7 +31,7 @@ final class OkxQueries implements AccountQueries {
     private static final String BILL = "billId";
 
     /** The weight of endpoints with a low rate limit; {@link OkxRest} enforces the exact limit of each. */
-    private static final int RARE = 6;
+    static final int RARE = 6;
 
     /** Further back than this, an account that trades has many pages of bills. */
     private static final long LONG_NS = TimeUnit.HOURS.toNanos(1);
@@ -45,16 +39,15 @@ final class OkxQueries implements AccountQueries {
     private static final String TRADE = "/api/v5/trade/";
     private static final String ACCOUNT = "/api/v5/account/";
 
-    /** A line of a list, with what the next page is asked for by. */
-    private record Line<T>(String id, T value) {}
-
     private final OkxDialect dialect;
     private final OkxRest rest;
-    private final List<Consumer<VenueAnswer<List<OkxStops.Pending>>>> stopReaders = new ArrayList<>();
+    private final OkxPages pages;
+    private final List<Consumer<VenueAnswer<List<ListedOrder>>>> stopReaders = new ArrayList<>();
 
     OkxQueries(OkxDialect dialect, OkxRest rest) {
         this.dialect = dialect;
         this.rest = rest;
+        pages = new OkxPages(rest);
     }
 
     /** @param by clOrdId or ordId */
@@ -70,31 +63,6 @@ final class OkxQueries implements AccountQueries {
             throw new IOException(orders.size() + " orders in OKX's response to a query for one order");
         }
         return orders.getFirst();
-    }
-
-    /** The venue's number of an instrument, where it is there to try things another; and the size of a contract. */
-    void instrument(long nowNs, String symbol, Consumer<VenueAnswer<InstrumentCodes.Told>> then) {
-        final Map<String, String> params = params("instType", dialect.name());
-        params.put("instId", symbol);
-        rest.get(nowNs, "/api/v5/public/instruments", 3, params, null, then, OkxQueries::told);
-    }
-
-    /** Spot has no contracts. */
-    private static InstrumentCodes.Told told(FlatJson body) throws IOException {
-        final long code = body.number("data.0.instIdCode");
-        final String value = body.find("data.0.ctVal");
-        if (value == null || value.isEmpty()) {
-            return new InstrumentCodes.Told(code, VenueSession.ONE);
-        }
-        final String factor = Objects.requireNonNullElse(body.find("data.0.ctMult"), "1");
-        try {
-            final BigDecimal units = new BigDecimal(value)
-                    .multiply(factor.isEmpty() ? BigDecimal.ONE : new BigDecimal(factor))
-                    .multiply(BigDecimal.valueOf(VenueSession.ONE));
-            return new InstrumentCodes.Told(code, units.longValueExact());
-        } catch (ArithmeticException | NumberFormatException e) {
-            throw new IOException("invalid contract value " + value, e);
-        }
     }
 
     void accountMode(long nowNs, Consumer<VenueAnswer<AccountMode.Told>> then) {
@@ -119,28 +87,59 @@ final class OkxQueries implements AccountQueries {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
         final Element<VenueOrder> order = new Element<>(OkxFields.ORDER, "ordId", OkxDialect::order);
-        pages(nowNs, TRADE + "orders-pending", 1, params, order, _ -> false, new LinkedHashMap<>(), then);
+        pages.read(nowNs, TRADE + "orders-pending", 1, params, order, _ -> false, new LinkedHashMap<>(), then);
     }
 
     /** Shards that ask together share one list, because its rate limit would otherwise delay a takeover. */
     @Override
     public void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        stopReaders.add(
-                VenueAnswer.onOk(all -> then.accept(new VenueAnswer.Ok<>(OkxStops.Pending.of(shard, all))), then));
+        stopReaders.add(VenueAnswer.onOk(all -> then.accept(new VenueAnswer.Ok<>(ListedOrder.of(shard, all))), then));
         if (stopReaders.size() > 1) {
             return;
         }
-        final Consumer<VenueAnswer<List<OkxStops.Pending>>> joined =
-                VenueAnswer.joining(OkxStops.TYPES.size(), answer -> {
-                    final var readers = List.copyOf(stopReaders);
-                    stopReaders.clear();
-                    readers.forEach(reader -> reader.accept(answer));
-                });
-        final Element<OkxStops.Pending> stop = new Element<>(null, "algoId", OkxStops.Pending::read);
+        stops(nowNs, answer -> {
+            final var readers = List.copyOf(stopReaders);
+            stopReaders.clear();
+            readers.forEach(reader -> reader.accept(answer));
+        });
+    }
+
+    @Override
+    public void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        final Consumer<VenueAnswer<List<ListedOrder>>> joined = VenueAnswer.joining(2, then);
+        final Element<ListedOrder> order = new Element<>(
+                OkxFields.ORDER,
+                "ordId",
+                (json, p) -> new ListedOrder(json.text(p + "instId"), OkxDialect.order(json, p)));
+        pages.read(
+                nowNs,
+                TRADE + "orders-pending",
+                1,
+                params("instType", dialect.name()),
+                order,
+                _ -> false,
+                new LinkedHashMap<>(),
+                joined);
+        stops(nowNs, joined);
+    }
+
+    @Override
+    public void accountTrades(
+            long nowNs,
+            List<VenueShard> shards,
+            long fromNs,
+            Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> then) {
+        new AccountFills(dialect, pages, shards).read(nowNs, fromNs, then);
+    }
+
+    private void stops(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        final Consumer<VenueAnswer<List<ListedOrder>>> joined = VenueAnswer.joining(OkxStops.TYPES.size(), then);
+        final Element<ListedOrder> stop = new Element<>(null, "algoId", OkxStops::pending);
         for (final String type : OkxStops.TYPES) {
             final Map<String, String> params = params("instType", dialect.name());
             params.put("ordType", type);
-            pages(nowNs, TRADE + "orders-algo-pending", 1, params, stop, _ -> false, new LinkedHashMap<>(), joined);
+            pages.read(
+                    nowNs, TRADE + "orders-algo-pending", 1, params, stop, _ -> false, new LinkedHashMap<>(), joined);
         }
     }
 
@@ -150,7 +149,7 @@ final class OkxQueries implements AccountQueries {
         final Map<String, String> params = params("instType", dialect.name());
         params.put("instId", shard.symbol());
         final Element<VenueOrder> order = new Element<>(OkxFields.ORDER, "ordId", OkxDialect::order);
-        pages(
+        pages.read(
                 nowNs,
                 TRADE + "orders-history",
                 2,
@@ -178,11 +177,12 @@ final class OkxQueries implements AccountQueries {
                 answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)
                         ? new VenueAnswer.Ok<>(trades.stream()
                                 .filter(isBefore.negate())
+                                .distinct()
                                 .sorted((a, b) -> Long.compare(a.tradeId(), b.tradeId()))
                                 .toList())
                         : answer);
         final Map<String, String> older = new LinkedHashMap<>(params);
-        pages(nowNs, TRADE + "fills", 1, params, fill, isBefore, new LinkedHashMap<>(), answer -> {
+        pages.read(nowNs, TRADE + "fills", 1, params, fill, isBefore, new LinkedHashMap<>(), answer -> {
             final boolean reachesBack = !(answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades))
                     || (fromTradeId <= 1
                             ? trades.size() >= LATEST
@@ -191,9 +191,11 @@ final class OkxQueries implements AccountQueries {
                 sorted.accept(answer);
                 return;
             }
+            final Consumer<VenueAnswer<List<VenueTrade>>> both = VenueAnswer.joining(2, sorted);
+            both.accept(answer); // the archive may not have the latest yet
             final Map<String, VenueTrade> found = new LinkedHashMap<>();
             final Predicate<VenueTrade> isEnough = fromTradeId <= 1 ? _ -> found.size() >= LATEST : isBefore;
-            pages(nowNs, TRADE + "fills-history", RARE, older, fill, isEnough, found, sorted);
+            pages.read(nowNs, TRADE + "fills-history", RARE, older, fill, isEnough, found, both);
         });
     }
 
@@ -202,7 +204,7 @@ final class OkxQueries implements AccountQueries {
     public void bookings(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         final boolean isFarBack = nowNs - fromNs > LONG_NS;
         bills(nowNs, fromNs, "", _ -> isFarBack, answer -> {
-            if (isFarBack && answer instanceof VenueAnswer.Ok<List<Bill>>(var bills) && bills.size() >= PAGE) {
+            if (isFarBack && answer instanceof VenueAnswer.Ok<List<Bill>>(var bills) && bills.size() >= OkxPages.PAGE) {
                 eachKind(nowNs, fromNs, Bill.OTHERS.iterator(), new ArrayList<>(), then);
             } else {
                 then.accept(bookings(answer));
@@ -246,7 +248,7 @@ final class OkxQueries implements AccountQueries {
             params.put("type", kind);
         }
         final Element<Bill> bill = new Element<>(OkxFields.BILL, BILL, Bill::read);
-        pages(nowNs, ACCOUNT + "bills", RARE, params, bill, isEnough, new LinkedHashMap<>(), then);
+        pages.read(nowNs, ACCOUNT + "bills", RARE, params, bill, isEnough, new LinkedHashMap<>(), then);
     }
 
     private static <T> VenueAnswer<List<T>> oldestFirst(VenueAnswer<List<T>> answer) {
@@ -282,56 +284,6 @@ final class OkxQueries implements AccountQueries {
     @Override
     public int tradesAtOnce() {
         return Integer.MAX_VALUE;
-    }
-
-    /** How a line of a list is read. */
-    private record Element<T>(@Nullable OkxFields fields, String id, FlatJson.Element<T> reader) {}
-
-    /**
-     * Reads page by page, until one is not full or something in it was long enough ago. A venue whose pages lead nowhere has
-     * not answered.
-     *
-     * @param found so far, by what a next page is asked for by
-     */
-    private <T> void pages(
-            long nowNs,
-            String path,
-            int weight,
-            Map<String, String> params,
-            Element<T> element,
-            Predicate<T> isEnough,
-            Map<String, T> found,
-            Consumer<VenueAnswer<List<T>>> then) {
-        final OkxRequests.Reader<List<Line<T>>> reader = body ->
-                body.list("data", (json, p) -> new Line<>(json.text(p + element.id), element.reader.read(json, p)));
-        rest.get(
-                nowNs,
-                path,
-                weight,
-                params,
-                element.fields,
-                answer -> {
-                    switch (answer) {
-                        case VenueAnswer.Ok<List<Line<T>>>(var lines) -> {
-                            final int before = found.size();
-                            lines.forEach(line -> found.putIfAbsent(line.id, line.value));
-                            if (lines.size() < PAGE || isEnough.test(lines.getLast().value)) {
-                                then.accept(new VenueAnswer.Ok<>(List.copyOf(found.values())));
-                            } else if (found.size() == before) {
-                                then.accept(new VenueAnswer.Unknown<>(path + ": pagination makes no progress"));
-                            } else if (found.size() >= LINES_MAX) {
-                                then.accept(new VenueAnswer.Unknown<>(path + ": more than " + LINES_MAX + " lines"));
-                            } else {
-                                params.put("after", lines.getLast().id);
-                                pages(rest.nowNs(), path, weight, params, element, isEnough, found, then);
-                            }
-                        }
-                        case VenueAnswer.Refused<List<Line<T>>>(var code, var message) ->
-                            then.accept(new VenueAnswer.Refused<>(code, message));
-                        case VenueAnswer.Unknown<List<Line<T>>>(var why) -> then.accept(new VenueAnswer.Unknown<>(why));
-                    }
-                },
-                reader);
     }
 
     /** Something about how the account is set; fields of these are not watched. */

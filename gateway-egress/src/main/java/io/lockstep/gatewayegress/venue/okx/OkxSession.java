@@ -61,7 +61,7 @@ public final class OkxSession extends ProtocolSession {
         queries = new OkxQueries(dialect, rest);
         stops = new OkxStops(rest, requests, cell);
         this.listener = listener;
-        codes = new InstrumentCodes(queries::instrument);
+        codes = new InstrumentCodes(dialect, rest);
         mode = new AccountMode(queries::accountMode);
     }
 
@@ -102,6 +102,11 @@ public final class OkxSession extends ProtocolSession {
     @Override
     protected boolean isUnlisted(int code) {
         return code == OkxDialect.UNLISTED;
+    }
+
+    @Override
+    public boolean isKeyRejected(int code) {
+        return OkxDialect.KEY_REJECTED.contains(code);
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.lockstep.gatewayegress.venue.okx;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
+import io.lockstep.gatewayegress.venue.protocol.EndReasons;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,23 +19,6 @@ import java.util.function.Consumer;
 final class OkxStops {
     /** The types of stops, grouped as OKX can list them. */
     static final List<String> TYPES = List.of("conditional,oco", "trigger", "move_order_stop");
-
-    record Pending(String symbol, VenueOrder order) {
-        static Pending read(FlatJson json, String p) throws IOException {
-            final String trigger = json.optional(p + "ordType").equals("trigger") ? "triggerPx" : "slTriggerPx";
-            return new Pending(
-                    json.text(p + "instId"),
-                    open(json, p)
-                            .withStop(json.optional(p + "side"), json.optional(p + "sz"), json.optional(p + trigger)));
-        }
-
-        static List<VenueOrder> of(VenueShard shard, List<Pending> all) {
-            return all.stream()
-                    .filter(each -> each.symbol.equals(shard.symbol()))
-                    .map(Pending::order)
-                    .toList();
-        }
-    }
 
     private static final String TRADE = "/api/v5/trade/";
 
@@ -82,13 +67,20 @@ final class OkxStops {
                 body -> read(body, "data.0."));
     }
 
+    static ListedOrder pending(FlatJson json, String p) throws IOException {
+        final String trigger = json.optional(p + "ordType").equals("trigger") ? "triggerPx" : "slTriggerPx";
+        return new ListedOrder(
+                json.text(p + "instId"),
+                open(json, p).withStop(json.optional(p + "side"), json.optional(p + "sz"), json.optional(p + trigger)));
+    }
+
     /** An algo order that OKX has accepted, or lists as pending. */
     static VenueOrder open(FlatJson json, String p) throws IOException {
         return order(json, p, VenueOrder.Status.OPEN);
     }
 
     private static VenueOrder order(FlatJson json, String p, VenueOrder.Status status) throws IOException {
-        return new VenueOrder(OrderNames.ours(json.text(p + "algoClOrdId")), json.number(p + "algoId"), status);
+        return new VenueOrder(OrderNames.ours(json.optional(p + "algoClOrdId")), json.number(p + "algoId"), status);
     }
 
     private static ConditionalOrder read(FlatJson json, String p) throws IOException {
@@ -99,6 +91,7 @@ final class OkxStops {
             case "order_failed", "partially_failed" -> VenueOrder.Status.REJECTED;
             default -> throw new IOException("unknown state of an algo order: " + state);
         };
+        EndReasons.log(order(json, p, status).clientOrderId(), json, p, "failCode");
         final List<Long> orderIds = new ArrayList<>();
         for (int i = 0; i < json.size(p + "ordIdList"); i++) {
             orderIds.add(json.number(p + "ordIdList." + i));

@@ -11,6 +11,9 @@ public final class AddressLimits {
     final List<Limit> limits = new ArrayList<>();
     long stoppedUntilNs;
 
+    /** The firewall has blocked the REST host. Web sockets have another host, so orders still leave. */
+    long bannedUntilNs;
+
     /** Nothing is counted yet. */
     public AddressLimits() {}
 }

@@ -4,6 +4,7 @@ import io.lockstep.codecs.wire.WireKind;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.AccountReview;
+import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -13,11 +14,13 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.Channel;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * for an answer, and the journal of everything said. A venue's own session writes its requests and reads what comes.
  */
 public abstract class ProtocolSession implements VenueSession, VenueWire.Listener {
+    private static final String BANNED = Rejections.explain(Rejections.FORBIDDEN, "");
+
     protected final JournalledWire wire;
     protected final Anomalies anomalies;
     protected final FieldWatch fields;
@@ -38,6 +43,7 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     protected final SessionLife life;
     private final VenueProtocol protocol;
     private final VenueKey key;
+    private final AddressLimits address;
     private final WireSecrets secrets;
     private final TimeQuestions timeQuestions;
     private final QueryFailures failures;
@@ -53,6 +59,7 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
             Listener listener) {
         this.protocol = protocol;
         this.key = key;
+        address = settings.address();
         secrets = new WireSecrets(key.apiKey());
         wire = new JournalledWire(wires.open(this), journal, secrets);
         anomalies = new Anomalies(wire::anomaly);
@@ -152,7 +159,15 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
             Consumer<VenueAnswer<T>> then,
             LongConsumer send) {
         at(atNs);
-        line.ask(atNs, life.isUp(), use, weight, limit, then, send);
+        if (use == Use.QUERY && isBanned()) {
+            then.accept(new VenueAnswer.Unknown<>(BANNED));
+        } else {
+            line.ask(atNs, life.isUp(), use, weight, limit, then, send);
+        }
+    }
+
+    private boolean isBanned() {
+        return nowNs < address.bannedUntilNs;
     }
 
     /** Signs all further requests with another key, and reconnects in the next idle moment to authenticate with it. */
@@ -160,6 +175,11 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         secrets.add(next.apiKey());
         key.replaceWith(next);
         life.reconnectSoon(atNs, "the key was rotated");
+    }
+
+    /** Ends the connection. The next logon tests the key, which a venue does not check again on an open connection. */
+    public final void disconnect(long atNs, String why) {
+        life.end(atNs, why);
     }
 
     @Override
@@ -199,7 +219,12 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     public void onTimer(long newNowNs) {
         at(newNowNs);
         pending.expire(newNowNs);
-        timeQuestions.onTimer(newNowNs);
+        if (isBanned()) {
+            line.loseQueries(BANNED);
+            clock.extend(newNowNs);
+        } else {
+            timeQuestions.onTimer(newNowNs);
+        }
         life.onTimer(newNowNs);
         if (life.isUp()) {
             line.poll(newNowNs);
@@ -261,6 +286,9 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     public void onRest(long atNs, long requestId, RestAnswer answer) {
         at(atNs);
         wire.answered(requestId, answer);
+        if (answer.status() == Rejections.FORBIDDEN && !answer.body().startsWith("{")) {
+            address.bannedUntilNs = atNs + protocol.banNs();
+        }
         if (!timeQuestions.onRest(atNs, requestId, answer)) {
             pending.onRest(requestId, answer.status(), answer.body());
         }
@@ -317,5 +345,24 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     public final void margin(long atNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
         at(atNs);
         queries().margin(atNs, shard, then);
+    }
+
+    @Override
+    public final void accountOrders(long atNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
+        queries().accountOrders(atNs, failures.logging(atNs, "open orders of all symbols", then));
+    }
+
+    @Override
+    public final void accountTrades(
+            long atNs,
+            List<VenueShard> shards,
+            long fromNs,
+            Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> then) {
+        queries().accountTrades(atNs, shards, fromNs, then);
+    }
+
+    @Override
+    public final void transferHistory(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
+        queries().transferHistory(atNs, fromNs, failures.logging(atNs, "transfer history", then));
     }
 }

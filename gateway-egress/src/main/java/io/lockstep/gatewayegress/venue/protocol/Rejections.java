@@ -7,7 +7,7 @@ public final class Rejections {
     /** A firewall may extend its block while requests keep coming. */
     static final long BLOCKED_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final int FORBIDDEN = 403;
+    static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE_FOR_LEGAL_REASONS = 451;
 
     private Rejections() {}

@@ -173,6 +173,12 @@ public final class RequestLine {
         lost.forEach(request -> request.giveUp.accept(why));
     }
 
+    void loseQueries(String why) {
+        final List<Waiting> lost = List.copyOf(queries);
+        queries.clear();
+        lost.forEach(request -> request.giveUp.accept(why));
+    }
+
     public boolean isEmpty() {
         return cancels.isEmpty() && queries.isEmpty();
     }

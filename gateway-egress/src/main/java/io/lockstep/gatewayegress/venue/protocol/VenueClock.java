@@ -16,6 +16,9 @@ public final class VenueClock {
 
     public static final long MAX_ROUND_TRIP_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A slower response does not change the offset. Up to this round trip, it can still confirm it. */
+    private static final long MAX_CONFIRMING_NS = TimeUnit.SECONDS.toNanos(2);
+
     /** A measurement that old says nothing. */
     public static final long STALE_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -32,7 +35,7 @@ public final class VenueClock {
     private final long limitNs;
     private final Deque<Measurement> last = new ArrayDeque<>();
     private Measurement median = new Measurement(0, 0);
-    private long measuredNs;
+    private long measuredNs = Long.MIN_VALUE / 2;
     private long backOffNs;
     private String failure = "";
     private long askedNs = Long.MIN_VALUE / 2;
@@ -62,11 +65,18 @@ public final class VenueClock {
         backOffNs = 0;
         failure = "";
         final long roundTripNs = receivedNs - sentNs;
-        if (roundTripNs < 0 || roundTripNs > MAX_ROUND_TRIP_NS) {
+        if (roundTripNs < 0 || roundTripNs > MAX_CONFIRMING_NS) {
             return;
         }
         final long venueNs = TimeUnit.MILLISECONDS.toNanos(venueMs) + HALF_MS_NS;
-        last.addLast(new Measurement(venueNs - (sentNs + roundTripNs / 2), roundTripNs));
+        final long offsetNs = venueNs - (sentNs + roundTripNs / 2);
+        if (roundTripNs > MAX_ROUND_TRIP_NS) {
+            if (Math.abs(offsetNs - offsetNs()) <= roundTripNs / 2) {
+                measuredNs = receivedNs;
+            }
+            return;
+        }
+        last.addLast(new Measurement(offsetNs, roundTripNs));
         if (last.size() > COUNTED) {
             last.removeFirst();
         }
@@ -94,13 +104,20 @@ public final class VenueClock {
         return !failure.equals(previous);
     }
 
+    /** Keeps a current measurement valid while no request may be sent, so that orders still leave. */
+    void extend(long nowNs) {
+        if (isMeasured(nowNs)) {
+            measuredNs = nowNs;
+        }
+    }
+
     /** Why there is no recent measurement. */
     String whyUnmeasured() {
         return "cannot read the venue's time: " + (failure.isEmpty() ? "no timely response yet" : failure);
     }
 
     public boolean isMeasured(long nowNs) {
-        return !last.isEmpty() && nowNs - measuredNs <= STALE_NS;
+        return nowNs - measuredNs <= STALE_NS;
     }
 
     /** Whether the difference is known, and surely not beyond the limit as far as the measurement can tell. */

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.gatewayegress.outbox.VenueShard;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -39,6 +40,16 @@ public final class VenueNumbers {
     /** An amount of either sign, rounded to 10^-8 of its asset. */
     public static long units(String amount) throws IOException {
         return nearest(amount, UNIT_EXPONENT);
+    }
+
+    /**
+     * A fee in units. One in a spot market's base asset is rounded up, so that the position never exceeds what can be sold.
+     *
+     * @param paid negative for a rebate
+     */
+    public static long feeUnits(BigDecimal paid, String asset, VenueShard shard) throws IOException {
+        final boolean reducesPosition = shard.isSpot() && asset.equals(shard.baseAsset());
+        return units((reducesPosition ? paid.setScale(-UNIT_EXPONENT, RoundingMode.CEILING) : paid).toPlainString());
     }
 
     public static BigDecimal decimal(String text) throws IOException {

@@ -22,6 +22,11 @@ public interface VenueProtocol {
 
     Pace pace();
 
+    /** How long an address must send no query after HTTP 403. */
+    default long banNs() {
+        return Rejections.BLOCKED_PAUSE_NS;
+    }
+
     /** The venue's limits, as it documents them or none; what it counts by address goes by those. */
     RequestBudget budget(boolean areLimitsDocumented, AddressLimits address);
 

@@ -246,7 +246,7 @@ final class BinanceSessionTest {
     }
 
     private static VenueFunding funding(long id, long units, long timeNs) {
-        return new VenueFunding("BTCUSDT", id, units, timeNs / 1_000_000 * 1_000_000);
+        return new VenueFunding("BTCUSDT", id, units, timeNs / 1_000_000 * 1_000_000, "USDT");
     }
 
     @Test

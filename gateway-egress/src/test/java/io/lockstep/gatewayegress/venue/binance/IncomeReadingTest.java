@@ -59,7 +59,7 @@ final class IncomeReadingTest {
         list("API_REBATE", 6, "0", 10);
         final List<VenueBooking> read = read(WEEK);
         assertThat(read).extracting(each -> each.venueTimeNs() - NOW).containsExactly(-40 * MS, -20 * MS, -10 * MS);
-        assertThat(read.get(1)).isEqualTo(new VenueFunding("BTCUSDT", 5, -50_000_000, NOW - 20 * MS));
+        assertThat(read.get(1)).isEqualTo(new VenueFunding("BTCUSDT", 5, -50_000_000, NOW - 20 * MS, "USDT"));
         assertThat(read.get(2)).isEqualTo(new VenueTransfer("USDT", 5 | 1L << 62, 10_000_000_000L, NOW - 10 * MS));
         assertThat(read).extracting(VenueBooking::transactionId).doesNotHaveDuplicates();
         assertThat(asked).containsExactly("");

@@ -7,10 +7,13 @@ import static io.lockstep.gatewayegress.venue.bybit.ScriptedVenue.list;
 import static io.lockstep.gatewayegress.venue.bybit.ScriptedVenue.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueMargin;
@@ -19,6 +22,7 @@ import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BybitSessionTest {
     private static final String IDS = "'symbol':'BTCUSDT','orderId':'o-1','orderLinkId':'L-1-0-7-1',";
@@ -119,6 +124,8 @@ final class BybitSessionTest {
         "170146,Unknown",
         "110072,Unknown",
         "170141,Unknown",
+        "170234,Unknown",
+        "3400214,Unknown",
         "10002,Refused",
         "110007,Refused"
     })
@@ -161,5 +168,78 @@ final class BybitSessionTest {
                         .formatted(maintenance, initial));
         assertThat(BybitMargin.brackets(FlatJson.only(FlatJson.parse(body.replace('\'', '"')))))
                 .containsExactly(new VenueMargin.Bracket(0, 5_000, 0));
+    }
+
+    @Test
+    void shouldDoubtABackstopThatHasOnlyAReceipt() {
+        final VenueAnswer<VenueOrder> answer = venue.ask(then -> {
+            venue.place(new AttemptId(0, 7, ClientOrderId.STOP_ATTEMPT), then);
+            venue.respond("{'reqId':'1','op':'order.create','retCode':0,'data':{'orderId':'o-1','orderLinkId':''}}");
+        });
+
+        assertThat(answer).isInstanceOf(VenueAnswer.Unknown.class);
+    }
+
+    @Test
+    void shouldBackOffUnderHighServerLoad() {
+        venue.place(_ -> {});
+        venue.respond("{'reqId':'1','op':'order.create','retCode':429}");
+        venue.place(_ -> {});
+
+        assertThat(venue.sent).hasSize(1);
+    }
+
+    @Test
+    void shouldSendOrdersButNoQueriesDuringABan() {
+        venue.rest = _ -> "<html>access too frequent</html>";
+        for (int second = 0; second < 595; second++) {
+            queryWhileAlive();
+        }
+        venue.place(_ -> {});
+        assertThat(venue.sent.size()).isEqualTo(2);
+        assertThat(venue.sent.getLast()).contains("order.create");
+
+        venue.rest = _ -> list(order("New", 0));
+        venue.pass(10);
+        assertThat(query()).isInstanceOf(VenueAnswer.Ok.class);
+    }
+
+    private void queryWhileAlive() {
+        venue.session.query(venue.nowNs, ID, SHARD, _ -> {});
+        venue.respond("{'op':'pong'}");
+        venue.push("{'op':'pong'}");
+        venue.pass(1);
+    }
+
+    @Test
+    void shouldReportTheFundsThatSpotOrdersLock() throws IOException {
+        final String body = list("{'coin':[{'coin':'USDT','walletBalance':'10','locked':'4'}]}")
+                .replace('\'', '"');
+
+        assertThat(BybitHoldings.balances(FlatJson.only(FlatJson.parse(body)), BybitDialect.SPOT))
+                .containsExactly(new VenueBalance("USDT", BigInteger.valueOf(10_00000000), 10_00000000, 4_00000000, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AIRDROP", "CONVERT", "FLEXIBLE_STAKING_SUBSCRIPTION", "NOT_INVENTED_YET"})
+    void shouldReadEveryTypeOfTransactionAfterDowntime(String type) {
+        venue.rest = target -> list(target.contains("&type=") ? "" : transaction(type));
+
+        assertThat(venue.<List<VenueBooking>>value(then -> venue.session.bookings(venue.nowNs, 0, then)))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldQueryTheCommonTypesIfTradesFillTheLog() {
+        venue.rest = target -> target.contains("&type=")
+                ? list(target.contains("=CONVERT") ? transaction("CONVERT") : "")
+                : list(transaction("TRADE")).replace("Cursor':''", "Cursor':'" + venue.sent.size() + "'");
+
+        assertThat(venue.<List<VenueBooking>>value(then -> venue.session.bookings(venue.nowNs, 0, then)))
+                .hasSize(1);
+    }
+
+    private static String transaction(String type) {
+        return "{'id':'1','type':'" + type + "','currency':'USDT','change':'1','transactionTime':'5'}";
     }
 }

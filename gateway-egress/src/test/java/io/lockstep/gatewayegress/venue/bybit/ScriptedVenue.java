@@ -43,7 +43,7 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
     final BybitSession session;
     long nowNs = START_MS * 1_000_000;
 
-    /** The body of the response to a REST request. */
+    /** The body of the response to a REST request. HTML has the status 403. */
     UnaryOperator<String> rest = _ -> list("");
 
     private final Deque<Runnable> responses = new ArrayDeque<>();
@@ -102,10 +102,14 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
     }
 
     void place(Consumer<VenueAnswer<VenueOrder>> then) {
+        place(ID, then);
+    }
+
+    void place(AttemptId id, Consumer<VenueAnswer<VenueOrder>> then) {
         session.place(
                 nowNs,
                 new PlaceRequest(
-                        ID,
+                        id,
                         1,
                         Side.BUY,
                         OrderType.LIMIT,
@@ -135,7 +139,8 @@ final class ScriptedVenue implements VenueWire, VenueSession.Listener {
             sent.add(target);
         }
         final String body = id < 0 ? "{'time':" + nowNs / 1_000_000 + "}" : rest.apply(target);
-        responses.add(() -> session.onRest(nowNs, id, RestAnswer.of(200, body.replace('\'', '"'))));
+        responses.add(() ->
+                session.onRest(nowNs, id, RestAnswer.of(body.startsWith("<") ? 403 : 200, body.replace('\'', '"'))));
     }
 
     @Override

@@ -330,8 +330,8 @@ final class OkxSessionTest {
                         + "[VenuePosition[symbol=BTC-USDT-SWAP, side=SHORT, quantityUnits=-125000000,"
                         + " venueTimeNs=1000000]]\n"
                         + List.of(
-                                new VenueFunding("BTC-USDT-SWAP", 8, 25_000_000, 5_000_000),
-                                new VenueFunding("BTC-USDT-SWAP", 9, -50_000_000, 5_000_000)));
+                                new VenueFunding("BTC-USDT-SWAP", 8, 25_000_000, 5_000_000, "USDT"),
+                                new VenueFunding("BTC-USDT-SWAP", 9, -50_000_000, 5_000_000, "USDT")));
         assertThat(venue.session.anomalies().total()).isZero();
     }
 

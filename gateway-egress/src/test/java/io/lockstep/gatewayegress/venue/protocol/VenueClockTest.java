@@ -41,7 +41,7 @@ final class VenueClockTest {
 
     @Test
     void whatTookTooLongOrCameBeforeItWasAskedDoesNotCount() {
-        measure(T0, 5, 600, 600);
+        measure(T0, 5, 1_100, 1_100);
         clock.onTime(T0, T0 - 1, 5);
         assertThat(clock.isMeasured(T0 + SECOND)).isFalse();
     }
@@ -84,5 +84,14 @@ final class VenueClockTest {
             }
         }
         assertThat(clock.isGood(T0 + 21 * SECOND)).isTrue();
+    }
+
+    @Test
+    void shouldLetASlowResponseOnlyConfirmTheOffset() {
+        measure(T0, 3_000, 600, 600);
+        assertThat(clock.isMeasured(T0 + 2 * SECOND)).isFalse();
+        measure(T0, 5, 1_100, 100);
+        assertThat(clock.isGood(T0 + 2 * SECOND)).isTrue();
+        assertThat(clock.offsetNs()).isZero();
     }
 }

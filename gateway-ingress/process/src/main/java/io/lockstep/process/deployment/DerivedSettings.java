@@ -128,7 +128,13 @@ public final class DerivedSettings {
             }
             case EDGE -> deriveEdge(process);
             case RISK -> usePrincipal(process.name());
-            case MEMBER, BACKUP, OFFSITE, CONNECT -> {}
+            case CONNECT ->
+                derived.put(
+                        "notify.gateways",
+                        deployment.all(ProcessKind.GATEWAY).stream()
+                                .map(gateway -> gateway.status().toString())
+                                .toList());
+            case MEMBER, BACKUP, OFFSITE -> {}
         }
     }
 

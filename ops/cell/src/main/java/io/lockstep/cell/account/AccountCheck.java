@@ -9,6 +9,7 @@ import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview.Terms;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueBalance;
+import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueTrade;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /** Checks an account: connectivity, then its settings, then whether the cell's shards can trade on it. */
 final class AccountCheck implements AutoCloseable {
@@ -74,7 +76,11 @@ final class AccountCheck implements AutoCloseable {
         if (!settings.checkModes(venueShards)) {
             return;
         }
-        checkHoldings();
+        checkHoldings(venueShards);
+        // A gateway that cannot read them never starts to trade.
+        client.<List<VenueBooking>>ask(
+                "funding and transfers",
+                (session, nowNs, then) -> session.bookings(nowNs, nowNs - TimeUnit.HOURS.toNanos(1), then));
         for (final CellConfig.Shard shard : shards) {
             checkShard(shard, instruments, placesOrder);
         }
@@ -108,7 +114,7 @@ final class AccountCheck implements AutoCloseable {
         report.fact("used weight", figures.usedWeight() + " of " + figures.weightLimit());
     }
 
-    private void checkHoldings() throws IOException {
+    private void checkHoldings(List<VenueShard> shards) throws IOException {
         final List<VenueBalance> balances =
                 client.ask("balances", (session, nowNs, then) -> session.balances(nowNs, then));
         for (final AccountInspector.Finding finding : inspector.checkBalances(balances)) {
@@ -138,8 +144,13 @@ final class AccountCheck implements AutoCloseable {
                 entry.put("symbol", position.symbol());
                 entry.put("quantity", Decimals.text(position.quantityUnits(), UNIT_EXPONENT));
                 report.entry("positions", entry);
-                report.warning("the account has an open position in " + position.symbol()
-                        + ". A new cell would halt that shard with a position difference: close the position first");
+                report.warning(
+                        "the account has an open position in " + position.symbol()
+                                + (shards.stream()
+                                                .anyMatch(
+                                                        shard -> shard.symbol().equals(position.symbol()))
+                                        ? ". A new cell would halt that shard with a position difference: close the position first"
+                                        : ", which no shard trades. Its fees and realised PnL would halt the whole account: close the position first"));
             }
         }
     }

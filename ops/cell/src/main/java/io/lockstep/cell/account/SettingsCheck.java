@@ -6,6 +6,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayegress.venue.AccountReview.Rights;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 
 /** Checks the API key's permissions, and the account modes in which a cell cannot trade. */
@@ -27,6 +28,10 @@ final class SettingsCheck {
         report.fact("permissions of", rights.isOfKey() ? "key" : "account");
         report.fact("may trade", reported.mayTrade() && rights.mayTrade());
         report.fact("may withdraw", rights.mayWithdraw());
+        if (rights.expiry() != null) {
+            report.fact("key expires", rights.expiry());
+        }
+        rights.expiryWarning(Instant.ofEpochMilli(client.venueTimeMs())).ifPresent(report::warning);
         if (!reported.isOfKey() && !reported.mayTrade()) {
             report.problem("the venue has disabled trading for this account: see its status at the venue");
         } else if (!rights.mayTrade()) {

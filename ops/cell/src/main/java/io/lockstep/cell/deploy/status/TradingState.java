@@ -96,7 +96,10 @@ final class TradingState {
     /** Why a gateway sends no orders for an account; empty if it does. */
     private static Optional<String> cause(GatewayStatus.Account account) {
         if (!account.venue().up()) {
-            return Optional.of("is not connected to the venue");
+            return Optional.of("is not connected to the venue"
+                    + (account.venue().condition().isEmpty()
+                            ? ""
+                            : " (" + account.venue().condition() + ")"));
         }
         if (account.epoch() == 0) {
             return Optional.of("does not hold the lease");
@@ -107,6 +110,9 @@ final class TradingState {
         }
         if (account.gateClosed()) {
             return Optional.of("is blocked by its pre-trade check");
+        }
+        if (!account.problem().isEmpty()) {
+            return Optional.of("reports that " + account.problem());
         }
         return account.trading() ? Optional.empty() : Optional.of("is reconciling with the venue");
     }

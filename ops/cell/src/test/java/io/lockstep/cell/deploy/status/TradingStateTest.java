@@ -27,7 +27,7 @@ final class TradingStateTest {
     private static GatewayStatus.Account account(
             int id, boolean isUp, long epoch, boolean isTrading, boolean isGateClosed, List<String> killFiles) {
         final GatewayStatus.Session venue = new GatewayStatus.Session(isUp, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
-        return new GatewayStatus.Account(id, true, epoch, isTrading, 0, isGateClosed, killFiles, venue);
+        return new GatewayStatus.Account(id, true, epoch, isTrading, 0, isGateClosed, killFiles, venue, "", List.of());
     }
 
     private static CellStatus.Row gateway(int id, GatewayStatus.Account account) {

@@ -1,0 +1,118 @@
+package io.lockstep.gatewayegress.account;
+
+import io.lockstep.gatewayegress.venue.AccountReview;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tests regularly whether the venue accepts an account's requests. An open connection does not show that. */
+public final class AccountWatch {
+    private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RIGHTS_RETRY_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long SLOW_TAKEOVER_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final int TOLERATED_FAILURES = 1;
+
+    private final AccountGateway gateway;
+    private final ProtocolSession session;
+    private final Refusals refusals;
+    private final AccountSurvey survey;
+    private AccountReview.@Nullable Rights rights;
+    private String failure = "";
+    private int failures;
+    private int rightsFailures;
+    private long nowNs;
+    private long probeNs;
+    private long rightsNs;
+    private long reconcilingSinceNs;
+
+    AccountWatch(AccountGateway gateway, ProtocolSession session, Refusals refusals, AccountSurvey survey) {
+        this.gateway = gateway;
+        this.session = session;
+        this.refusals = refusals;
+        this.survey = survey;
+    }
+
+    public void poll(long newNowNs) {
+        nowNs = newNowNs;
+        final boolean isActive = gateway.hasLease() && session.isReady();
+        if (!isActive || gateway.isTrading()) {
+            reconcilingSinceNs = nowNs;
+        }
+        if (!isActive) {
+            failures = 0;
+        } else if (nowNs >= probeNs && !session.isHeldUp()) {
+            probeNs = Long.MAX_VALUE;
+            if (nowNs >= rightsNs) {
+                session.review().keyRights(nowNs, this::onRights);
+            } else {
+                session.balances(nowNs, this::onProbe);
+            }
+        }
+        survey.poll(nowNs, gateway.isTrading());
+    }
+
+    /** Not every host reports a key's permissions, so after a failure the balances decide. */
+    private void onRights(VenueAnswer<AccountReview.Rights> answer) {
+        if (answer instanceof VenueAnswer.Ok<AccountReview.Rights>(var current)) {
+            rights = current;
+            rightsFailures = 0;
+            onProbe(answer);
+            return;
+        }
+        session.balances(nowNs, balances -> {
+            if (balances instanceof VenueAnswer.Ok && ++rightsFailures > TOLERATED_FAILURES) {
+                rights = null;
+                rightsNs = nowNs + RIGHTS_RETRY_NS;
+            }
+            onProbe(balances);
+        });
+    }
+
+    private void onProbe(VenueAnswer<?> answer) {
+        failure = switch (answer) {
+            case VenueAnswer.Ok<?> _ -> "";
+            case VenueAnswer.Refused<?> refused -> refused.code() + " " + refused.message();
+            case VenueAnswer.Unknown<?> unknown -> unknown.why();
+        };
+        failures = answer instanceof VenueAnswer.Ok ? 0 : failures + 1;
+        probeNs = nowNs + (failures == 1 ? RETRY_NS : PROBE_NS);
+        if (answer instanceof VenueAnswer.Refused<?> refused && session.isKeyRejected(refused.code())) {
+            session.disconnect(nowNs, "the venue rejects the API key: " + failure);
+        }
+    }
+
+    /** Why the lease holder cannot rely on the venue although it is connected; empty if it can. */
+    public String problem() {
+        if (!gateway.hasLease() || !session.isReady()) {
+            return "";
+        } else if (failures > TOLERATED_FAILURES) {
+            return "queries fail: " + failure;
+        } else if (rights != null && !rights.mayTrade()) {
+            return "the API key may not trade";
+        } else if (nowNs - reconcilingSinceNs > SLOW_TAKEOVER_NS) {
+            return "the reconciliation has not finished within 15 s";
+        }
+        return refusals.keyRejection(nowNs);
+    }
+
+    /** What needs attention, but does not prevent trading. A text stays the same while its cause lasts. */
+    public List<String> warnings() {
+        if (!gateway.hasLease()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.ofNullable(rights)
+                                .flatMap(each -> each.expiryWarning(Instant.ofEpochSecond(0, nowNs)).stream()),
+                        survey.outsideTheCell().stream())
+                .toList();
+    }
+
+    public AccountSurvey survey() {
+        return survey;
+    }
+}

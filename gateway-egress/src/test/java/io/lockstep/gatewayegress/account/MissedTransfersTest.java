@@ -1,0 +1,99 @@
+package io.lockstep.gatewayegress.account;
+
+import static io.lockstep.gatewayegress.account.PaperRig.COIN_LOTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.venue.exchange.listing.Market;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class MissedTransfersTest {
+    @TempDir
+    private Path directory;
+
+    private static void transfer(PaperRig rig, long usdt) {
+        rig.venue.accounts().transfers().transfer(PaperRig.KEY, Market.SPOT, "USDT", BigDecimal.valueOf(usdt), true);
+        rig.run(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_SPOT", "OKX_SPOT", "BYBIT_SPOT"})
+    void shouldBookEachTransferOnceAndBeforeTheWalletIsCompared(Venue market) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            rig.lease();
+            transfer(rig, 5);
+            rig.run(12);
+            rig.restart();
+            transfer(rig, 5);
+            transfer(rig, -2);
+            rig.run(180);
+            rig.reports.clear();
+
+            rig.lease();
+            assertThat(rig.reports).startsWith("TRANSFER", "TRANSFER").endsWith("USDT 100000800000000", "XAA 0");
+            rig.restart();
+            rig.lease();
+
+            assertThat(rig.transfers.values()).containsExactly("USDT 500000000", "USDT 500000000", "USDT -200000000");
+        }
+    }
+
+    @Test
+    void shouldEndEqualToTheVenueAfterRandomOutages() throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            final Random random = new Random(1);
+            final List<String> expected = new ArrayList<>();
+            rig.lease();
+            for (int i = 0; i < 40; i++) {
+                final int outage = random.nextInt(4);
+                if (outage == 0) {
+                    rig.restart();
+                } else if (outage == 1) {
+                    rig.disconnect();
+                }
+                final long usdt = random.nextBoolean() ? 5 : -5;
+                transfer(rig, usdt);
+                expected.add("USDT " + usdt * COIN_LOTS);
+                rig.run(random.nextInt(40));
+                if (outage == 0) {
+                    rig.lease();
+                }
+            }
+            rig.run(30);
+
+            assertThat(rig.transfers.values()).containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotRepeatWhatAnotherGatewayMayHaveBooked(boolean isFileDamaged) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            rig.lease();
+            if (isFileDamaged) {
+                Files.writeString(directory.resolve("transfers.json"), "{\"epoch\":1");
+            } else {
+                rig.epoch++;
+            }
+            rig.restart();
+            transfer(rig, 5);
+
+            rig.lease();
+            rig.disconnect();
+            rig.run(30);
+
+            assertThat(rig.transfers).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package io.lockstep.gatewayegress.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.log.BalanceReportDecoder;
+import io.lockstep.codecs.log.ExecutionReportDecoder;
+import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.PositionSide;
+import io.lockstep.codecs.outbox.Side;
+import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayegress.discovery.Election;
+import io.lockstep.gatewayegress.discovery.WhileConnected;
+import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
+import io.lockstep.gatewayegress.outbox.SendJournal;
+import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.risk.AssetRiskGate;
+import io.lockstep.gatewayegress.risk.GateLimits;
+import io.lockstep.gatewayegress.risk.KillFiles;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
+import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
+import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
+import io.lockstep.gatewayegress.venue.protocol.VenueKey;
+import io.lockstep.gatewayegress.venue.protocol.VenueWire;
+import io.lockstep.gatewayegress.venue.protocol.WireJournal;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.process.log.LogWriter;
+import io.lockstep.process.net.Mailbox;
+import io.lockstep.venue.ExchangeEvents;
+import io.lockstep.venue.VenueConfig;
+import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.order.Fees;
+import io.lockstep.venue.exchange.request.Latency;
+import io.lockstep.venue.server.VenueHandlers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+
+/** An account's gateway at a strict paper venue with the documented rate limits, in virtual time. Every price is 1,000. */
+final class PaperRig implements AutoCloseable {
+    static final long SECOND_NS = 1_000_000_000;
+    static final long PRICE_TICKS = 1_000_00;
+    static final long COIN_LOTS = 100_000_000;
+    static final String KEY = "paper";
+    private static final long STEP_NS = SECOND_NS / 100;
+
+    final PaperVenue venue;
+    final VenueHandlers handlers;
+    final List<VenueShard> shards = new ArrayList<>();
+
+    /** Execution reports as "KIND ORDER", and wallets as "ASSET UNITS". */
+    final List<String> reports = new ArrayList<>();
+
+    /** "ASSET UNITS" by id, deduplicated as in the engine. */
+    final Map<Long, String> transfers = new LinkedHashMap<>();
+
+    long nowNs = 1_800_000_000 * SECOND_NS;
+    long roundTripNs;
+    long feeUnits;
+    long epoch;
+
+    @SuppressWarnings("NullAway.Init")
+    AccountGateway gateway;
+
+    @SuppressWarnings("NullAway.Init")
+    ProtocolSession session;
+
+    @SuppressWarnings("NullAway.Init")
+    VirtualWire wire;
+
+    @SuppressWarnings("NullAway.Init")
+    AccountWatch watch;
+
+    @SuppressWarnings("NullAway.Init")
+    Election election;
+
+    private final Venue market;
+    private final Path directory;
+    private final Mailbox mailbox = new Mailbox(4_096);
+    private final LogWriter writer = new LogWriter(1, 1, 1 << 20);
+    private final SendJournal journal;
+    private long orderId;
+
+    PaperRig(Path directory, Venue market, int symbols, String... settings) throws IOException {
+        this.market = market;
+        this.directory = directory;
+        final List<FeedInstrument> listed =
+                IntStream.range(0, symbols).mapToObj(this::list).toList();
+        final List<String> all = new ArrayList<>(List.of(
+                "limits.usdm-weight-1m=2400",
+                "limits.usdm-orders-10s=300",
+                "restrictions.bybit-rate-limits=true",
+                "restrictions.bybit-last-page-cursor=true"));
+        all.addAll(List.of(settings));
+        final VenueConfig config = VenueConfig.load(null, all);
+        venue = PaperVenue.unwritten(
+                nowNs,
+                new Listings(listed),
+                new Fees(1_000, 1_000, 200, 500, true),
+                new Latency(new Latency.Bounds(0, 0, 0, 0), 1),
+                Map.of("USDT", 1_000_000 * COIN_LOTS));
+        venue.checkFunds();
+        handlers = new VenueHandlers(venue, config.server(), mailbox);
+        config.frontEnds().forEach(each -> handlers.add(each.open(venue, config.server(), () -> {})));
+        for (int id = 0; id < symbols; id++) {
+            venue.marketData().feedState(id, FeedState.SYNCED);
+            price(id, PRICE_TICKS, 1_000 * COIN_LOTS);
+        }
+        journal = new SendJournal(directory, 1, () -> nowNs);
+        writer.onSessionOpened(nowNs);
+        writer.poll(nowNs, this::offer);
+        writer.onWelcome(nowNs, 0);
+        start();
+    }
+
+    private FeedInstrument list(int id) {
+        final boolean isSpot = VenueRegistry.isSpot(market);
+        final String base = "X" + (char) ('A' + id / 26) + (char) ('A' + id % 26);
+        final String symbol =
+                base + (market == Venue.OKX_SWAP ? "-USDT-SWAP" : market == Venue.OKX_SPOT ? "-USDT" : "USDT");
+        shards.add(new VenueShard(id, id, market, symbol, -2, -8, PositionSide.NET, base, "USDT", "USDT", 0));
+        return new FeedInstrument(
+                id,
+                io.lockstep.codecs.log.Venue.valueOf(market.name()),
+                isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
+                base + "USDT",
+                base,
+                "USDT",
+                -2,
+                -8,
+                1,
+                1,
+                1,
+                1_000 * COIN_LOTS,
+                0,
+                isSpot ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT"));
+    }
+
+    void price(int id, long ticks, long lots) {
+        venue.marketData().bestQuote(nowNs, id, nowNs, ticks, lots, ticks + 1, lots);
+        venue.marketData().trade(nowNs, id, io.lockstep.codecs.log.Side.SELL, nowNs, ticks, 1);
+    }
+
+    /** Starts a gateway process, which has no lease yet. */
+    void start() {
+        gateway = new AccountGateway(
+                0,
+                1,
+                new AccountSettings(1, 10 * SECOND_NS, 60 * SECOND_NS, 30 * SECOND_NS, false),
+                journal,
+                new AssetRiskGate(
+                        new KillFiles(directory.resolve("kill"), 0),
+                        new GateLimits(5_000, 100_000, Long.MAX_VALUE, 20)),
+                writer,
+                new GatewayStatistics(),
+                this::open);
+        gateway.reportFunds();
+        watch = gateway.watch(new CoverageFile(directory.resolve("transfers.json"), Runnable::run));
+        election = new WhileConnected(Election.ALWAYS, gateway::isConnected);
+        run(1);
+    }
+
+    private VenueSession open(VenueSession.Listener listener) {
+        final VenueWire.Opener wires = owner -> {
+            wire = new VirtualWire(this, owner);
+            return wire;
+        };
+        session = VenueAdapter.of(market)
+                .openSession(
+                        new SessionSettings(market, 1, 2 * SECOND_NS, SECOND_NS / 2, true, false),
+                        VenueKey.unsigned(KEY),
+                        wires,
+                        WireJournal.NONE,
+                        listener);
+        return session;
+    }
+
+    /** Grants a lease, and waits until the account trades. */
+    void lease(List<VenueShard> leased, List<AttemptId> onBook) {
+        gateway.onGranted(nowNs);
+        gateway.onLease(++epoch, leased, onBook);
+        await(120, gateway::isTrading);
+    }
+
+    void lease() {
+        lease(shards, List.of());
+        run(2);
+    }
+
+    /** A market order, or with a price a backstop. Negative lots sell. */
+    AttemptId place(int shardId, long lots, long stopTicks) {
+        final AttemptId id = new AttemptId(shardId, ++orderId, stopTicks == 0 ? 1 : ClientOrderId.STOP_ATTEMPT);
+        gateway.onPlace(nowNs, request(id, lots, stopTicks));
+        return id;
+    }
+
+    PlaceRequest request(AttemptId id, long lots, long stopTicks) {
+        return new PlaceRequest(
+                id,
+                epoch,
+                lots > 0 ? Side.BUY : Side.SELL,
+                stopTicks == 0 ? OrderType.MARKET : OrderType.STOP_MARKET,
+                TimeInForce.GTC,
+                false,
+                lots < 0,
+                stopTicks,
+                Math.abs(lots),
+                nowNs,
+                nowNs + 5 * SECOND_NS,
+                0);
+    }
+
+    void event(String query) {
+        new ExchangeEvents(venue, handlers).apply(query);
+    }
+
+    /** Without a lease, the new process has no effect until it gets one. */
+    void restart() {
+        gateway.close();
+        start();
+    }
+
+    void disconnect() {
+        session.onClosed(nowNs, VenueWire.Channel.ORDERS);
+    }
+
+    void run(int seconds) {
+        final long untilNs = nowNs + seconds * SECOND_NS;
+        await(seconds, () -> nowNs >= untilNs);
+    }
+
+    void await(int maxSeconds, BooleanSupplier condition) {
+        final long untilNs = nowNs + maxSeconds * SECOND_NS;
+        while (!condition.getAsBoolean() && nowNs < untilNs) {
+            nowNs += STEP_NS;
+            venue.advance(nowNs, nowNs);
+            mailbox.drain(4_096);
+            venue.advance(nowNs, nowNs);
+            gateway.poll(nowNs);
+            watch.poll(nowNs);
+            election.poll(nowNs, true);
+            wire.poll();
+            while (writer.poll(nowNs, this::offer) > 0) {
+                gateway.poll(nowNs);
+            }
+            writer.onAck(nowNs, writer.lastSequence());
+        }
+        assertThat(condition.getAsBoolean())
+                .as("within %d s; %s", maxSeconds, session.figures(nowNs))
+                .isTrue();
+    }
+
+    private boolean offer(DirectBuffer buffer, int offset, int length) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (header.templateId() == ExecutionReportDecoder.TEMPLATE_ID) {
+            final var report = new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header);
+            reports.add(report.kind() + " " + report.orderId());
+            feeUnits += report.feeUnits();
+        } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {
+            final var report = new BalanceReportDecoder().wrapAndApplyHeader(buffer, offset, header);
+            reports.add(report.asset() + " " + report.walletUnits());
+        } else if (header.templateId() == TransferReportDecoder.TEMPLATE_ID) {
+            final var report = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);
+            transfers.put(report.transactionId(), report.asset() + " " + report.amountUnits());
+            reports.add("TRANSFER");
+        }
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        gateway.close();
+        journal.close();
+    }
+}
