@@ -9,6 +9,11 @@ import java.util.function.Consumer;
 public interface AccountQueries {
     void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then);
 
+    /** The client order ids of the shard's latest triggered stops, by the venue's ids of the orders that they placed. */
+    default void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        then.accept(new VenueAnswer.Ok<>(Map.of()));
+    }
+
     /** The open conditional orders that {@link #openOrders} does not list, because the venue keeps them separately. */
     default void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
         then.accept(new VenueAnswer.Ok<>(List.of()));

@@ -7,6 +7,7 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ final class FixedCell implements CellQueries {
     int level = STATUS_LEVEL;
     boolean isStale;
     boolean hasKillFile;
+    List<OwnedPosition> positions = List.of();
     ShardStatus status = new ShardStatus(0, 1, Long.MAX_VALUE, 6_000_000, 6_000_001);
 
     CommandValidator validator() {
@@ -101,5 +103,10 @@ final class FixedCell implements CellQueries {
     @Override
     public boolean hasKillFile(Directory.Shard shard) {
         return hasKillFile;
+    }
+
+    @Override
+    public List<OwnedPosition> positions(Directory.Shard shard) {
+        return positions;
     }
 }

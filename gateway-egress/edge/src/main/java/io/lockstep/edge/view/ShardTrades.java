@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.ExitRules;
@@ -45,7 +46,7 @@ final class ShardTrades {
         name = names.shard(shard.shardId());
     }
 
-    /** Opens the trades of a snapshot. It has no entry price for the shared part, which gets the shard's average. */
+    /** Opens the trades of a snapshot. The suspense account has no entry price, and gets the shard's average. */
     void carryIn() {
         booked = ShardParts.of(shard);
         thirdAssetFees.takeNew(state, shard);
@@ -56,11 +57,9 @@ final class ShardTrades {
                         ownerId,
                         OwnedPosition.UNASSIGNED,
                         new Execution(leg == null ? 0 : leg.trade().entryNs(), 0, 0, ExitReason.ADJUSTMENT));
+                final OwnPosition own = shard.owners().get(ownerId).position();
                 trade.increase(
-                        units,
-                        leg == null
-                                ? shard.instrument().valueUnits(averageTicks(), units)
-                                : leg.position().costUnits());
+                        units, own.costUnits() + shard.instrument().valueUnits(averageTicks(), units - own.units()));
             }
         });
     }
@@ -78,21 +77,19 @@ final class ShardTrades {
     private Map<Integer, Long> holdings() {
         final Map<Integer, Long> holdings = new TreeMap<>();
         open.keySet().forEach(ownerId -> holdings.put(ownerId, 0L));
-        long shared = shard.position().units();
-        for (int id = 0; id < shard.owners().end(); id++) {
+        for (final int id : booked.holders()) {
             final PortfolioLeg leg = shard.owners().find(id);
-            if (leg != null) {
-                shared -= leg.position().units();
-                holdings.put(id, leg.lots() == 0 ? 0 : leg.position().units());
-            }
+            final long units = booked.units(id);
+            final boolean isFlat = leg == null
+                    ? Math.abs(units) / shard.instrument().unitsPerLot()
+                            < shard.instrument().quantityStepLots()
+                    : leg.lots() == 0;
+            holdings.put(id, isFlat ? 0 : units);
         }
-        final boolean isFlat = Math.abs(shared) / shard.instrument().unitsPerLot()
-                < shard.instrument().quantityStepLots();
-        holdings.put(SyntheticOrder.NO_STRATEGY, isFlat ? 0 : shared);
         return holdings;
     }
 
-    /** @param fill null for funding, an assignment or a correction */
+    /** @param fill null for funding, an assignment, a correction, a write-off or crossed owners */
     void onBooking(@Nullable Fill fill) {
         final ShardParts before = booked;
         booked = ShardParts.of(shard);
@@ -108,9 +105,10 @@ final class ShardTrades {
         changes.values().removeIf(units -> units == 0);
 
         final Execution execution = fill == null ? adjustment(before, changes) : execution(fill);
-        final String trader = fill == null || fill.strategy() == null
-                ? PnlKey.MANUAL
-                : fill.strategy().name();
+        final String trader =
+                fill == null || fill.strategy() == null || shard.owners().areSeparate()
+                        ? PnlKey.MANUAL
+                        : fill.strategy().name();
         changes.forEach((ownerId, units) ->
                 change(ownerId, units, settled.getOrDefault(ownerId, Pnl.ZERO).feesUnits(), trader, execution));
     }
@@ -153,7 +151,7 @@ final class ShardTrades {
         return trade;
     }
 
-    /** The price is the one that the engine has booked for a portfolio, or else the entry price. */
+    /** The price is the one that the engine has booked, or else the entry price. */
     private Execution adjustment(ShardParts before, Map<Integer, Long> changes) {
         for (final int ownerId : changes.keySet()) {
             final long units = booked.units(ownerId) - before.units(ownerId);

@@ -90,6 +90,21 @@ final class BinanceQueries implements AccountQueries {
     }
 
     @Override
+    public void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
+        params.put("limit", Integer.toString(ORDERS_AT_ONCE));
+        rest(
+                nowNs,
+                dialect.restPath() + "/allAlgoOrders",
+                5,
+                params,
+                BinanceFields.ALGO_ORDER,
+                then,
+                documents ->
+                        ConditionalOrder.namesByOrder(BinanceLists.read(documents, json -> AlgoOrders.read(json, ""))));
+    }
+
+    @Override
     public void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
         if (dialect == BinanceDialect.SPOT) {
             listAll(nowNs, "/openOrders", BinanceFields.ORDER, BinanceDialect::openOrder, then);

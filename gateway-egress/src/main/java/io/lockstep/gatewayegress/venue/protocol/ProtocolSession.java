@@ -307,6 +307,11 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     }
 
     @Override
+    public final void stopHistory(long atNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
+        queries().stopHistory(atNs, shard, failures.logging(atNs, "triggered stops", then));
+    }
+
+    @Override
     public final void trades(long atNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueTrade>>> then) {
         queries().trades(atNs, shard, fromId, orNone(failures.logging(atNs, "trades", then)));
     }
