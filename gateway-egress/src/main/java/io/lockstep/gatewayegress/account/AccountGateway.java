@@ -94,7 +94,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
                 settings.absenceMarginNs(),
                 session.unknownOrderCode(),
                 new Inquiry(session, shards, tradeReader, this::orders));
-        cancels = new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), id -> orders().doubt(id));
+        cancels =
+                new Cancels(session, shards, (id, code) -> orders().cancelRefused(id, code), id -> orders().doubt(id));
         orders = new KnownOrders(reports, tradeReader, doubts, cancels, shards, gate::onEnded);
         sender = new Sender(session, journal, gate, statistics, orders);
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, id -> orders().doubt(id), this::send);
@@ -153,7 +154,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     /** Adds what only a gateway process needs. The caller polls the result. */
     public AccountWatch watch(CoverageFile file) {
         books.readMissedTransfers(file, this::isTrading);
-        sender.refusals().onSuspect(shard -> margins.refresh(shard.symbol())); sender.refusals().onSuspect(bookings.funds()::refresh);
+        sender.refusals().onSuspect(shard -> margins.refresh(shard.symbol()));
+        sender.refusals().onSuspect(bookings.funds()::refresh);
         final AccountSurvey survey = new AccountSurvey(accountId, settings.cell(), session, shards.values());
         return new AccountWatch(this, (ProtocolSession) session, sender.refusals(), survey);
     }
@@ -338,8 +340,6 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         orders.onTrade(id, trade);
         bookings.trade(id, trade);
     }
-
-    
 
     @Override
     public void onTransfer(VenueTransfer transfer) {

@@ -98,7 +98,8 @@ public final class AccountSurvey {
         final String name = listed.order().clientOrderId();
         final Stream<VenueShard> ofSymbol =
                 shards.stream().filter(shard -> shard.symbol().equals(listed.symbol()));
-        final ClientOrderId id = ClientOrderId.find(name); if (id != null && id.cell() == cell) {
+        final ClientOrderId id = ClientOrderId.find(name);
+        if (id != null && id.cell() == cell) {
             final String text = "this cell's " + (AttemptId.of(id).isStop() ? "backstop " : "order ") + name
                     + " of shard " + id.shardId() + " on " + listed.symbol();
             return ofSymbol.anyMatch(shard -> shard.shardId() == id.shardId())

@@ -29,9 +29,9 @@ final class DeadManSwitch {
     private static final long TRY_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Further countdowns that an earlier lease may have left are stopped later, which leaves the rate limit to the takeover. */
-private static final int AT_ONCE = 8;
+    private static final int AT_ONCE = 8;
 
-/** A symbol's countdown. */
+    /** A symbol's countdown. */
     private static final class Countdown {
         private final VenueShard shard;
         private long neededNs;
@@ -85,7 +85,8 @@ private static final int AT_ONCE = 8;
         }
         Countdown countdown = byScope.get(session.countdownScope(shard));
         if (countdown == null) {
-            countdown = new Countdown(shard); countdown.notBeforeNs = id.isStop() && byScope.size() >= AT_ONCE ? nowNs + everyNs / 2 : 0;
+            countdown = new Countdown(shard);
+            countdown.notBeforeNs = id.isStop() && byScope.size() >= AT_ONCE ? nowNs + everyNs / 2 : 0;
             byScope.put(session.countdownScope(shard), countdown);
             countdowns = List.copyOf(byScope.values());
         }

@@ -19,8 +19,8 @@ public final class EndReasons {
     public static void log(String clientOrderId, FlatJson json, String prefix, String... fields) {
         for (final String field : fields) {
             final String reason = json.optional(json.path(prefix, field));
-            final ClientOrderId id = ORDINARY.contains(reason) ? null : ClientOrderId.find(clientOrderId); if (id != null
-                    && AttemptId.of(id).isStop()) {
+            final ClientOrderId id = ORDINARY.contains(reason) ? null : ClientOrderId.find(clientOrderId);
+            if (id != null && AttemptId.of(id).isStop()) {
                 LOG.warn("{} was ended by the venue: {} {}", AttemptId.of(id), field, reason);
             }
         }
