@@ -65,12 +65,12 @@ public record VenueBalance(
     }
 
     /**
-     * An available amount, rounded down, at most {@link #MOST_UNITS}.
+     * An available amount, rounded toward zero, at most {@link #MOST_UNITS}.
      *
      * @throws IOException where the text is not an amount
      */
     public static long units(String amount) throws IOException {
-        return clamp(rounded(amount, RoundingMode.FLOOR));
+        return clamp(rounded(amount, RoundingMode.DOWN));
     }
 
     private static long clamp(BigInteger units) {

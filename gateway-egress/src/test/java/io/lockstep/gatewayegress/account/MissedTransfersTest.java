@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import org.junit.jupiter.api.Tag;
 import static io.lockstep.gatewayegress.account.PaperRig.COIN_LOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +50,7 @@ final class MissedTransfersTest {
         }
     }
 
-    @Test
+    @Tag("long") @Test
     void shouldEndEqualToTheVenueAfterRandomOutages() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             final Random random = new Random(1);

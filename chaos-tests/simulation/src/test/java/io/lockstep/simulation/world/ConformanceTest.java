@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.venue.ExchangeEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.FeedState;
@@ -364,22 +365,11 @@ final class ConformanceTest {
     @MethodSource("perpetuals")
     void shouldNotBlameTheMarketForRejectedStops(Venue market) throws Exception {
         final Run run = new Run(market);
-        run.isPriceMoving = false;
-        run.exchange.listen(_ -> run.exchange.later(
-                1,
-                () -> run.exchange
-                        .marketData()
-                        .trade(
-                                run.time.nowNs(),
-                                run.listing.instrumentId(),
-                                Side.SELL,
-                                ++run.tradeId,
-                                PRICE_TICKS - 100,
-                                1)));
+        final TestPlan plan = run.plan(PositionSide.NET); new ExchangeEvents(run.exchange, run.venue.handlers()).apply("price-step=1&symbol=usdm:BTCUSDT");
 
-        final Findings findings = run.certify();
+final Findings findings = run.certify(plan, WireJournal.NONE);
 
-        assertThat(findings.isComplete()).isFalse();
+        assertThat(findings.isComplete()).as("%s", findings.assumptions().get(Assumption.BACKSTOP_FILL.ordinal())).isFalse();
         assertThat(findings.assumptions()
                         .get(Assumption.BACKSTOP_FILL.ordinal())
                         .detail())

@@ -8,11 +8,9 @@ import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Parameters;
-import io.lockstep.venue.face.Row;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The history of the spot wallet. The paper venue has deposits and withdrawals, so the other lists are empty. */
@@ -25,8 +23,8 @@ record WalletHistoryApi(PaperVenue venue) {
         return switch (operation) {
             case "GET capital/deposit/hisrec" -> transfers(apiKey, parameters, 1);
             case "GET capital/withdraw/history" -> transfers(apiKey, parameters, -1);
-            case "GET convert/tradeFlow" -> new Row().list("list", List.of()).flag("moreData", false);
-            case "GET asset/transfer" -> new Row().number("total", 0);
+            case "GET convert/tradeFlow" -> Json.object(json -> { json.writeArrayFieldStart("list"); json.writeEndArray(); });
+            case "GET asset/transfer" -> Json.object(json -> json.writeNumberField("total", 0));
             case "GET sub-account/transfer/subUserHistory" -> CommonJson.EMPTY_LIST;
             default -> null;
         };
@@ -57,16 +55,9 @@ record WalletHistoryApi(PaperVenue venue) {
         return text != null && text.matches("[0-9]{1,18}") ? Long.parseLong(text) : otherwise;
     }
 
-    private static Row row(Fact.Transferred transfer, long timeMs) {
-        final Row row = new Row()
-                .put("id", transfer.transactionId())
-                .put("coin", transfer.asset())
-                .put("amount", Decimals.money(transfer.units().abs()))
-                .number("walletType", 0);
-        return transfer.units().signum() > 0
-                ? row.number("status", 1).number("insertTime", timeMs).number("completeTime", timeMs)
-                : row.number("status", 6)
-                        .put("transactionFee", "0")
-                        .put("applyTime", UTC.format(Instant.ofEpochMilli(timeMs)));
+    private static Json.Body row(Fact.Transferred transfer, long timeMs) {
+        return Json.object(json -> { json.writeStringField("id", Long.toString(transfer.transactionId())); json.writeStringField("coin", transfer.asset()); json.writeStringField("amount", Decimals.money(transfer.units().abs())); json.writeNumberField("walletType", 0);
+if (transfer.units().signum() > 0) { json.writeNumberField("status", 1); json.writeNumberField("insertTime", timeMs); json.writeNumberField("completeTime", timeMs); }
+else { json.writeNumberField("status", 6); json.writeStringField("transactionFee", "0"); json.writeStringField("applyTime", UTC.format(Instant.ofEpochMilli(timeMs))); } });
     }
 }
