@@ -166,7 +166,7 @@ final class StrictVenueTest {
     }
 
     /** One backstop fills while no gateway runs. */
-    private static void takeOver(PaperRig rig, int busySeconds) {
+    private static void takeOver(PaperRig rig, int phaseSeconds) {
         rig.lease();
         final List<AttemptId> stops = new ArrayList<>();
         for (final VenueShard shard : rig.shards) {
@@ -174,9 +174,7 @@ final class StrictVenueTest {
             rig.run(1);
             stops.add(rig.place(shard.shardId(), -COIN_LOTS, 950_00));
         }
-        rig.run(1);
-        rig.restart();
-        rig.price(0, 940_00, COIN_LOTS);
+        rig.run(phaseSeconds); rig.restart(); rig.price(0, 940_00, COIN_LOTS);
         rig.run(3);
         rig.roundTripNs = SECOND_NS;
         rig.reports.clear();
@@ -191,7 +189,7 @@ final class StrictVenueTest {
                 .doesNotContain("FILL 0");
         final AttemptId exit = rig.place(stops.size() - 1, -COIN_LOTS, 0);
         rig.await(2, () -> rig.reports.contains("FILL " + exit.orderId()));
-        for (int second = 0; second < busySeconds; second += 10) {
+        for (int second = 0; second < phaseSeconds; second += 10) {
             rig.place(1, COIN_LOTS / 10, 0);
             rig.run(10);
         }
@@ -199,7 +197,7 @@ final class StrictVenueTest {
             rig.disconnect();
             rig.await(15, rig.session::isReady);
             rig.await(15, rig.gateway::isTrading);
-            rig.run(busySeconds / 4);
+            rig.run(phaseSeconds / 4);
         }
         assertThat(rig.session.figures(rig.nowNs).stops())
                 .as("rate limit responses")

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.venue.ExchangeEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.FeedState;
@@ -132,7 +131,9 @@ final class ConformanceTest {
             return certify(plan(PositionSide.NET), WireJournal.NONE);
         }
 
-        void buyByHand(String price) throws Refusal {
+        void fall() { final long ticks = PRICE_TICKS - 100 * ++tradeId; final int id = listing.instrumentId(); exchange.marketData().bestQuote(time.nowNs(), id, tradeId, ticks, 1_000_000, ticks + 1, 1_000_000); exchange.marketData().trade(time.nowNs(), id, Side.SELL, tradeId, ticks, 1); }
+
+void buyByHand(String price) throws Refusal {
             final Parameters order = new Parameters();
             for (final Map.Entry<String, String> each : Map.of(
                             "symbol",
@@ -365,9 +366,9 @@ final class ConformanceTest {
     @MethodSource("perpetuals")
     void shouldNotBlameTheMarketForRejectedStops(Venue market) throws Exception {
         final Run run = new Run(market);
-        final TestPlan plan = run.plan(PositionSide.NET); new ExchangeEvents(run.exchange, run.venue.handlers()).apply("price-step=1&symbol=usdm:BTCUSDT");
+        run.isPriceMoving = false; run.exchange.listen(_ -> run.exchange.later(1, run::fall));
 
-final Findings findings = run.certify(plan, WireJournal.NONE);
+final Findings findings = run.certify();
 
         assertThat(findings.isComplete()).as("%s", findings.assumptions().get(Assumption.BACKSTOP_FILL.ordinal())).isFalse();
         assertThat(findings.assumptions()
