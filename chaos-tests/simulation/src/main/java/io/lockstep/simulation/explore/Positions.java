@@ -1,5 +1,6 @@
 package io.lockstep.simulation.explore;
 
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,9 @@ final class Positions {
 
         long openLots;
         boolean hasProtectedFills;
+        long filledLots;
+        /** Whether it is an OTO whose stop becomes a stop entry if no fill opens a position. */
+        boolean mayLeaveStopEntry;
 
         Entry(Owner owner, long orderId, long lots, Exit stop) {
             this.owner = owner;
@@ -41,13 +45,13 @@ final class Positions {
 
     private final Set<Long> shardCloses = new HashSet<>();
     private boolean isShardCloseDue;
-    private long unownedLots;
+    private long walletLots;
 
     Positions(Setup setup) {
         this.setup = setup;
         operator = new Owner(setup.isSpot());
         strategy = new Owner(setup.isSpot());
-        unownedLots = setup.openingLots();
+        walletLots = setup.openingLots();
     }
 
     long sum(ToLongFunction<Owner> quantity) {
@@ -63,7 +67,7 @@ final class Positions {
     }
 
     long unownedLots() {
-        return unownedLots;
+        return setup.isSpot() ? walletLots - sum(owner -> owner.held(1)) : 0;
     }
 
     boolean isShardCloseDue() {
@@ -118,6 +122,7 @@ final class Positions {
         final Exit stop = Exit.stop(Long.signum(signedLots), 0);
         stop.hasTarget = hasTarget;
         entries.add(new Entry(owner, orderId, Math.abs(signedLots), stop));
+        entries.getLast().mayLeaveStopEntry = owner == operator && !hasTarget && !setup.isSpot();
     }
 
     /** Rule 5, for a stop or an OCO that sells. */
@@ -129,20 +134,28 @@ final class Positions {
             stop.maxLots = lots;
         }
         stop.excessLots = lots - stop.maxLots;
+        if (setup.isSpot()) {
+            
+            stop.excessLots = Math.min(stop.excessLots, unownedLots()); stop.grow(lots - stop.excessLots - stop.maxLots);
+        }
         link(owner, stop, orderId);
         owner.exits.add(stop);
     }
 
     /** The orders that {@code set-stop} and {@code close --quantity} open are reported as the operator's, whoever holds the position. */
-void onTradeCommand(Exit exit, Iterable<Responses.Output> response) {
- final Owner owner = manualOwner();
- owner.exits.add(exit);
- for (Responses.Output output : response) {
-  if (output instanceof Responses.OrderStatus status && !status.isOfStrategy() && orderOwners.putIfAbsent(status.orderId(), owner) == null) { exit.orderIds.add(status.orderId()); }
- }
-}
+    void onTradeCommand(Exit exit, Iterable<Responses.Output> response) {
+        final Owner owner = manualOwner();
+        owner.exits.add(exit);
+        for (Responses.Output output : response) {
+            if (output instanceof Responses.OrderStatus status
+                    && !status.isOfStrategy()
+                    && orderOwners.putIfAbsent(status.orderId(), owner) == null) {
+                exit.orderIds.add(status.orderId());
+            }
+        }
+    }
 
-private void link(Owner owner, Exit stop, long firstOrderId) {
+    private void link(Owner owner, Exit stop, long firstOrderId) {
         for (long id = firstOrderId; id <= firstOrderId + (stop.hasTarget ? 1 : 0); id++) {
             stop.orderIds.add(id);
             orderOwners.put(id, owner);
@@ -159,17 +172,30 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
             unreported.orderId = status.orderId();
         }
         if (status.isEnded()) {
-            entries.removeIf(entry -> entry.orderId == status.orderId());
+            final Entry entry = entry(status.orderId());
+            if (entry != null && entry.openLots > 0 && owner == strategy && setup.hasPortfolio()) {
+entry.orderId = 0; // a target is retried under a new id
+} else { entries.remove(entry); }
+            if (entry != null && entry.mayLeaveStopEntry && !entry.hasProtectedFills && entry.filledLots > 0) {
+                entry.stop.excessLots = entry.filledLots;
+                entry.stop.isExcessOptional = isPortfolioAgainstEntries();
+                link(operator, entry.stop, entry.orderId + 1);operator.exits.add(entry.stop);
+            }
             plainOrders.remove(status.orderId());
         }
     }
 
-    /** Rule 7: a stop entry is cancelled, and a stop-and-reverse may lose its entry part. */
-    void onHalt() {
-        if (!setup.isSpot()) {
-            operator.exits.forEach(exit -> exit.isExcessOptional = true);
-            operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered);
+    /** Rule 7: in a halt, stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
+    void onRestriction(Restriction restriction) {isShardCloseDue &= restriction != Restriction.KILL_FILE;strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
+ if (setup.isSpot() || restriction == Restriction.KILL_FILE) { return; }
+        operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered && enteringLots(operator) == 0);
+        for (Exit exit : operator.exits) {
+            if (!exit.isTriggered) {
+                exit.grow(exit.excessLots);
+                exit.excessLots = 0;
+            }
         }
+        entries.forEach(entry -> entry.mayLeaveStopEntry = false);
     }
 
     private boolean isPortfolioAgainstEntries() {
@@ -182,16 +208,20 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
         entries.removeIf(entry -> entry.orderId == 0);
     }
 
-    /** @param reportedStrategyLots the strategy's position as listed after the fill; used only where the manual permits several results */
-    void onFill(VenueOrder order, long lots, long reportedStrategyLots) {
+    /** @param listed the positions after the fill; used only where the manual permits several results */
+    void onFill(VenueOrder order, long lots, List<OwnedPosition> listed) {
         final long netBefore = netLots();
         final Entry entry = order.id == VenueOrder.OUTSIDE ? null : entry(order.id);
         if (entry != null) {
             fillEntry(entry, lots);
         } else if (order.id == VenueOrder.OUTSIDE || isShardClose(order) || plainOrders.containsKey(order.id)) {
-            fillShared(order, lots, reportedStrategyLots);
+            fillShared(order, lots, Rules.listedLots(listed, true));
         } else {
-            fillExit(order, lots);
+            fillExit(order, lots, Rules.listedLots(listed, false));
+        }
+        walletLots += order.sign * lots;
+        if (setup.isSpot() && unownedLots() == 0 && operator.lots() <= 0) {
+            operator.exits.removeIf(exit -> exit.excessLots > 0);
         }
         isShardCloseDue &= netLots() * netBefore > 0 && Math.abs(netLots()) <= Math.abs(netBefore);
         if (isPortfolioAgainstEntries()) {
@@ -214,6 +244,7 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
         final long before = owner.held(direction);
         owner.trade(direction * lots);
         entry.openLots -= lots;
+        entry.filledLots += lots;
         final long added = owner.held(direction) - before;
         if (isOrphaned(entry)) {
             owner.exits.add(Exit.close(direction, added));
@@ -231,23 +262,23 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
 
     /** Rules 2 and 3. */
     private void fillShared(VenueOrder order, long filledLots, long reportedStrategyLots) {
-        final boolean isSpotSale = setup.isSpot() && order.sign < 0;
+        final boolean isSpotSale = setup.isSpot() && order.sign < 0 && !plainOrders.containsKey(order.id);
         final long fromWallet = !isSpotSale
                 ? 0
                 : order.id == VenueOrder.OUTSIDE
-                        ? Math.min(filledLots, unownedLots)
+                        ? Math.min(filledLots, unownedLots())
                         : Math.max(0, filledLots - netLots());
         Verdict.require(
                 fromWallet == 0 || !isShardClose(order) || order.isOvertaken,
                 "rule 4: close --shard sold unowned coins");
-        unownedLots -= fromWallet;
+
         final long lots = filledLots - fromWallet;
         final long max = Math.min(lots, strategy.held(-order.sign));
         long fromStrategy = Math.clamp(lots - operator.held(-order.sign), 0, max);
         if (hasExit(Exit::mayFill)) {
             fromStrategy = Math.clamp(order.sign * (reportedStrategyLots - strategy.lots()), fromStrategy, max);
         }
-        strategy.trade(order.sign * fromStrategy);
+        strategy.trade(order.sign * fromStrategy);if (fromStrategy > 0) { strategy.waiveStrategyCloses(); }
         operator.trade(order.sign * (lots - fromStrategy));
         if (netLots() == 0 && !plainOrders.containsKey(order.id)) {
             operator.trade(-operator.lots());
@@ -255,25 +286,17 @@ private void link(Owner owner, Exit stop, long firstOrderId) {
         }
     }
 
-    /** Rules 4 and 5. */
-    private void fillExit(VenueOrder order, long lots) {
-        final Owner owner = orderOwners.getOrDefault(order.id, operator);
-        final long closed = Math.min(lots, owner.held(-order.sign));
-        final long beyond = lots - closed + owner.deduct(order, closed);
-        if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0) {
-            if (order.isOvertaken) {
-                throw Verdict.exemption(
-                        "an outside trade overtook an exit that filled before the venue answered again");
-            }
-            throw Verdict.violation(
-                    closed < lots
-                            ? "rule 4: an exit closed more than its owner held"
-                            : "rule 6: a position was closed by an exit that had ended or was not due");
-        }
-        if (setup.isSpot()) {
-            unownedLots -= lots - closed;
-            Verdict.require(unownedLots >= 0, "rule 2: a stop for unowned coins sold a position's coins");
-        }
-        owner.trade(order.sign * (setup.isSpot() ? closed : lots));
-    }
+    /** Rules 4 and 5. If stops for a position and for unowned coins are both due, either may be filled first. */
+private void fillExit(VenueOrder order, long lots, long reportedOperatorLots) {
+ final Owner owner = orderOwners.getOrDefault(order.id, operator);
+ final long closable = Math.min(lots, owner.held(-order.sign));
+ final boolean sellsWallet = setup.isSpot() && order.sign < 0 && owner.has(exit -> exit.isTriggered && exit.excessLots > 0);
+ final long closed = sellsWallet ? Math.clamp(owner.lots() - reportedOperatorLots, 0, closable) : closable;
+ final long beyond = lots - closed + owner.deduct(order, closed);
+ if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0 || (sellsWallet && beyond > unownedLots())) {
+  if (order.isOvertaken) { throw Verdict.exemption("an outside trade overtook an exit that filled before the venue answered again"); }
+  throw Verdict.violation(closed < lots ? "rule 4: an exit closed more than its owner held" : "rule 6: a position was closed by an exit that had ended or was not due");
+ }
+ owner.trade(order.sign * (setup.isSpot() ? lots - beyond : lots));
+}
 }

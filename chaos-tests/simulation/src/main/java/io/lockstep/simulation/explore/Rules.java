@@ -17,7 +17,8 @@ final class Rules {
     }
 
     void checkSent(VenueOrder order, Restriction restriction) {
-        if (!positions.isExit(order)) {
+        final boolean mayEnter = !setup.isSpot() && positions.hasExit(exit -> exit.isTriggered && exit.excessLots > 0 && exit.orderIds.contains(order.id));
+if (mayEnter || !positions.isExit(order)) {
             Verdict.require(restriction != Restriction.KILL, "rule 7: an entry was sent during a kill");
             return;
         }
@@ -32,7 +33,7 @@ final class Rules {
                 setup.isSpot()
                         || order.isReduceOnly
                         || mayBeOffset
-                        || positions.hasExit(exit -> exit.isTriggered && exit.excessLots > 0),
+                        ,
                 "rule 4: an exit is not reduce-only");
     }
 
@@ -70,7 +71,7 @@ final class Rules {
                     : "rules 6 to 8: the price reached an exit, but the position stayed open";
         } else if (!restriction.suspendsExits() && positions.hasExit(this::isExcessDue)) {
             return "rule 5: a stop did not sell its quantity beyond the position";
-        } else if (restriction != Restriction.KILL_FILE && positions.isShardCloseDue()) {
+        } else if (positions.isShardCloseDue()) {
             return "rule 2: close --shard left a position";
         } else if (restriction != Restriction.NONE
                 && venue.restingLots(VenueOrder.Type.LIMIT, 1) > positions.strategy.held(-1)) {
@@ -95,11 +96,11 @@ final class Rules {
 
     private @Nullable String outstandingBackstop(int direction) {
         final long lots = venue.restingLots(VenueOrder.Type.BACKSTOP, -direction);
-        final long walletLots = Math.min(positions.unownedLots(), positions.operator.sum(exit -> exit.excessLots));
+        
         if (lots < positions.sum(owner -> owner.covered(direction, exit -> exit.minLots) - owner.held(-direction))) {
             return "rule 9: a stop has no backstop";
         }
-        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots)) + walletLots
+        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots)) 
                 ? "rule 4: a backstop exceeds its stop or position"
                 : null;
     }

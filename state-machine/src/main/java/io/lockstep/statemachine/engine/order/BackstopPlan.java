@@ -24,6 +24,9 @@ public abstract class BackstopPlan {
 
         /** Whether no backstop is placed for now. */
         public boolean isPaused;
+
+        /** The placement from which the pause before a replacement counts. */
+        public long placedNs;
     }
 
     protected final RiskScopes scopes;
@@ -58,6 +61,7 @@ public abstract class BackstopPlan {
             final Cover cover = covers.get(coverCount++);
             cover.ownerId = ownerId;
             cover.distancePpm = distancePpm;
+            cover.placedNs = shard.backstops().placedNs;
         }
     }
 
@@ -80,7 +84,7 @@ public abstract class BackstopPlan {
             final SyntheticOrder order = ofShard.get(i);
             final long ticks = order.terms.triggerTicks;
             if (isStopOf(order, cover.ownerId, side)) {
-                final long leavesLots = order.leavesLots() - claimedLots(order);
+                final long leavesLots = order.leavesLots() - order.purpose().extraLots() - claimedLots(order);
                 lots += Math.clamp(leavesLots, 0, availableLots - lots);
                 farthestTicks = farthestTicks == 0 || side.sign() * (ticks - farthestTicks) > 0 ? ticks : farthestTicks;
                 if ((leavesLots >= availableLots || (isUnowned && leavesLots > 0))
@@ -88,7 +92,7 @@ public abstract class BackstopPlan {
                     wholeTicks = ticks;
                 }
             } else if (order.ownerId() == cover.ownerId && order.terms.side == side && order.triggered && !order.held) {
-                isExiting |= order.terms.type.isAtMarket() && order.leavesLots() >= availableLots;
+                isExiting |= order.terms.type.isAtMarket() && order.leavesLots() - order.purpose().extraLots() >= availableLots;
             }
         }
         final boolean isDeclared = leg != null && leg.reliesOnStop();
