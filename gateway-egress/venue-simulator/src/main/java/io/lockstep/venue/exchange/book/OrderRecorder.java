@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +197,11 @@ public final class OrderRecorder implements PaperBook.Fills {
                 table.nextTradeId(),
                 listing.price(priceTicks),
                 listing.quantity(lots),
-                Decimals.money(feeUnits),
+                isInBase
+                                && Objects.requireNonNull(table.findAccount(order.account()))
+                                        .isUnified()
+                        ? fees.exactSpotFee(isMaker, tradedUnits).toPlainString()
+                        : Decimals.money(feeUnits),
                 isInBase ? listing.rules().baseAsset() : listing.rules().quoteAsset(),
                 isMaker,
                 listing.market() == Market.USDM && table.truncatesPnl()));
@@ -229,7 +234,8 @@ public final class OrderRecorder implements PaperBook.Fills {
                         ? 0
                         : holding.position(PositionSide.BOTH)
                                 .realisedUnits(side, priceTicks, lots, table.truncatesPnl()),
-                PositionSide.BOTH);
+                PositionSide.BOTH,
+                0);
         table.book(account, listing, trade);
         if (!holding.open().isEmpty()) {
             traded.add(holding);
