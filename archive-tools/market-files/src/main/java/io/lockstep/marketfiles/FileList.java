@@ -41,6 +41,8 @@ final class FileList {
     private static final Pattern NOT_TRADED = Pattern.compile(
             "(?:markPrice|indexPrice|premiumIndex)Klines|-\\d+\\w-(?:mark|index|premiumIndex)\\.|_liquidations_\\d{4}-");
 
+    private static final Pattern MARKS = Pattern.compile("markPriceKlines|-\\d+\\w-mark\\.");
+
     private static final Pattern JSON = Pattern.compile("(?i).*\\.(?:json|jsonl|ndjson)(?:\\.gz|\\.zst)?");
 
     private FileList() {}
@@ -67,6 +69,18 @@ final class FileList {
             throw new NoSuchFileException(name, null, isPattern ? "no file matches this pattern" : "no such file");
         }
         return matching;
+    }
+
+    static List<Path> findMarkCandles(List<String> names) throws IOException {
+        final List<Path> marks = new ArrayList<>();
+        for (final String name : names) {
+            try (Stream<Path> files = Files.isDirectory(path(name)) ? Files.walk(path(name)) : find(name).stream()) {
+                files.filter(file -> MARKS.matcher(file.toString()).find() && mayBeMarketData(file))
+                        .sorted()
+                        .forEach(marks::add);
+            }
+        }
+        return marks;
     }
 
     /** An empty name would be the working directory. */

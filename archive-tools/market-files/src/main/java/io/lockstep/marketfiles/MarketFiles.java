@@ -31,6 +31,11 @@ public final class MarketFiles {
         return FileList.find(names);
     }
 
+    /** The candles of mark prices under these names, which {@link #paths} leaves out of a folder. */
+    public static List<Path> markPaths(List<String> names) throws IOException {
+        return FileList.findMarkCandles(names);
+    }
+
     /** What was wrong with a file, for people: some exceptions say no more than its name. */
     public static String message(IOException e) {
         final String message = String.valueOf(e.getMessage());

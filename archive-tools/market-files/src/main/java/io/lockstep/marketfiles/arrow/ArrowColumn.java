@@ -129,7 +129,7 @@ interface ArrowColumn {
         final ChronoUnit unit = TIME_UNITS.get(type.unit());
         final boolean hasZone = type.timezone() != null && !type.timezone().isEmpty();
         return row -> {
-            final Instant time = Instant.EPOCH.plus(Duration.of(data.getLong(row * Long.BYTES), unit));
+            final Instant time = Instant.EPOCH.plus(data.getLong(row * Long.BYTES), unit);
             return hasZone ? time : LocalDateTime.ofInstant(time, ZoneOffset.UTC);
         };
     }

@@ -1,8 +1,10 @@
 package io.lockstep.marketfiles.text;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -11,6 +13,9 @@ final class Columns {
     private static final int NOWHERE = -1;
     private static final String VOLUME = "volume";
     private static final List<String> TIMES_OF_FUNDING = List.of("calctime", "fundingtime", "fundingratetimestamp");
+
+    /** Of two assets, the one listed first is the quote asset. */
+    private static final List<String> QUOTE_ASSETS = List.of("usdt", "usdc", "busd", "usd", "eur", "btc", "eth");
 
     private final int[] places = new int[Column.values().length];
     private final List<String> names;
@@ -29,9 +34,7 @@ final class Columns {
     static Columns named(List<String> names, Map<Column, String> said) {
         final Columns columns = new Columns(names);
         final List<String> simple = names.stream().map(Column::simple).toList();
-        final List<String> shorter = names.stream()
-                .map(name -> Column.simple(Texts.plain(name).replaceAll("[(\\[].*", "")))
-                .toList();
+        final List<String> shorter = names.stream().map(Columns::withoutUnit).toList();
         for (final Column column : Column.values()) {
             final int place = best(column, simple);
             columns.places[column.ordinal()] = place == NOWHERE ? best(column, shorter) : place;
@@ -80,15 +83,36 @@ final class Columns {
         return best;
     }
 
-    /** Of two that name their assets, like "Volume BTC" and "Volume USDT", the second is the quote asset's. */
+    private static String withoutUnit(String name) {
+        return Column.simple(Texts.plain(name).replaceAll("[(\\[].*", ""));
+    }
+
+    /** Separates two volumes that name their assets, like "Volume BTC" and "Volume USDT". By default the base asset comes first. */
     private void findVolumes(List<String> simpleNames) {
-        final int[] volumes = IntStream.range(0, simpleNames.size())
+        final List<Integer> volumes = IntStream.range(0, simpleNames.size())
                 .filter(i -> simpleNames.get(i).startsWith(VOLUME))
-                .toArray();
-        if (volumes.length == 2 && !has(Column.VOLUME)) {
-            places[Column.VOLUME.ordinal()] = volumes[0];
-            places[Column.QUOTE_VOLUME.ordinal()] = volumes[1];
+                .boxed()
+                .sorted(Comparator.comparingInt(
+                        i -> QUOTE_ASSETS.reversed().indexOf(simpleNames.get(i).substring(VOLUME.length()))))
+                .toList();
+        if (volumes.size() == 2 && best(Column.VOLUME, simpleNames) == NOWHERE) {
+            places[Column.VOLUME.ordinal()] = volumes.getFirst();
+            places[Column.QUOTE_VOLUME.ordinal()] = volumes.getLast();
         }
+    }
+
+    /** The places of the other columns whose names fit a meaning equally well. Single letters differ by their case. */
+    IntStream rivals(Column column) {
+        final String chosen = name(column);
+        final Function<String, String> key = chosen.length() == 1
+                ? Function.identity()
+                : column.rank(Column.simple(chosen)) >= 0 ? Column::simple : Columns::withoutUnit;
+        return IntStream.range(0, names.size())
+                .filter(i -> i != place(column) && key.apply(names.get(i)).equals(key.apply(chosen)));
+    }
+
+    boolean areOfMetaTraderTicks() {
+        return names.contains("<FLAGS>");
     }
 
     /** A number is a position, unless the header itself numbers the columns, as pandas does. */

@@ -2,6 +2,8 @@ package io.lockstep.marketfiles.text;
 
 import io.lockstep.marketfiles.events.Market;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,20 @@ final class FileNames {
     private static final Pattern TARDIS_SPOT = Pattern.compile(
             ".*-spot|binance|binance-us|bitfinex|bitstamp|coinbase|gate-io|gemini|huobi|kraken|kucoin|okex|upbit");
 
+    private static final Pattern INTERVAL = Pattern.compile("-(\\d{1,3})([smhdw]|Mo)[-.]");
+    private static final Map<String, Long> SECONDS =
+            Map.of("s", 1L, "m", 60L, "h", 3_600L, "d", 86_400L, "w", 604_800L, "Mo", 2_678_400L);
+
     private FileNames() {}
+
+    /** The candle length in a name of Freqtrade, with 31 days for a month; otherwise 0. */
+    static long intervalNs(String name) {
+        final Matcher interval = INTERVAL.matcher(file(name));
+        return isFreqtrade(name) && interval.find()
+                ? TimeUnit.SECONDS.toNanos(
+                        Long.parseLong(interval.group(1)) * SECONDS.getOrDefault(interval.group(2), 0L))
+                : 0;
+    }
 
     static boolean isFreqtrade(String name) {
         return FREQTRADE.matcher(file(name)).matches();

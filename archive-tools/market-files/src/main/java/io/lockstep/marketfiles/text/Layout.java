@@ -28,4 +28,10 @@ record Layout(
      * @param market from the exchange column of a Tardis file; unknown otherwise
      */
     record Hints(@Nullable String origin, @Nullable String ticker, Market market) {}
+
+    /** Null for candles of a fixed length. */
+    @Nullable
+    CalendarMonths months() {
+        return CalendarMonths.of(intervalNs, times.allNs());
+    }
 }

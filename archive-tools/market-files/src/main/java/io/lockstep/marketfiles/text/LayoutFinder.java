@@ -142,6 +142,7 @@ final class LayoutFinder {
         }
         final List<SampleRow> data = rows.subList(found.firstRow(), rows.size());
         final Columns columns = withOneTime(found.columns(), data);
+        requireUnambiguous(found.kind(), columns, data);
         final long firstLine = data.getFirst().line();
         final Spelling spelling = SpellingFinder.find(file, separator, firstLine, columns, options);
         final SampleTimes times = SampleTimes.of(data, columns, new TimeText(spelling.dateOrder(), options.zone()));
@@ -158,6 +159,22 @@ final class LayoutFinder {
                 Exponents.of(data, columns, new NumberText(spelling.hasDecimalComma())),
                 intervalNs(found.kind(), times, columns),
                 new Layout.Hints(found.origin(), found.ticker(), market));
+    }
+
+    private void requireUnambiguous(TableKind kind, Columns columns, List<SampleRow> data) throws MarketFileException {
+        for (final Column column : kind.needed()) {
+            final int place = columns.place(column);
+            for (final int rival : columns.rivals(column).toArray()) {
+                if (!options.columns().containsKey(column)
+                        && data.stream().anyMatch(row -> !row.field(rival).equals(row.field(place)))) {
+                    throw new MarketFileException(
+                            file,
+                            "columns " + (place + 1) + " and " + (rival + 1) + " could both be the " + column
+                                    + ", and their values differ: select one, for example --columns " + column + "="
+                                    + (place + 1));
+                }
+            }
+        }
     }
 
     /** Keeps either one column with the whole time, or a date column and a time-of-day column. */
@@ -181,6 +198,9 @@ final class LayoutFinder {
         }
         if (options.interval() != null) {
             return options.interval().toNanos();
+        }
+        if (times.intervalNs() == 0 && FileNames.intervalNs(file.name()) > 0) {
+            return FileNames.intervalNs(file.name());
         }
         if (times.firstNs() != TimeText.NONE && times.intervalNs() == 0 && !columns.hasBothCandleTimes()) {
             throw new MarketFileException(

@@ -44,6 +44,11 @@ final class LocalTimes {
         return lastNs;
     }
 
+    /** The other instant at which the clock showed the latest time; the same instant outside the repeated hour. */
+    long alternativeNs(long localNs) {
+        return lastNs == localNs - offsetNs ? localNs - secondOffsetNs : localNs - offsetNs;
+    }
+
     private void findOffsets(long localNs) {
         final LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(localNs, SECOND_NS), 0, ZoneOffset.UTC);
         final List<ZoneOffset> offsets = rules.getValidOffsets(time);

@@ -4,13 +4,12 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.marketfiles.events.MarketListener;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Turns rows into events. */
 final class RowReader {
-    private static final long SECOND_NS = 1_000_000_000;
-    private static final long MINUTE_NS = 60 * SECOND_NS;
 
     /** Rates are told in 10^-9, and read more precisely: computed ones have many digits. */
     private static final int RATE_EXPONENT = -15;
@@ -40,11 +39,16 @@ final class RowReader {
     private final Meanings<Side> sides = new Meanings<>(SIDES);
     private final Meanings<Boolean> truths = new Meanings<>(TRUTHS);
     private final CandleRow candle = new CandleRow();
+    private final CandleTimes candleTimes;
+    private final PreviousRow[] previous;
 
     /** What is being read, to name it if it is wrong. */
     private Column column = Column.TIME;
 
-    RowReader(Rows rows, Layout layout, TextOptions options, RowWarnings warnings) {
+    RowReader(Rows rows, Layout layout, TextOptions options, RowWarnings warnings, int instruments) {
+        previous = new PreviousRow[instruments];
+        Arrays.setAll(previous, _ -> new PreviousRow(layout));
+        candleTimes = new CandleTimes(layout, options.zone());
         this.warnings = warnings;
         this.rows = rows;
         this.layout = layout;
@@ -86,6 +90,11 @@ final class RowReader {
         return timeNs;
     }
 
+    /** Corrects the result of {@link #timeNs} once the row's instrument is known. */
+    long resolve(long timeNs, int instrument) {
+        return previous[instrument].nextTimeNs(times, timeNs);
+    }
+
     /** When the recorder received the row; {@link TimeText#NONE} if that is unknown. */
     long arrivalNs() {
         return columns.has(Column.ARRIVAL_TIME) ? otherTime(Column.ARRIVAL_TIME) : TimeText.NONE;
@@ -116,14 +125,7 @@ final class RowReader {
             case CANDLES -> {
                 return readCandle(timeNs, instrument, terms, listener);
             }
-            case QUOTES ->
-                listener.quote(
-                        timeNs,
-                        instrument,
-                        orZero(Column.BID_PRICE, priceExponent),
-                        orZero(Column.BID_QUANTITY, terms.quantityExponent()),
-                        orZero(Column.ASK_PRICE, priceExponent),
-                        orZero(Column.ASK_QUANTITY, terms.quantityExponent()));
+            case QUOTES -> readQuote(timeNs, instrument, terms, listener);
             case TRADES -> {
                 final long price = needed(Column.PRICE, priceExponent);
                 final long quantity = needed(Column.QUANTITY, terms.quantityExponent());
@@ -204,6 +206,29 @@ final class RowReader {
         return number;
     }
 
+    private void readQuote(long timeNs, int instrument, SourceInstrument terms, MarketListener listener) {
+        final PreviousRow quote = previous[instrument];
+        quote.bid = quoted(Column.BID_PRICE, terms.priceExponent(), quote.bid);
+        quote.ask = quoted(Column.ASK_PRICE, terms.priceExponent(), quote.ask);
+        final long bidQuantity = orZero(Column.BID_QUANTITY, terms.quantityExponent());
+        final long askQuantity = orZero(Column.ASK_QUANTITY, terms.quantityExponent());
+        listener.quote(timeNs, instrument, quote.bid, bidQuantity, quote.ask, askQuantity);
+    }
+
+    /** MetaTrader leaves a price empty that has not changed. Elsewhere, that side of the book is empty. */
+    private long quoted(Column side, int exponent, long before) {
+        final long price = number(side, exponent);
+        if (price != NumberText.NONE) {
+            return price;
+        } else if (before != 0
+                && columns.areOfMetaTraderTicks()
+                && !layout.times().isNewestFirst()) {
+            return before;
+        }
+        warnings.add(RowWarnings.Kind.ONE_SIDED, rows.line(), "");
+        return 0;
+    }
+
     private boolean readCandle(long timeNs, int instrument, SourceInstrument terms, MarketListener listener) {
         final int exponent = terms.priceExponent();
         candle.close = number(Column.CLOSE, exponent);
@@ -216,6 +241,9 @@ final class RowReader {
         candle.open = needed(Column.OPEN, exponent);
         candle.close = needed(Column.CLOSE, exponent);
         candle.volume = orZero(Column.VOLUME, terms.quantityExponent());
+        if (candle.volume == 0 && columns.has(Column.VOLUME) && number(Column.VOLUME, 0) == NumberText.NONE) {
+            warnings.add(RowWarnings.Kind.NO_VOLUME, rows.line(), "");
+        }
         candle.quoteVolume = quoteVolume();
         setTimes(timeNs);
         listener.candle(instrument, candle);
@@ -234,32 +262,13 @@ final class RowReader {
 
     private void setTimes(long timeNs) {
         if (!columns.has(Column.CLOSE_TIME)) {
-            candle.openTimeNs = timeNs;
-            candle.closeTimeNs = timeNs + layout.intervalNs();
-        } else if (columns.has(Column.TIME)) {
-            final long lastNs = otherTime(Column.CLOSE_TIME);
-            candle.openTimeNs = timeNs;
-            candle.closeTimeNs = lastNs > timeNs ? end(timeNs, lastNs) : usualEnd(timeNs);
-        } else {
-            candle.closeTimeNs = end(timeNs - layout.intervalNs(), timeNs);
-            candle.openTimeNs = candle.closeTimeNs - layout.intervalNs();
+            candleTimes.fromOpen(candle, timeNs);
+        } else if (!columns.has(Column.TIME)) {
+            candleTimes.fromClose(candle, timeNs);
+        } else if (!candleTimes.fromBoth(
+                candle, timeNs, otherTimes.resolve(otherTime(Column.CLOSE_TIME), timeNs + 1, 1))) {
+            warnings.add(RowWarnings.Kind.CLOSE_TIME, rows.line(), "it is not after the open time");
         }
-    }
-
-    /** Replaces a close time that is missing or too early, as Binance has it for hours in which trading was halted. */
-    private long usualEnd(long openNs) {
-        if (layout.intervalNs() == 0) {
-            throw new IllegalArgumentException(
-                    "the close time is not after the open time; set the candle length, for example --interval 1h");
-        }
-        warnings.add(RowWarnings.Kind.CLOSE_TIME, rows.line(), "it is not after the open time");
-        return openNs + layout.intervalNs();
-    }
-
-    /** Many tables have the last instant of a candle, 12:00:59.999 or 12:00:59, and not its end. */
-    private static long end(long beginNs, long lastNs) {
-        final long wholeSecondNs = -Math.floorDiv(-lastNs, SECOND_NS) * SECOND_NS;
-        return (wholeSecondNs + SECOND_NS - beginNs) % MINUTE_NS == 0 ? wholeSecondNs + SECOND_NS : wholeSecondNs;
     }
 
     private boolean readMark(long timeNs, int instrument, int exponent, MarketListener listener) {
@@ -268,13 +277,10 @@ final class RowReader {
             return false; // Tardis has such rows until the first mark price arrives
         }
         final long next = columns.has(Column.NEXT_FUNDING) ? nextFundingNs() : 0;
-        listener.mark(
-                timeNs,
-                instrument,
-                mark,
-                orZero(Column.INDEX_PRICE, exponent),
-                next == 0 ? 0 : rate(orZero(Column.FUNDING_RATE, RATE_EXPONENT)),
-                next);
+        final long rate = next == 0 ? 0 : number(Column.FUNDING_RATE, RATE_EXPONENT);
+        final PreviousRow last = previous[instrument];
+        last.fundingRatePpb = rate == NumberText.NONE ? last.fundingRatePpb : rate(rate);
+        listener.mark(timeNs, instrument, mark, orZero(Column.INDEX_PRICE, exponent), last.fundingRatePpb, next);
         return true;
     }
 

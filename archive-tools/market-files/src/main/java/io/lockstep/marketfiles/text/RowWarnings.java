@@ -11,6 +11,8 @@ final class RowWarnings {
         NO_DATA("skipped %s without data"),
         INVALID("skipped %s with invalid data"),
         NO_PRICE("skipped %s with a time but no price"),
+        ONE_SIDED("%s with an empty bid or ask cannot be traded on that side"),
+        NO_VOLUME("%s with an empty volume count as having none"),
         CLOSE_TIME("replaced an impossible close time in %s"),
         ROUNDED("rounded the prices of %s");
 

@@ -1,6 +1,7 @@
 package io.lockstep.marketfiles.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,12 +14,14 @@ import java.util.TreeMap;
  * @param isNewestFirst whether time goes back more often than forward
  * @param intervalNs the shortest regular step between two rows; 0 if all rows have the same time
  */
-record SampleTimes(String firstText, long firstNs, boolean isAscending, boolean isNewestFirst, long intervalNs) {
+record SampleTimes(
+        String firstText, long firstNs, boolean isAscending, boolean isNewestFirst, long intervalNs, List<Long> allNs) {
     /** One row with an odd time causes at most this many odd steps. */
     private static final int ODD_STEPS = 2;
 
     static SampleTimes of(List<SampleRow> data, Columns columns, TimeText times) {
         final NavigableMap<Long, Integer> steps = new TreeMap<>();
+        final List<Long> all = new ArrayList<>();
         String firstText = "";
         long first = TimeText.NONE;
         long last = TimeText.NONE;
@@ -39,8 +42,9 @@ record SampleTimes(String firstText, long firstNs, boolean isAscending, boolean 
                 back += time > last ? 0 : 1;
             }
             last = time;
+            all.add(time);
         }
-        return new SampleTimes(firstText, first, back == 0, back > forward, intervalNs(steps));
+        return new SampleTimes(firstText, first, back == 0, back > forward, intervalNs(steps), all);
     }
 
     /**

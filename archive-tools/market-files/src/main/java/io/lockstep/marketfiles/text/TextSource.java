@@ -51,7 +51,7 @@ final class TextSource implements EventSource {
         this.symbols = symbols;
         rows = new Rows(file, layout.separator());
         warnings = new RowWarnings(file);
-        reader = new RowReader(rows, layout, options, warnings);
+        reader = new RowReader(rows, layout, options, warnings, instruments.size());
         final boolean hasArrivalTimes = layout.columns().has(Column.ARRIVAL_TIME);
         final boolean isBook =
                 layout.kind() == TableKind.DEPTH || (layout.kind() == TableKind.QUOTES && hasArrivalTimes);
@@ -115,7 +115,9 @@ final class TextSource implements EventSource {
                 return false;
             }
             final long arrivalNs = arrivals == null ? TimeText.NONE : reader.arrivalNs();
-            final long timeNs = arrivals == null ? rowNs : arrivals.timeNs(instrument, rowNs, arrivalNs);
+            final long timeNs = arrivals == null
+                    ? reader.resolve(rowNs, instrument)
+                    : arrivals.timeNs(instrument, rowNs, arrivalNs);
             final boolean hasEvent = layout.kind() == TableKind.DEPTH
                     ? readUpdate(timeNs, rowNs, instrument)
                     : reader.read(timeNs, instrument, instruments.get(instrument), event);

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A text file with a table that is understood. */
@@ -26,6 +28,8 @@ public final class TextTable implements MarketFile {
     private final int symbolPlace;
 
     private final @Nullable String ownSymbol;
+    /** Whether {@link FeatherCandles} can read the file in these units. */
+    private final Map<SourceInstrument, Boolean> isRegular = new ConcurrentHashMap<>();
 
     private TextTable(
             TextFile file,
@@ -74,6 +78,11 @@ public final class TextTable implements MarketFile {
     /** Whether Freqtrade would give a market data file this name. */
     public static boolean isFreqtradeName(String name) {
         return FileNames.isFreqtrade(name);
+    }
+
+    /** The symbol in a file name of Freqtrade; null for any other name. */
+    public static @Nullable String freqtradeSymbol(String name) {
+        return FileNames.isFreqtrade(name) ? FileNames.pair(name) : null;
     }
 
     private static int indexOf(String symbol, List<String> symbols, TextFile file) throws MarketFileException {
@@ -185,8 +194,9 @@ public final class TextTable implements MarketFile {
         lines.add("the time " + layout.times().firstText() + " is "
                 + EventText.time(layout.times().firstNs()));
         if (layout.intervalNs() > 0 && !columns.hasBothCandleTimes()) {
-            lines.add("interval " + EventText.length(layout.intervalNs()) + "; the time is the candle's "
-                    + (columns.has(Column.CLOSE_TIME) ? "close" : "open"));
+            lines.add("interval "
+                    + (layout.months() == null ? EventText.length(layout.intervalNs()) : "in calendar months")
+                    + "; the time is the candle's " + (columns.has(Column.CLOSE_TIME) ? "close" : "open"));
         }
         lines.add(layout.spelling().hasDecimalComma() ? "decimal commas" : "decimal points");
         return lines;
@@ -207,9 +217,21 @@ public final class TextTable implements MarketFile {
 
     @Override
     public EventSource open(List<SourceInstrument> all, List<Integer> numbers) throws IOException {
+        if (isRegularFeather(all.get(numbers.getFirst()))) {
+            return new FeatherCandles(file.path(), layout.intervalNs(), all, numbers.getFirst());
+        }
         final SymbolColumn symbols = new SymbolColumn(symbolPlace, symbol -> number(symbol, numbers));
         final TextSource source = new TextSource(file, layout, options, all, symbols);
         return new OrderedSource(source, source::place, options.isSorted());
+    }
+
+    private boolean isRegularFeather(SourceInstrument terms) {
+        return file.format() == Format.FEATHER
+                && layout.kind() == TableKind.CANDLES
+                && layout.months() == null
+                && options.columns().isEmpty()
+                && isRegular.computeIfAbsent(
+                        terms, _ -> FeatherCandles.isRegular(file.path(), layout.intervalNs(), terms));
     }
 
     /** Negative for a symbol that nobody asked for. */

@@ -35,6 +35,8 @@ final class TimeText {
     private int day;
     private long epochDay;
 
+    private long alternativeNs = NONE;
+
     /** @param zone of times that do not say theirs */
     TimeText(DateOrder order, ZoneId zone) {
         this.order = order;
@@ -55,6 +57,7 @@ final class TimeText {
 
     /** As the other, with the time of the day in a field of its own: anywhere in the same bytes. */
     long parse(byte[] text, int begin, int end, int clockBegin, int clockEnd) {
+        alternativeNs = NONE;
         final long unix = UnixTime.parse(text, begin, end);
         if (unix != UnixTime.NO_UNIX_TIME && clockBegin == clockEnd) {
             return unix;
@@ -67,7 +70,27 @@ final class TimeText {
             return parseFloat(Texts.string(text, begin, end));
         }
         final long localNs = epochDay(text, begin, end) * DAY_NS + parts.nanoOfDay;
-        return parts.hasOffset ? localNs - parts.offsetSeconds * SECOND_NS : local.toUtc(localNs);
+        if (parts.hasOffset) {
+            return localNs - parts.offsetSeconds * SECOND_NS;
+        }
+        final long timeNs = local.toUtc(localNs);
+        alternativeNs = local.alternativeNs(localNs);
+        return timeNs;
+    }
+
+    /**
+     * Chooses between the two meanings of a local time in the hour that repeats: the first one that is not before a bound.
+     *
+     * @param timeNs the result of the latest {@link #parse}
+     * @param direction -1 if time runs backwards, otherwise 1
+     */
+    long resolve(long timeNs, long boundNs, int direction) {
+        if (alternativeNs == NONE) {
+            return timeNs;
+        }
+        final long earlierNs = Math.min(timeNs, alternativeNs);
+        final long laterNs = Math.max(timeNs, alternativeNs);
+        return (direction > 0 ? earlierNs >= boundNs : laterNs > boundNs) ? earlierNs : laterNs;
     }
 
     /** A Unix time with an exponent, as NumPy writes it. A spreadsheet writes too few digits to recover the time. */
