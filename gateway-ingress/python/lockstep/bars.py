@@ -22,6 +22,8 @@ class Columns(NamedTuple):
 
     close_ns: NDArray[np.int64]
     values: dict[str, NDArray[Any]]
+    read: set[str]
+    """The names that callbacks have read, of any instrument."""
 
     def row(self, time_ns: int) -> int:
         """The last row that had closed by a time."""
@@ -31,6 +33,7 @@ class Columns(NamedTuple):
         if name not in self.values:
             known = ", ".join(map(str, self.values)) or "none"
             raise KeyError(f"no column {name!r} (available: {known}): add it in signals, and read it after the warm-up")
+        self.read.add(name)
         return self.values[name][: self.row(time_ns) + 1]
 
 
@@ -104,7 +107,7 @@ class BarBuffer:
         self.keep = keep
         self.close_ns = 0
         self.size = 0
-        self.signals = Columns(np.empty(0, np.int64), {})
+        self.signals = Columns(np.empty(0, np.int64), {}, set())
         self.shortest = self
         self._capacity = 2 * keep + MAX_STAGED_BARS
         # As ratios of whole numbers, so that each value is rounded once.

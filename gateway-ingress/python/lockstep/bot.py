@@ -18,6 +18,8 @@ from lockstep.trade_rules import Duration, TradeRules, period_ns
 if TYPE_CHECKING:
     import pandas as pd
 
+    from lockstep.signals.adapter import Adapter
+
 T = TypeVar("T")
 
 
@@ -51,7 +53,9 @@ class Bot:
     _lockstep: Context
     # For the bot that runs a Freqtrade strategy.
     _backtest_capital = _backtest_fees = ""
-    _sampled_rows = range(10_000)
+    _freqtrade_settings: Sequence[str] = ()
+    _lockstep_adapter: Adapter | None = None
+    _first_sampled_row = 0
     _warmup_name = "warmup"
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:

@@ -87,7 +87,14 @@ def test_informative_pairs_are_declared():
     "line, config, code, message",
     [
         ("trailing_stop = True", {}, 0, "different    Mine.py:5: trailing_stop"),
-        ("plot_config = {}", {}, 0, "unsupported  Mine.py:5: plot_config"),
+        ("plot_config = {}", {}, 0, "supported    Mine.py:5: plot_config"),
+        ("def informative_pairs(self): return [('A/USDT', '8h', 'mark')]", {}, 0, "Mine.py:5: candle type mark"),
+        (
+            "from freqtrade.strategy import informative as i; f = i('8h', candle_type='funding_rate')(lambda: 0)",
+            {},
+            1,
+            "candle type funding_rate",
+        ),
         ("def adjust_trade_position(self, trade): trade.orders", {}, 0, "Mine.py:5: adjust_trade_position: disabled"),
         ("def adjust_trade_position(self): ...", {"position_adjustment_enable": True}, 1, "Mine cannot run,"),
         ("def custom_exit(self, trade): trade.orders", {}, 1, "unsupported  Mine.py:5: trade.orders"),
@@ -220,11 +227,11 @@ def test_the_next_signal_repeats_an_entry_that_the_engine_gave_up(reason, filled
     monkeypatch.setattr(Book, "current", Book(timedelta(seconds=5)), raising=False)
     monkeypatch.setattr("lockstep.freqtrade.trader.Exits", MagicMock())
     monkeypatch.setattr(Trader, "_size", lambda *_: None)
-    bot, strategy, analyses = MagicMock(), MagicMock(), {"A/USDT": MagicMock(entries=[1], row=0)}
+    bot, strategy, analyses = MagicMock(), MagicMock(), {"A/USDT": MagicMock(entries=np.ones(1), row=0)}
     strategy.dp.current_whitelist.return_value = ["A/USDT"]
     trader = Trader(bot, strategy, MagicMock(), {"A/USDT": "AUSDT"}, analyses)
-    trader.on_candles(analyses)
+    trader.on_candles(analyses, 1)
     Book.current.open["A/USDT"].amount = filled
     trader.on_rejected("A/USDT", reason)
-    trader.on_candles(analyses)
+    trader.on_candles(analyses, 1)
     assert bot.target_position.call_count == entries

@@ -70,7 +70,7 @@ def test_exits_and_callbacks_of_version_2(engine):
 """
     closes = {
         "NO": [100],
-        "ROI": [100, 130],
+        "RALLY": [100, 130],
         "AGE": [100, 101, 101, 101, 103],
         "STOP": [100, 80],
         "TRAIL": [100, 110, 101],
@@ -85,7 +85,7 @@ def test_exits_and_callbacks_of_version_2(engine):
 
     entry = (1, 10, 100)
     assert fills == {
-        "ROI": [entry, (1, -10, 120)],
+        "RALLY": [entry, (1, -10, 108.2)],
         "AGE": [entry, (5, -10, 103)],
         "STOP": [entry, (1, -10, 90), (6, 12.5, 80)],
         "TRAIL": [entry, (2, -10, 104.5)],
@@ -93,7 +93,6 @@ def test_exits_and_callbacks_of_version_2(engine):
         "OWN": [(1, 5, 100), (3, -5, 98)],
         "MOVED": [entry, (3, -10, 96)],
     }
-    assert not any("trailing stop of" in each for each in result.warnings)
     assert result.summary["capital"] == 50_000 and result.trades.exitReason.str.contains("after_first").sum() == 1
 
 
@@ -147,14 +146,13 @@ def test_confirm_trade_exit_delays_a_target_but_not_a_stop(engine):
     fills, result = backtest(body, {"UP": [100, 105], "DOWN": [100, 80]}, stake_amount="unlimited", **tight)
 
     assert fills == {"UP": [(1, 49.5, 100), (4, -49.5, 105)], "DOWN": [(1, 49.5, 100), (1, -49.5, 90)]}
-    assert any("trailing stop of 1.00% is tighter" in each for each in result.warnings)
     assert sum("Mine.py:17: custom_exit raised ZeroDivisionError" in each for each in result.warnings) == 1
 
 
 @pytest.mark.parametrize(
     "entry, message",
     [
-        ("frame.close > 2 * frame['next']", "Mine.py:4: look-ahead.*\n  'dataframe.next' of UPUSDT"),
+        ("frame['next'].isna()", "Mine.py:4: look-ahead.*\n  'dataframe.enter_long' of UPUSDT"),
         ("1", "Mine.py:18: look-ahead: custom_exit reads the candle of 2024-01-01 02:00"),
     ],
 )

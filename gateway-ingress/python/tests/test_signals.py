@@ -60,10 +60,13 @@ FUTURE = [
 
 @pytest.mark.parametrize("column", FUTURE)
 def test_look_ahead_is_named(column):
+    reads = {"on_bar": lambda self, bar: bar["x"]}
     with pytest.raises(LookAheadError, match="future:\n  'x' of BTCUSDT [^\n]*\nUse only"):
-        play(bot_with(column))
+        play(bot_with(column, **reads))
     with pytest.warns(BotWarning, match="look-ahead"):
-        play(bot_with(column, allow_look_ahead=True))
+        play(bot_with(column, allow_look_ahead=True, **reads))
+    with pytest.warns(BotWarning, match="changed no decision"):
+        play(bot_with(column))
 
 
 CORRECT = [

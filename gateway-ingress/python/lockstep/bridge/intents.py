@@ -56,6 +56,8 @@ class Intents:
         self._weights: dict[int, float] = {}
         self._weights_ns = 0
         self._mistakes = Mistakes(market)
+        self.checks_exits = True
+        """Whether an exit price that looks like a fraction gets a warning."""
         self.last_key = 0
         self._market = market
         self._response = response
@@ -120,7 +122,8 @@ class Intents:
         if price is None or exact("price", price) == 0:
             return 0
         ticks = max(1, instrument.ticks(price, "nearest"))
-        self._mistakes.check_exit(instrument, kind, float(price))
+        if self.checks_exits:
+            self._mistakes.check_exit(instrument, kind, float(price))
         return ticks
 
     def trailing_stop(self, symbol: str, distance: Number | None) -> None:
@@ -162,6 +165,15 @@ class Intents:
     def tag(self, symbol: str, tag: str | None) -> None:
         if tag is not None and tag != "":
             self._add(tag_records(self._instrument(symbol).leg, tag))
+
+    def leverage(self, symbol: str, leverage: float) -> None:
+        self._add(words(protocol.LEVERAGE, self._instrument(symbol).leg, round(leverage * 10**6)))
+
+    def exit_tag(self, symbol: str, tag: str) -> None:
+        self._add(words(protocol.EXIT_TAG, self._instrument(symbol).leg) + text(tag[:MAX_TEXT_LENGTH]))
+
+    def skip_bars(self, until_ns: int) -> None:
+        self._add(words(protocol.SKIP_BARS, until_ns))
 
     def limit(self, symbol: str, side: Side, quantity: Number, price: Number, because: Reasons) -> int:
         instrument = self._instrument(symbol)

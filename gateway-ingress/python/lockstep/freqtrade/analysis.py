@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import math
-from functools import cached_property, partial
+from datetime import datetime
+from functools import partial
 from itertools import islice
 from typing import Any
 
@@ -14,8 +15,11 @@ from numpy.typing import NDArray
 from lockstep.bars import FIELDS
 from lockstep.freqtrade.api.helpers import merge_informative_pair
 from lockstep.freqtrade.api.strategy import IStrategy
+from lockstep.freqtrade.api.trades import Book
 from lockstep.freqtrade.definition import Definition
+from lockstep.signals import chart
 from lockstep.signals.calculation import nanoseconds
+from lockstep.timers import NEVER
 
 # The number of candles that a live bot analyses, like Freqtrade on Binance.
 WINDOW = 1_000
@@ -25,6 +29,7 @@ _SIGNALS = ("enter_long", "enter_short", "exit_long", "exit_short")
 _TAGS = ("enter_tag", "exit_tag")
 _STANDARD = {"date", *FIELDS, *_SIGNALS, *_TAGS, "buy", "sell"}
 _OLD_COLUMNS = {"enter_long": "buy", "exit_long": "sell", "enter_tag": "buy_tag"}
+DECISIONS = frozenset(f"dataframe.{name}" for name in _SIGNALS)
 
 
 class Analysis:
@@ -32,8 +37,9 @@ class Analysis:
 
     def __init__(self, definition: Definition, strategy: IStrategy, pair: str) -> None:
         frame = strategy.dp.get_pair_dataframe(pair)
-        self.row = -1
-        self._open_ns = nanoseconds(frame["date"])
+        self._book = Book.current
+        self._located: tuple[datetime | None, int] = None, -1
+        self.close_ns = nanoseconds(frame["date"]) + int(self._book.candle.total_seconds()) * 10**9
         self.high, self.low, self.close = (frame[name].to_numpy(copy=True) for name in ("high", "low", "close"))
         for method, each in definition.informatives:
             other = each.pair(pair, strategy.stake_currency)
@@ -56,50 +62,81 @@ class Analysis:
         for new, old in _OLD_COLUMNS.items():
             if old in frame and (new not in frame or (frame[new] == "").all()):
                 frame[new] = frame[old]
-        self._frame: pd.DataFrame = frame
+        self.flags = {name: _flag(frame, name, strategy.can_short) for name in _SIGNALS}
+        long, short, exit_long, exit_short = self.flags.values()
+        self.entries = (long & ~(short | exit_long)).astype(np.int8) - (short & ~(long | exit_short))
+        """For each row, 1 to buy, -1 to sell short, or 0. Conflicting signals cancel an entry."""
+        # A view of one column would keep all of them in memory.
+        copies = not definition.has_callbacks
+        self._frame = pd.DataFrame() if copies else frame
         names = frame.columns.drop_duplicates(keep=False)
-        self._inputs = {name: frame[name].to_numpy() for name in names if name not in unread}
-        self.flags = {name: self._flag(name, strategy.can_short) for name in _SIGNALS}
+        self._inputs = {name: frame[name].to_numpy(copy=copies) for name in names if name not in unread}
+        self._signal_rows = np.flatnonzero(long | short | exit_long | exit_short)
+        self._tags = {name: frame[name].to_numpy()[self._signal_rows] for name in _TAGS if name in frame}
+        self._plotted = [
+            chart.Line(name, pane, frame[name].to_numpy(np.float32, na_value=np.nan))
+            for pane, name in _plotted(strategy)
+            if name in names and pd.api.types.is_numeric_dtype(frame[name])
+        ][: chart.MAX_LINES]
 
     def _checked(self, method: str, frame: object) -> pd.DataFrame:
-        if not isinstance(frame, pd.DataFrame) or len(frame) != len(self._open_ns):
+        if not isinstance(frame, pd.DataFrame) or len(frame) != len(self.close_ns):
             found = f"{len(frame)} rows" if isinstance(frame, pd.DataFrame) else type(frame).__name__
-            raise ValueError(f"{method} must return its DataFrame of {len(self._open_ns)} rows, but returned {found}")
+            raise ValueError(f"{method} must return its DataFrame of {len(self.close_ns)} rows, but returned {found}")
         return frame
 
-    def _flag(self, name: str, can_short: bool) -> NDArray[np.bool_]:
-        if name not in self._frame or (name.endswith("short") and not can_short):
-            return np.zeros(len(self._frame), bool)
-        return np.asarray(self._frame[name].to_numpy(na_value=0) == 1)
+    @property
+    def row(self) -> int:
+        """That of the last closed candle."""
+        now = self._book.now
+        if self._located[0] is not now:
+            self._located = now, self.row_at(int(now.timestamp()) * 10**9)
+        return self._located[1]
 
-    @cached_property
-    def entries(self) -> list[int]:
-        """For each row, 1 to buy, -1 to sell short, or 0. Conflicting signals cancel an entry."""
-        long, short, exit_long, exit_short = self.flags.values()
-        return list(np.select([long & ~(short | exit_long), short & ~(long | exit_short)], [1, -1]).tolist())
+    def row_at(self, time_ns: int) -> int:
+        return int(self.close_ns.searchsorted(time_ns, "right")) - 1
 
-    def advance(self, open_ns: int) -> None:
-        """Moves to the candle that has just closed."""
-        self.row += 1
-        if self.row == len(self._open_ns) or self._open_ns.item(self.row) != open_ns:
-            self.row = int(self._open_ns.searchsorted(open_ns, "right")) - 1
-
-    @cached_property
-    def _tags(self) -> dict[str, NDArray[Any]]:
-        return {name: self._frame[name].to_numpy() for name in _TAGS if name in self._frame}
+    def next_exit_ns(self, is_short: bool) -> int:
+        """The close of the next candle with an exit signal."""
+        later = self.flags["exit_short" if is_short else "exit_long"][self.row + 1 :]
+        return int(self.close_ns[self.row + 1 + later.argmax()]) if len(later) and later[later.argmax()] else NEVER
 
     def tag(self, name: str) -> str | None:
-        value = self._tags[name].item(self.row) if name in self._tags else None
+        """To be called in a row with a signal."""
+        value = self._tags[name].item(self._signal_rows.searchsorted(self.row)) if name in self._tags else None
         return value if isinstance(value, str) and value else None
 
     def reasons(self) -> dict[str, float]:
         """The latest values of the first indicators that decisions read, for `archive why`."""
-        numbers = ((name, each.item(self.row)) for name, each in self._inputs.items() if each.dtype == float)
-        return dict(islice((each for each in numbers if math.isfinite(each[1])), _MAX_REASONS))
+        row = self.row
+        return {name: value for name, each in self._inputs.items() if math.isfinite(value := each.item(row))}
 
     def closed_rows(self) -> pd.DataFrame:
         return self._frame.iloc[max(0, self.row + 1 - WINDOW) : self.row + 1]
 
-    def columns(self) -> dict[str, NDArray[Any]]:
-        """The columns that decisions read, for the look-ahead check. The prefix keeps them from trading directly."""
-        return {f"dataframe.{name}": values for name, values in (self._inputs | self.flags).items()}
+    def take_columns(self, *, has_inputs: bool) -> dict[str, NDArray[Any]]:
+        """The columns for the look-ahead check, with a prefix that keeps them from trading directly.
+
+        Afterwards, only the inputs that `reasons` shows stay in memory.
+        """
+        columns = self._inputs | self.flags if has_inputs else self.flags
+        self._inputs = dict(islice((each for each in self._inputs.items() if each[1].dtype == float), _MAX_REASONS))
+        return {f"dataframe.{name}": values for name, values in columns.items()}
+
+    def lines(self) -> list[chart.Line]:
+        return self._plotted or chart.automatic(self._inputs, self.close)
+
+
+def _flag(frame: pd.DataFrame, name: str, can_short: bool) -> NDArray[np.bool_]:
+    if name not in frame or (name.endswith("short") and not can_short):
+        return np.zeros(len(frame), bool)
+    return np.asarray(frame[name].to_numpy(na_value=0) == 1)
+
+
+def _plotted(strategy: Any) -> list[tuple[str, str]]:
+    """The panes and columns of `plot_config`. Freqtrade trades a strategy even if that is invalid."""
+    try:
+        panes = {"": strategy.plot_config.get("main_plot", {}), **strategy.plot_config.get("subplots", {})}
+        return [(str(pane), str(name)) for pane, names in panes.items() for name in names]
+    except Exception:
+        return []

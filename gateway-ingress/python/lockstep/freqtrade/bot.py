@@ -11,24 +11,31 @@ import pandas as pd
 
 from lockstep.bot import Bot
 from lockstep.errors import DefinitionError, warn
-from lockstep.events import Bar, Fill, Rejection, time_of
+from lockstep.events import EPOCH, Bar, Fill, Rejection, time_of
 from lockstep.freqtrade import imports, pairs
-from lockstep.freqtrade.analysis import WINDOW, Analysis
+from lockstep.freqtrade.analysis import DECISIONS, WINDOW, Analysis
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.partial import Unsupported
 from lockstep.freqtrade.api.provider import DataProvider, Wallets
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book
+from lockstep.freqtrade.backtest_analyses import BacktestAnalyses
 from lockstep.freqtrade.callbacks import Callbacks
 from lockstep.freqtrade.definition import Definition
+from lockstep.freqtrade.entry_schedule import EntrySchedule
 from lockstep.freqtrade.features import Feature, report_differences, require_support
 from lockstep.freqtrade.trader import Trader
+from lockstep.signals.chart import Line
+from lockstep.signals.columns import SignalColumns
+from lockstep.timers import NEVER
 from lockstep.trade_rules import TradeRules
 
 _STATE_KEY = "freqtrade/1"
 # After a restart, the bot sees past positions, which lack the entries that it is sending late. By default, the engine
 # applies none that is older than this.
 _ENTRY_TIMEOUT_SECONDS = 60
+# The look-ahead check compares the signals of all pairs, and the indicators of this many.
+_DETAILED_PAIRS = 3
 # The taker fees that a backtest assumes.
 _FEES = {"spot": 0.001, "futures": 0.0005}
 
@@ -43,14 +50,18 @@ class FreqtradeBot(Bot):
 
     max_history = WINDOW
     timeout = 120
-    # For the look-ahead check. Many strategies fail on a few rows, which a live bot never has, or are slow on many.
-    _sampled_rows = range(500, WINDOW + 200)
+    # For the look-ahead check. Many strategies fail on a few rows, which a live bot never has.
+    _first_sampled_row = 500
     _warmup_name = "startup_candle_count"
 
     def __init__(self) -> None:
         imports.install()
         warnings.simplefilter("ignore", pd.errors.PerformanceWarning)  # otherwise one for each column and call
-        self._run = _Run(self)
+        self._lockstep_adapter = self._run = _Run(self)
+        self._lockstep.intents.checks_exits = False
+
+    def on_start(self) -> None:
+        self._run.on_start()
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame:
         return self._run.analyse(self, frame)
@@ -71,6 +82,8 @@ class FreqtradeBot(Bot):
 class _Run:
     """The state of a running bot. It is a separate object, because each call of `signals` gets a copy of the bot."""
 
+    decisions = DECISIONS
+
     def __init__(self, bot: FreqtradeBot) -> None:
         self.closed: list[Bar] = []
         self._bot = bot
@@ -83,6 +96,10 @@ class _Run:
         self._book.now = bot.now
         self._analyses: dict[str, Analysis] = {}
         self._has_started = False
+        self._detailed: set[str] = set()
+        self._entries = EntrySchedule({})
+        self._length_ns = self._buffers[bot.symbols[0]].length_ns
+        self._closed_ns = 0
         self._strategy = strategy = self._create_strategy()
         self._pairs = {each: pairs.pair_of(bot.instrument(each), strategy.stake_currency) for each in bot.symbols}
         self._select_pairs()
@@ -91,6 +108,7 @@ class _Run:
         strategy.wallets = Wallets(bot, strategy.config, symbols)
         strategy.bot_start()
         self._callbacks = Callbacks(bot.definition, strategy, self._book)
+        self._backtest = BacktestAnalyses(bot.definition, strategy, self._callbacks, self._analyses)
         self._trader = Trader(bot, strategy, self._callbacks, symbols, self._analyses)
         # A candle does not show whether its high came before or after a step of minimal_roi.
         resolution = timedelta(minutes=1) if self._is_live else self._book.candle
@@ -115,12 +133,19 @@ class _Run:
                 " and data of perpetuals (--market linear reads any candles as such), or set can_short = False"
             )
         config.setdefault("fee", _FEES[mode])
+        listed = [pair for pair in config["exchange"].get("pair_whitelist", []) if not pairs.is_pattern(pair)]
+        present = {pair.upper() for pair in self._pairs.values()}
+        missing = [
+            pair for pair in pairs.whitelist(config, listed) if pairs.in_market(pair, mode).upper() not in present
+        ]
         config["exchange"]["pair_whitelist"] = pairs.whitelist(config, spot if mode == "spot" else futures)
         if not config["exchange"]["pair_whitelist"]:
             raise DefinitionError(
                 f"{locate('exchange')}: pair_whitelist selects no {mode} pair in {config['stake_currency']} among"
                 f" {', '.join(self._pairs.values())}: check it, trading_mode and stake_currency"
             )
+        if missing:
+            warn(f"these pairs of pair_whitelist are skipped, because they have no data: {', '.join(missing)}")
 
     def _closed_rows(self, pair: str) -> pd.DataFrame:
         return self._analyses[pair].closed_rows() if pair in self._analyses else pd.DataFrame()
@@ -133,7 +158,10 @@ class _Run:
             self._enter(self._bot.now)
         provider.calculating = calculating
         try:
-            self._analyses[pair] = analysis = Analysis(self._bot.definition, self._strategy, pair)
+            if self._is_live:
+                self._analyses[pair] = analysis = Analysis(self._bot.definition, self._strategy, pair)
+            else:
+                analysis = self._backtest.analyse(pair)
         except Exception as error:
             if not self._is_live or len(frame) >= WINDOW or isinstance(error, (Unsupported, ImportError)):
                 raise
@@ -142,27 +170,66 @@ class _Run:
             return frame
         finally:
             provider.calculating = None
-        if self._is_live:
-            analysis.row = len(frame) - 1
-        return pd.DataFrame(analysis.columns(), frame.index)
+        if not self._is_live and len(self._detailed) < _DETAILED_PAIRS:
+            self._detailed.add(pair)
+        return pd.DataFrame(analysis.take_columns(has_inputs=pair in self._detailed), frame.index)
+
+    def on_columns(self, columns: SignalColumns) -> None:
+        self._strategy.dp.columns = columns
+        signals = {}
+        for symbol, pair in self._pairs.items():
+            first = columns.first_warm_row(self._bot.instrument(symbol).leg)
+            if (analysis := self._analyses.get(pair)) and first is not None:
+                signals[pair] = analysis.close_ns[first:][analysis.entries[first:] != 0]
+        self._entries = EntrySchedule(signals)
+
+    def find_look_ahead(self, columns: SignalColumns, *, is_likely: bool) -> list[str]:
+        buffers = {pair: self._buffers[symbol] for symbol, pair in self._pairs.items()}
+        return self._backtest.find_look_ahead(columns, buffers, is_likely=is_likely)
+
+    def lines(self, symbol: str) -> list[Line]:
+        analysis = self._analyses.get(self._pairs[symbol])
+        return analysis.lines() if analysis else []
+
+    def on_start(self) -> None:
+        self._entries.advance(self._bot._lockstep.now_ns - self._length_ns)
+        if not self._is_live and self._entries.next_ns(()) == NEVER:
+            self._bot.log("populate_entry_trend gives no entry signal in this period, or only beside an exit signal")
 
     def on_bars(self, timeframe: str) -> None:
         bars, self.closed = self.closed, []
         if timeframe != self._strategy.timeframe:
             return
-        buffer = self._buffers[bars[0].symbol]
-        self._enter(time_of(buffer.close_ns))
-        current = {pair: self._analyses[pair] for bar in bars if (pair := self._pairs[bar.symbol]) in self._analyses}
-        for analysis in current.values():
-            analysis.advance(buffer.close_ns - buffer.length_ns)
+        close_ns = self._buffers[bars[0].symbol].close_ns
+        if self._is_live:
+            self._trade(close_ns, [self._pairs[bar.symbol] for bar in bars], 1)
+        else:
+            self.on_close(close_ns)
+
+    def on_close(self, close_ns: int) -> None:
+        """A backtest calls the bot only at the closes at which it can act."""
+        candles = (close_ns - self._closed_ns) // self._length_ns if self._closed_ns else 1
+        self._closed_ns = close_ns
+        self._trade(close_ns, self._entries.advance(close_ns), max(1, candles))
+        due_ns = 0 if "bot_loop_start" in self._callbacks.defined else NEVER
+        for pair, trade in self._book.open.items():
+            if due_ns and pair in self._analyses:
+                due_ns = min(due_ns, self._trader.exits.next_review_ns(trade, self._analyses[pair]))
+        self._bot._lockstep.intents.skip_bars(
+            min(due_ns, self._entries.next_ns(self._book.open)) if due_ns else close_ns
+        )
+
+    def _trade(self, close_ns: int, due: list[str], candles: int) -> None:
+        self._enter(time_of(close_ns))
         if self._is_live or self._bot.open_positions() != len(self._book.open):
             self._trader.reconcile(_ENTRY_TIMEOUT_SECONDS if self._is_live else 0)
-        self._trader.on_candles(current)
+        due = due if self._is_live else [*due, *self._book.open]
+        self._trader.on_candles({pair: self._analyses[pair] for pair in due if pair in self._analyses}, candles)
         self._save()
 
     def on_fill(self, fill: Fill) -> None:
         # A backtest dates a fill by its candle, on which the durations of protections depend.
-        self._enter(fill.time if self._is_live else self._book.now)
+        self._enter(fill.time if self._is_live else fill.time - (fill.time - EPOCH) % self._book.candle)
         self._trader.on_fill(self._pairs[fill.symbol], fill)
         self._save()
 

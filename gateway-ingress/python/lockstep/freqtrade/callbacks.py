@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import traceback
 from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
@@ -12,8 +13,10 @@ import pandas as pd
 from lockstep.errors import LookAheadError, location, warn
 from lockstep.freqtrade.api.partial import Unsupported
 from lockstep.freqtrade.api.strategy import IStrategy
-from lockstep.freqtrade.api.trades import Book
+from lockstep.freqtrade.api.trades import Book, Trade
 from lockstep.freqtrade.definition import Definition
+from lockstep.freqtrade.replay import CallSample
+from lockstep.freqtrade.snapshot import Snapshot
 from lockstep.signals.calculation import nanoseconds
 
 _MAX_NESTING = 3
@@ -22,6 +25,7 @@ _MAX_NESTING = 3
 class Callbacks:
     def __init__(self, definition: Definition, strategy: IStrategy, book: Book) -> None:
         self.defined = definition.methods
+        self.sample = CallSample()
         self._files = set(map(str, definition.source.nodes.values()))
         self._source = definition.source
         self._strategy = strategy
@@ -36,7 +40,10 @@ class Callbacks:
             return default
         self._truncate()
         try:
-            return getattr(self._strategy, name)(current_time=self._book.now, **arguments)
+            result = getattr(self._strategy, name)(current_time=self._book.now, **arguments)
+            if arguments:
+                self.sample.add(name, self._book.now, arguments, result)
+            return result
         except (Unsupported, ImportError):
             raise
         except Exception as error:
@@ -54,10 +61,24 @@ class Callbacks:
                 warn(f"{where}: {name} raised {error!r}. Whenever it fails, the bot continues as if it were absent")
             return default
 
+    @contextmanager
+    def without_effects(self, trade: Trade) -> Iterator[None]:
+        """For calls about an exit that may never happen. They leave no attributes, custom data, locks or messages."""
+        self._truncate()
+        before, locks = Snapshot(self._strategy, vars(trade)), self._book.locks
+        self._strategy.dp.is_muted = True
+        try:
+            yield
+        finally:
+            before.restore()
+            self._book.locks, self._strategy.dp.is_muted = locks, False
+
     def hide_future(self) -> None:
         """From now on, frames that the populate methods have stored in attributes end at the last closed candle."""
         attributes = [vars(self._strategy), *(dict(vars(each)) for each in type(self._strategy).__mro__)]
         self._stored = [found for each in attributes for found in _dated_frames(each, _MAX_NESTING)]
+        self._truncated_at = None
+        self._truncate()
 
     def _truncate(self) -> None:
         if self._stored and self._truncated_at != self._book.now:

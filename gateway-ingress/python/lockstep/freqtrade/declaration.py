@@ -23,9 +23,12 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
     listed = config["exchange"].get("pair_whitelist", [])
     # With patterns or without a list, the bot receives all instruments, and selects its pairs when it starts.
     traded = [] if any(map(pairs.is_pattern, listed)) else pairs.whitelist(config, listed)
+    if traded and all(":" in pair for pair in traded):
+        config.setdefault("trading_mode", "futures")
     informative = _informative(definition, strategy, traded or [f"BTC/{strategy.stake_currency}"])
-    is_futures = config.get("trading_mode") == "futures"
-    symbols = [pairs.symbol_of(pair, is_futures) for pair in (*traded, *(pair for pair, _ in informative)) if traded]
+    traded = [pairs.in_market(pair, config.get("trading_mode")) for pair in traded]
+    symbols = [pairs.symbol_of(pair) for pair in (*traded, *(pair for pair, _ in informative)) if traded]
+    settings = config["exchange"].get("name"), config.get("trading_mode"), config.get("margin_mode")
     warmup = {timeframe: 1 for _, timeframe in informative}
     warmup[strategy.timeframe] = int(strategy.startup_candle_count) + 1
     params = {name: each.to_param() for name, each in vars(strategy).items() if isinstance(each, Parameter)}
@@ -46,6 +49,7 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "timeframe": list(warmup),
         "warmup": warmup,
         "allow_look_ahead": strategy.allow_look_ahead,
+        "_freqtrade_settings": [str(each or "") for each in settings],
         "_backtest_capital": _capital(config),
         "_backtest_fees": f"{round(config['fee'] * 10**6)}ppm" if "fee" in config else "",
     }
@@ -56,11 +60,19 @@ def _informative(definition: Definition, strategy: IStrategy, traded: list[str])
     """The pairs and time frames that the bot can have. The data provider reports a request for any other."""
     strategy.config["exchange"]["pair_whitelist"] = traded
     strategy.dp = DataProvider(Bot(), strategy.config, {})
-    stake = strategy.stake_currency
-    found = [(each.pair(pair, stake), each.timeframe) for _, each in definition.informatives for pair in traded]
+    stake, mode = strategy.stake_currency, strategy.config.get("trading_mode")
+    found: list[tuple[Any, ...]] = [
+        (each.pair(pair, stake), each.timeframe, each.candle_type)
+        for _, each in definition.informatives
+        for pair in traded
+    ]
     if definition.source.uses("get_pair_dataframe", "ohlcv", "historic_ohlcv"):
-        found += [(pair, timeframe or strategy.timeframe) for pair, timeframe, *_ in strategy.informative_pairs() or ()]
-    return [(pair, timeframe) for pair, timeframe in found if can_inform(timeframe, strategy)]
+        found += [(*each, None)[:3] for each in strategy.informative_pairs() or ()]
+    return [
+        (pairs.of_candles(pair, kind, mode), timeframe or strategy.timeframe)
+        for pair, timeframe, kind in found
+        if can_inform(timeframe or strategy.timeframe, strategy) and kind in pairs.CANDLE_TYPES
+    ]
 
 
 def _param_names(declared: list[str]) -> dict[str, str]:

@@ -25,6 +25,7 @@ OLD_NAMES = {
     "ignore_roi_if_entry_signal": "ignore_roi_if_buy_signal",
 }
 SETTINGS = tuple(IStrategy.__annotations__)
+_CALLBACKS = ("custom_", "confirm_", "min_roi_", "leverage", "bot_loop_start")
 _TIMEFRAME = re.compile(r"[1-9][0-9]*[smhd]")
 
 _DEFAULTS: dict[str, Any] = {"exchange": {}, "stake_currency": "USDT", "tradable_balance_ratio": 0.99}
@@ -48,6 +49,7 @@ _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
     "dry_run_wallet": ("positive", lambda value: (max(value.values()) if isinstance(value, dict) else value) > 0),
     "fee": ("a fraction from 0 to 0.1, such as 0.001", lambda value: 0 <= value <= 0.1),
     "trading_mode": ('"spot" or "futures"', lambda value: value in ("spot", "futures")),
+    "margin_mode": ('"isolated" or "cross"', lambda value: value in ("isolated", "cross", "", None)),
     "exchange": (
         "lists of pairs or regular expressions",
         lambda value: all(map(re.compile, value.get("pair_whitelist", []) + value.get("pair_blacklist", []))),
@@ -76,6 +78,7 @@ class Definition:
             for name, each in inspect.getmembers(cls, inspect.isfunction)
             if each is not getattr(IStrategy, name, None)
         }
+        self.has_callbacks = any(name.startswith(_CALLBACKS) for name in self.methods)
         self.informatives: list[tuple[str, Informative]] = [
             (name, each) for name in sorted(self.methods) for each in getattr(getattr(cls, name), "informatives", [])
         ]

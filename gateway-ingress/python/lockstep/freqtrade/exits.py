@@ -11,10 +11,13 @@ from lockstep.freqtrade.analysis import Analysis
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book, Trade
 from lockstep.freqtrade.callbacks import Callbacks
+from lockstep.timers import NEVER
 
 _MAX_TRAILING_DISTANCE = 0.5
 # Strategies disable a target with a value such as 1000 or 99999.
 _MAX_PROFIT = 100
+# Of the notional, in the smallest margin bracket.
+_MAINTENANCE_MARGIN = 0.004
 
 
 class Exits:
@@ -26,16 +29,20 @@ class Exits:
         self._custom_exit = min(callbacks.defined & {"custom_exit", "custom_sell"}, default="")
         self._wants_after_fill = "after_fill" in inspect.signature(strategy.custom_stoploss).parameters
         # The engine cannot wait for Python's consent, and its table of targets is the same for all trades.
-        self._is_roi_at_close = bool(callbacks.defined & {"confirm_trade_exit", "min_roi_reached"})
-        self._is_roi_per_trade = not self._is_roi_at_close and (
-            strategy.ignore_roi_if_entry_signal
-            or strategy.config["trading_mode"] == "futures"
-            or "min_roi_reached_entry" in callbacks.defined
+        self._needs_consent = bool(callbacks.defined & {"confirm_trade_exit", "min_roi_reached"})
+        has_own_roi = (
+            self._needs_consent or strategy.ignore_roi_if_entry_signal or "min_roi_reached_entry" in callbacks.defined
         )
+        is_futures = strategy.config["trading_mode"] == "futures"
+        self._is_roi_per_trade = has_own_roi or is_futures
+        self._needs_each_close = has_own_roi or self._custom_exit or strategy.use_custom_stoploss
+        self._is_backtest = bot._lockstep.is_backtest
+        self._targets: dict[str, float | None] = {}
+        self.is_isolated = is_futures and strategy.config.get("margin_mode") == "isolated"
 
     def profit_targets(self, resolution: timedelta) -> dict[timedelta, float]:
         """`minimal_roi` before fees, with its ages rounded up."""
-        if self._is_roi_at_close or self._is_roi_per_trade:
+        if self._is_roi_per_trade:
             return {}
         unit = Trade(open_rate=1, fee_open=self._strategy.config["fee"])
         return {
@@ -43,14 +50,13 @@ class Exits:
             for age, profit in sorted((int(age), max(each, -1)) for age, each in self._strategy.minimal_roi.items())
         }
 
-    def protect(self, symbol: str, trade: Trade) -> None:
+    def protect(self, symbol: str, trade: Trade, analysis: Analysis | None) -> None:
         """Sets the first stops: with the entry order, and again from the price of its fill."""
         strategy = self._strategy
         trade.min_rate = trade.max_rate = trade.open_rate
         self._move_stop(symbol, trade, trade.open_rate, strategy.stoploss, may_loosen=True)
         trade.initial_stop_loss = trade.stop_loss
-        distance = abs(strategy.trailing_stop_positive or strategy.stoploss) / trade.leverage
-        if strategy.trailing_stop and distance <= _MAX_TRAILING_DISTANCE:
+        if distance := self._engine_distance(trade):
             waits = strategy.trailing_stop_positive or strategy.trailing_only_offset_is_reached
             activation = trade.rate_at(strategy.trailing_stop_positive_offset or 0)
             if activation > 0:
@@ -60,30 +66,54 @@ class Exits:
                 self._custom_stop(symbol, trade, trade.open_rate, after_fill=True)
             self._custom_stop(symbol, trade, trade.open_rate, after_fill=False)
         if self._is_roi_per_trade:
-            self._move_target(symbol, trade, is_ignored=strategy.ignore_roi_if_entry_signal)
+            self._targets.pop(symbol, None)
+            is_ignored = strategy.ignore_roi_if_entry_signal or (self._needs_consent and not trade.amount)
+            self._move_target(symbol, trade, trade.open_rate, analysis, is_ignored=is_ignored)
 
-    def review(self, symbol: str, trade: Trade, analysis: Analysis) -> str | None:
-        """To be called at each close. Returns the reason to exit now, if there is one."""
+    def _engine_distance(self, trade: Trade) -> float:
+        """That of the trailing stop in the engine, or 0."""
+        distance = abs(self._strategy.trailing_stop_positive or self._strategy.stoploss) / trade.leverage
+        return distance if self._strategy.trailing_stop and distance <= _MAX_TRAILING_DISTANCE else 0
+
+    def next_review_ns(self, trade: Trade, analysis: Analysis) -> int:
+        """The first close of a backtest at which `review` can have an effect; 0 is the next."""
+        strategy = self._strategy
+        has_two_distances = strategy.trailing_stop_positive and not strategy.trailing_only_offset_is_reached
+        follows = strategy.trailing_stop and (has_two_distances or not self._engine_distance(trade))
+        if self._needs_each_close or follows or trade.exit_reason or not trade.amount:
+            return 0
+        steps = [trade.opened + 60 * int(age) for age in strategy.minimal_roi if self._is_roi_per_trade]
+        signal_ns = analysis.next_exit_ns(trade.is_short) if strategy.use_exit_signal else NEVER
+        return min([signal_ns, *(each * 10**9 for each in steps if each > self._book.now.timestamp())])
+
+    def review(self, symbol: str, trade: Trade, analysis: Analysis, candles: int) -> str | None:
+        """To be called when candles have closed. Returns the reason to exit now, if there is one."""
         strategy, row = self._strategy, analysis.row
         rate = analysis.close.item(row)
-        trade.min_rate = min(trade.min_rate, analysis.low.item(row))
-        trade.max_rate = max(trade.max_rate, analysis.high.item(row))
+        before, rows = _best_rate(trade), slice(max(0, row + 1 - candles), row + 1)
+        trade.min_rate = min(trade.min_rate, *analysis.low[rows].tolist())
+        trade.max_rate = max(trade.max_rate, *analysis.high[rows].tolist())
         if strategy.trailing_stop:
             self._trail(symbol, trade)
+        if _best_rate(trade) not in (before, rate):
+            self._custom_stop(symbol, trade, _best_rate(trade), after_fill=False)
         self._custom_stop(symbol, trade, rate, after_fill=False)
         has_entry = analysis.flags["enter_short" if trade.is_short else "enter_long"].item(row)
         ignores_roi = has_entry and strategy.ignore_roi_if_entry_signal
         if self._is_roi_per_trade:
-            self._move_target(symbol, trade, is_ignored=ignores_roi)
+            self._move_target(symbol, trade, rate, analysis, is_ignored=ignores_roi)
         reason = self._signal(trade, analysis, rate, has_entry) if strategy.use_exit_signal else None
-        if reason and self._confirm(trade, rate, reason):
+        if reason and self.confirm(trade, rate, reason):
             return reason
-        if self._is_roi_at_close and not ignores_roi:
-            profit = trade.calc_profit_ratio(rate)
-            by_table = IStrategy.min_roi_reached(strategy, trade, profit, self._book.now)
-            if self._callbacks.call("min_roi_reached", by_table, trade=trade, current_profit=profit):
-                return "roi" if self._confirm(trade, rate, "roi") else None
+        if "min_roi_reached" in self._callbacks.defined and not ignores_roi and self._accepts_roi(trade, rate):
+            return "roi"
         return None
+
+    def _accepts_roi(self, trade: Trade, rate: float) -> bool:
+        profit = trade.calc_profit_ratio(rate) + 1e-8  # a target counts once it is exceeded
+        by_table = IStrategy.min_roi_reached(self._strategy, trade, profit, self._book.now)
+        is_reached = self._callbacks.call("min_roi_reached", by_table, trade=trade, current_profit=profit)
+        return bool(is_reached) and self.confirm(trade, rate, "roi")
 
     def _signal(self, trade: Trade, analysis: Analysis, rate: float, has_entry: bool) -> str | None:
         strategy = self._strategy
@@ -93,7 +123,7 @@ class Exits:
         custom = self._custom_exit and self._callbacks.call(self._custom_exit, None, **_situation(trade, rate))
         return None if not custom else custom if isinstance(custom, str) else "custom_exit"
 
-    def _confirm(self, trade: Trade, rate: float, reason: str) -> bool:
+    def confirm(self, trade: Trade, rate: float, reason: str) -> bool:
         order = {"order_type": "market", "time_in_force": "GTC", "amount": trade.amount, "rate": rate}
         reasons = {"exit_reason": reason, "sell_reason": reason}
         return bool(self._callbacks.call("confirm_trade_exit", True, pair=trade.pair, trade=trade, **order, **reasons))
@@ -101,11 +131,15 @@ class Exits:
     def _trail(self, symbol: str, trade: Trade) -> None:
         """The fixed stop follows too. It covers the distance before the offset, and one too wide for the engine."""
         strategy = self._strategy
-        best = trade.min_rate if trade.is_short else trade.max_rate
+        best = _best_rate(trade)
+        # On candles, the engine has seen the same best price. A second stop there would only take the exit's name.
+        is_covered = self._is_backtest and bool(self._engine_distance(trade))
         if trade.calc_profit_ratio(best) > (strategy.trailing_stop_positive_offset or 0):
-            self._move_stop(symbol, trade, best, strategy.trailing_stop_positive or strategy.stoploss)
+            distance = strategy.trailing_stop_positive or strategy.stoploss
+            self._move_stop(symbol, trade, best, distance, is_covered=is_covered)
         elif not strategy.trailing_only_offset_is_reached:
-            self._move_stop(symbol, trade, best, strategy.stoploss)
+            is_covered = is_covered and not strategy.trailing_stop_positive
+            self._move_stop(symbol, trade, best, strategy.stoploss, is_covered=is_covered)
 
     def _custom_stop(self, symbol: str, trade: Trade, rate: float, *, after_fill: bool) -> None:
         if self._strategy.use_custom_stoploss:
@@ -114,19 +148,56 @@ class Exits:
             if distance and math.isfinite(distance):
                 self._move_stop(symbol, trade, rate, float(distance), may_loosen=after_fill)
 
-    def _move_stop(self, symbol: str, trade: Trade, rate: float, distance: float, *, may_loosen: bool = False) -> None:
+    def _move_stop(
+        self,
+        symbol: str,
+        trade: Trade,
+        rate: float,
+        distance: float,
+        *,
+        may_loosen: bool = False,
+        is_covered: bool = False,
+    ) -> None:
         price = max(0.0, rate * (1 - trade.sign * abs(distance) / trade.leverage))
         if may_loosen or trade.sign * (price - trade.stop_loss) > 0:
             trade.stop_loss = price
-            self._bot.stop_loss(symbol, price)
+            if self.is_isolated and not self._is_backtest:  # the account may have cross margin
+                limit = bankruptcy_rate(trade) / (1 - trade.sign * _MAINTENANCE_MARGIN)
+                price = min(price, limit) if trade.is_short else max(price, limit)
+            if not is_covered:
+                self._bot.stop_loss(symbol, price)
 
-    def _move_target(self, symbol: str, trade: Trade, *, is_ignored: bool) -> None:
+    def _move_target(
+        self, symbol: str, trade: Trade, rate: float, analysis: Analysis | None, *, is_ignored: bool
+    ) -> None:
+        """Callbacks see only closed candles, so their answer before a candle is the one that they would give in it."""
         profit = self._strategy.min_roi_reached_entry((self._book.now.timestamp() - trade.opened) // 60)[1]
-        if is_ignored or profit is None:
-            self._bot.take_profit(symbol, None)
-        else:
-            price = trade.rate_at(min(profit, _MAX_PROFIT))
-            self._bot.take_profit(symbol, max(price, float(self._bot.instrument(symbol).tick_size)))
+        tick = float(self._bot.instrument(symbol).tick_size)
+        price = None if is_ignored or profit is None else max(trade.rate_at(min(profit, _MAX_PROFIT)), tick)
+        if price and self._needs_consent and _may_reach(trade, price - 2 * trade.sign * tick, analysis):
+            with self._callbacks.without_effects(trade):
+                is_passed = trade.sign * (rate - price) > 0
+                price = price if self._accepts_roi(trade, rate if is_passed else price) else None
+        if not self._is_backtest or self._targets.get(symbol, 0) != price:
+            self._targets[symbol] = price
+            self._bot.take_profit(symbol, price)
+
+
+def _may_reach(trade: Trade, price: float, analysis: Analysis | None) -> bool:
+    """False only in a backtest, which saves a call whose result cannot matter."""
+    if analysis is None or analysis.row + 1 == len(analysis.close):
+        return True
+    extreme = (analysis.low if trade.is_short else analysis.high).item(analysis.row + 1)
+    return any(trade.sign * (each - price) >= 0 for each in (extreme, analysis.close.item(analysis.row)))
+
+
+def _best_rate(trade: Trade) -> float:
+    return trade.min_rate if trade.is_short else trade.max_rate
+
+
+def bankruptcy_rate(trade: Trade) -> float:
+    """The price at which the whole stake is lost."""
+    return trade.open_rate * (1 - trade.sign / trade.leverage)
 
 
 def _situation(trade: Trade, rate: float) -> dict[str, object]:

@@ -37,6 +37,7 @@ _SUPPORTED = {
     *(name for name in dir(IStrategy) if name[0] != "_"),
     *("custom_stake_amount", "buy_params", "sell_params", "protection_params", "fee", "trading_mode", "dry_run_wallet"),
     *("available_capital", "tradable_balance_ratio", "amend_last_stake_amount", "last_stake_amount_min_ratio"),
+    "plot_config",
 }
 _DIFFERENT = _by_name(
     {
@@ -44,13 +45,15 @@ _DIFFERENT = _by_name(
         " ask_strategy",
         "no effect, because market orders do not wait": "unfilledtimeout check_entry_timeout check_exit_timeout"
         " check_buy_timeout check_sell_timeout cancel_open_orders_on_exit",
-        "within a candle, the adverse extreme comes first": "trailing_stop",
-        "called at each close, with the closing price": "custom_stoploss custom_exit custom_sell min_roi_reached",
+        "within a candle, the adverse extreme comes first, and the price pulls back": "trailing_stop",
+        "called at each close, with the closing price": "custom_exit custom_sell min_roi_reached",
+        "called at each close, with the closing price and with a new best price": "custom_stoploss",
         "runs once for each candle": "bot_loop_start process_only_new_candles",
-        "cannot cancel a stop; minimal_roi is tested at each close": "confirm_trade_exit",
-        "cross margin; the leverage at the exchange is not changed": "leverage margin_mode liquidation_buffer",
+        "cannot cancel a stop; confirms the target of minimal_roi before each candle": "confirm_trade_exit",
+        "a live bot does not change this setting at the exchange": "leverage margin_mode",
+        "ignored: a trade is liquidated at its liquidation price": "liquidation_buffer",
         "ignored: the cell's gateway decides whether orders are real": "dry_run",
-        "only the pairs are read; the exchange is that of the data or the cell": "exchange",
+        "its name selects the data of a backtest; a live bot trades at the exchange of its cell": "exchange",
         "ignored: use --set maxSignalAgeNs": "ignore_buying_expired_candle_after",
         "ignored: the bot starts at once": "initial_state",
         "only the best bid and ask, and the last price": "dp.ticker dp.orderbook",
@@ -62,7 +65,6 @@ _DIFFERENT = _by_name(
 )
 _NO_EFFECT = _by_name(
     {
-        "not drawn: use backtest --report": "plot_config",
         "ignored: pass params to lockstep.optimize": "HyperOpt",
         "ignored: use Lockstep's notifications, dashboard and API": " ".join(SERVICES),
     }
@@ -97,7 +99,12 @@ _ABSENT = "Lockstep does not provide it"
 
 
 def features(definition: Definition, strategy: IStrategy) -> list[Feature]:
-    found = (*_declared(definition, strategy), *_structured(definition, strategy), *_called(definition, strategy))
+    found = (
+        *_declared(definition, strategy),
+        *_structured(definition, strategy),
+        *_candle_types(definition, strategy),
+        *_called(definition, strategy),
+    )
     first: dict[tuple[str, str], Feature] = {}
     for each in found:
         first.setdefault((each.name, each.status), each)
@@ -110,7 +117,8 @@ def require_support(found: list[Feature], run: Literal["all", "live"]) -> None:
 
 
 def report_differences(found: list[Feature], is_live: bool) -> None:
-    if names := [each.name for each in found if each.status == "different" and each.name != "exchange"]:
+    unaffected = ("exchange",) if is_live else ("exchange", "leverage", "margin_mode")
+    if names := [each.name for each in found if each.status == "different" and each.name not in unaffected]:
         warn(f"these work differently than in Freqtrade: {', '.join(names)}. 'lockstep bot check' explains each")
     if is_live and "dry_run" in names:
         warn(f"dry_run is {_DIFFERENT['dry_run']}")
@@ -181,6 +189,21 @@ def _structured(definition: Definition, strategy: IStrategy) -> Iterator[Feature
         for name in values if space != "roi" else ():
             if name not in SETTINGS and not isinstance(getattr(strategy, name, None), Parameter):
                 yield Feature(file, name, "unsupported", "ignored: the strategy has no such parameter")
+
+
+def _candle_types(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
+    requested = [(method, each.candle_type) for method, each in definition.informatives]
+    requested += [("informative_pairs", each[2]) for each in strategy.informative_pairs() or () if len(each) > 2]
+    config = strategy.config
+    stakes_equity = strategy.stake_amount == "unlimited" and "available_capital" not in config
+    for method, kind in dict.fromkeys(requested):
+        feature = Feature(definition.locate(method), f"candle type {getattr(kind, 'value', kind)}", "unsupported")
+        if kind not in pairs.CANDLE_TYPES:
+            note = "reading it stops the run: use spot or futures candles"
+            yield feature._replace(note=note, stops=None if method == "informative_pairs" else "all")
+        elif kind and kind != config.get("trading_mode", kind) and stakes_equity:
+            note = "the stakes of a live bot would include that market's wallet: set available_capital"
+            yield feature._replace(note=note, stops="live")
 
 
 def _called(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:

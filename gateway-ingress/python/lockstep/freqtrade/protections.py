@@ -22,7 +22,7 @@ def _stoploss_guard(rule: Rule, trades: list[Trade]) -> list[Trade]:
     stopped = [
         each
         for each in trades
-        if each.exit_reason in ("stop_loss", "trailing_stop_loss")
+        if each.exit_reason in ("stop_loss", "trailing_stop_loss", "liquidation")
         and each.close_profit < rule.get("required_profit", 0)
     ]
     return stopped if len(stopped) >= rule.get("trade_limit", 10) else []

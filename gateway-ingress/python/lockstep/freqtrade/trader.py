@@ -5,15 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from lockstep.bot import Bot
+from lockstep.errors import warn
 from lockstep.events import Fill
 from lockstep.freqtrade import protections
 from lockstep.freqtrade.analysis import Analysis
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book, Trade
 from lockstep.freqtrade.callbacks import Callbacks
-from lockstep.freqtrade.exits import Exits
+from lockstep.freqtrade.exits import Exits, bankruptcy_rate
 
-_MAX_LEVERAGE = 20.0
+_MAX_LEVERAGE = 125.0
 _MAX_TAG_BYTES = 64
 _RETRIED_BY_ENGINE = {"NO_GATEWAY", "STALE_BOOK", "STALE_VALUATION", "SHARD_IN_DOUBT", "ORDER_RATE", "MARGIN_UNKNOWN"}
 
@@ -34,38 +35,41 @@ class Trader:
         self._callbacks = callbacks
         self._book = Book.current
         self._symbols = symbols
-        self._whitelist = strategy.dp.current_whitelist()
+        self._whitelist = {pair: rank for rank, pair in enumerate(strategy.dp.current_whitelist())}
+        self._reported: set[str] = set()
         self._analyses = analyses
 
-    def on_candles(self, analyses: dict[str, Analysis]) -> None:
-        """Exits come first, so that their slots are free for the entries."""
+    def on_candles(self, analyses: dict[str, Analysis], candles: int) -> None:
+        """`candles` have closed since the last call. Exits come first, so that their slots are free for the entries."""
         self._callbacks.call("bot_loop_start", None)
         for pair, trade in self._book.open.items():
             if pair in analyses:
                 symbol = self._symbols[pair]
                 # An exit that has failed is requested again.
-                trade.exit_reason = trade.exit_reason or self.exits.review(symbol, trade, analyses[pair])
+                trade.exit_reason = trade.exit_reason or self.exits.review(symbol, trade, analyses[pair], candles)
                 if trade.exit_reason:
+                    self._bot._lockstep.intents.exit_tag(symbol, trade.exit_reason)
                     self._bot.close(symbol, because={trade.exit_reason: 1, **analyses[pair].reasons()})
-        for pair in self._whitelist:
-            analysis = analyses.get(pair)
-            if analysis and analysis.entries[analysis.row] and pair not in self._book.open:
+        for pair in sorted(analyses.keys() - self._book.open.keys(), key=self._whitelist.__getitem__):
+            analysis = analyses[pair]
+            if analysis.entries.item(analysis.row):
                 self._enter(pair, analysis)
 
     def _enter(self, pair: str, analysis: Analysis) -> None:
         symbol, rate, tag = self._symbols[pair], analysis.close.item(analysis.row), analysis.tag("enter_tag")
-        trade = self._new_trade(pair, analysis.entries[analysis.row] < 0, tag, rate)
+        trade = self._new_trade(pair, analysis.entries.item(analysis.row) < 0, tag, rate)
         if refusal := self._size(trade):
             self._bot.log(f"entry skipped: {refusal}", symbol)
             return
         self._add(trade)
+        self._bot._lockstep.intents.leverage(symbol, trade.leverage)
         self._bot.target_position(
             symbol,
             f"{trade.sign * trade.requested_amount:.10f}",
             because={f"enter_{trade.trade_direction}": 1, **analysis.reasons()},
             tag=tag and tag.encode()[:_MAX_TAG_BYTES].decode(errors="ignore"),
         )
-        self.exits.protect(symbol, trade)
+        self.exits.protect(symbol, trade, analysis)
 
     def _new_trade(self, pair: str, is_short: bool, tag: str | None, rate: float) -> Trade:
         fee, now = self._strategy.config["fee"], int(self._book.now.timestamp())
@@ -88,7 +92,7 @@ class Trader:
             leverage = call(
                 "leverage", 1, current_rate=rate, proposed_leverage=1.0, max_leverage=_MAX_LEVERAGE, **entry
             )
-            trade.leverage = min(max(1.0, float(leverage)), _MAX_LEVERAGE)
+            trade.leverage = self._allowed(float(leverage))
         available = strategy.wallets.get_available_stake_amount()
         stake = strategy.stake_amount
         if isinstance(stake, str):
@@ -107,6 +111,22 @@ class Trader:
         trade.requested_amount = stake * trade.leverage / rate
         order = {"order_type": "market", "time_in_force": "GTC", "amount": trade.requested_amount, "rate": rate}
         return None if call("confirm_trade_entry", True, **order, **entry) else "confirm_trade_entry declined it"
+
+    def _allowed(self, requested: float) -> float:
+        leverage = min(max(1.0, requested), _MAX_LEVERAGE)
+        if leverage != requested:
+            self._report(
+                f"limit {leverage}",
+                f"leverage must be from 1 to {_MAX_LEVERAGE:g}, but is {requested:g}: using {leverage:g}",
+            )
+        if leverage > 1 and not self._bot._lockstep.is_backtest:
+            self._report("live", f"trades are sized for leverage {leverage:g}: set at least that at the exchange")
+        return leverage
+
+    def _report(self, kind: str, message: str) -> None:
+        if kind not in self._reported:
+            self._reported.add(kind)
+            warn(message)
 
     def on_fill(self, pair: str, fill: Fill) -> None:
         trade = self._book.open.get(pair)
@@ -143,12 +163,24 @@ class Trader:
                 self._add(trade)
             if amount > trade.amount:
                 trade.amount, trade.open_rate = amount, rate
-                self.exits.protect(symbol, trade)
+                self.exits.protect(symbol, trade, self._analyses.get(pair))
         elif trade and trade.amount:
             rate = float(fill.price if fill else self._bot.price(symbol) or trade.open_rate)
-            self._book.close(trade, rate, _exit_reason(trade, fill))
+            reason = _exit_reason(trade, fill)
+            if reason == "roi" and not trade.exit_reason:
+                self.exits.confirm(trade, rate, reason)  # its earlier consent had no effects
+            elif fill is None and self._was_liquidated(pair):
+                rate, reason = bankruptcy_rate(trade), "liquidation"
+            self._book.close(trade, rate, reason)
+            self._bot._lockstep.intents.exit_tag(symbol, reason)
             for rule in self._strategy.protections:
                 protections.apply(rule, self._book)
+
+    def _was_liquidated(self, pair: str) -> bool:
+        """The only other exit of a backtest without a fill is a delisting, which follows flat candles."""
+        analysis = self._analyses.get(pair)
+        is_possible = self.exits.is_isolated and self._bot._lockstep.is_backtest
+        return bool(is_possible and analysis and analysis.high[analysis.row] > analysis.low[analysis.row])
 
 
 def _exit_reason(trade: Trade, fill: Fill | None) -> str:

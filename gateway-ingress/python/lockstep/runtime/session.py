@@ -85,6 +85,8 @@ class Session:
             protocol.BAR_LENGTH: self._on_bar_length,
             protocol.OLD_RULES: self._on_old_rules,
             protocol.PLAN: self._on_plan,
+            protocol.CLOSE: self._on_close,
+            protocol.CHART: self._on_chart,
         }
 
     def run(self) -> None:
@@ -218,6 +220,15 @@ class Session:
             self._response += self._signals.plan(frame[at])
         return at + 1
 
+    def _on_close(self, frame: list[int], at: int) -> int:
+        if adapter := self._enter(frame[at])._lockstep_adapter:
+            adapter.on_close(frame[at + 1])
+        return at + 2
+
+    def _on_chart(self, frame: list[int], at: int) -> int:
+        self._response += self._signals.chart(frame[at], frame[at + 1]) if self._signals else words(0)
+        return at + 2
+
     def _on_end(self, frame: list[int], at: int) -> int:
         if self._signals:
             with self._watchdog.loading():
@@ -288,7 +299,6 @@ class Session:
                     from lockstep.runtime.signal_runner import SignalRunner  # other bots do not need pandas
 
                     self._signals = SignalRunner(self._spec, self._bot, self.market, self._all_bars, self._watchdog)
-                    self._all_bars.clear()
             self._bot.state.update(self._restored.state)
             self._timers.by_name.update(self._restored.timers)
             self.intents.last_key = self._restored.last_key

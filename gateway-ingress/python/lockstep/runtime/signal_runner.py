@@ -7,7 +7,7 @@ import difflib
 import numpy as np
 from numpy.typing import NDArray
 
-from lockstep.bars import BarBuffer, Columns
+from lockstep.bars import FIELDS, BarBuffer, Columns
 from lockstep.bot import Bot
 from lockstep.bridge.market import Market
 from lockstep.errors import DefinitionError, LookAheadError, warn
@@ -15,6 +15,7 @@ from lockstep.runtime import column_orders, order_plan
 from lockstep.runtime.loading import locate
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
+from lockstep.signals import chart
 from lockstep.signals.columns import SignalColumns
 from lockstep.signals.look_ahead import LookAheadCheck
 
@@ -41,6 +42,20 @@ class SignalRunner:
             watchdog.calls += 1
 
         self.columns = SignalColumns(bot, market, all_bars, spec.extras, on_call)
+        self._adapter = bot._lockstep_adapter
+        if self._adapter and bot._lockstep.is_backtest:
+            self._adapter.on_columns(self.columns)
+
+    def _decisions(self) -> frozenset[str]:
+        return self._adapter.decisions if self._adapter else frozenset({*column_orders.NAMES, *self.columns.read})
+
+    def chart(self, leg: int, period_ns: int) -> bytes:
+        buffer = self.columns.market.buffers[-1][leg]
+        if self._adapter:
+            return chart.encode(self._adapter.lines(buffer.instrument.symbol), buffer, period_ns)
+        values = buffer.signals.values
+        indicators = {name: each for name, each in values.items() if name not in (*FIELDS, *column_orders.NAMES)}
+        return chart.encode(chart.automatic(indicators, values.get("close")), buffer, period_ns)
 
     def trade(self, buffer: BarBuffer) -> None:
         """A source frame's columns do not trade unless the bot defines `signals`."""
@@ -77,7 +92,7 @@ class SignalRunner:
             for time_ns in signals.close_ns[1:][action.sides[1:] > action.sides[:-1]].tolist()
         ]
         try:
-            self._outcome = LookAheadCheck(self.columns, trades)
+            self._outcome = LookAheadCheck(self.columns, self._decisions(), trades)
         except Exception as error:
             self._outcome = error
 
@@ -98,12 +113,18 @@ class SignalRunner:
         """To be called at the end of a backtest."""
         if "signals" not in self._spec.callbacks:
             return
-        check = self._outcome or LookAheadCheck(self.columns, trades)
+        check = self._outcome or LookAheadCheck(self.columns, self._decisions(), trades)
         if isinstance(check, Exception):
             raise check
-        if check.future:
-            message = f"{self._where}: look-ahead: these columns depend on the future:"
-            message += "".join(f"\n  {example}" for example in check.future.values())
+        examples = [example for name, example in check.future.items() if name in self._decisions()]
+        if self._adapter and not examples:
+            examples = self._adapter.find_look_ahead(self.columns, is_likely=bool(check.future))
+        others = [example for name, example in check.future.items() if name not in self._decisions()]
+        lines = "".join(f"\n  {example}" for example in (*examples, *others))
+        if others and not examples:
+            warn(f"{self._where}: these columns use later bars, but changed no decision that was checked:{lines}")
+        if examples:
+            message = f"{self._where}: look-ahead: decisions depend on the future:{lines}"
             if not self._bot.allow_look_ahead:
                 raise LookAheadError(f"{message}\nUse only earlier rows, or set allow_look_ahead = True in the class")
             warn(message)

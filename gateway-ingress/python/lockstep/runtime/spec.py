@@ -21,7 +21,7 @@ from lockstep.version import __version__
 
 MAX_BARS = 100_000
 MAX_TIMEFRAMES = 8
-MAX_SYMBOLS = 200
+MAX_SYMBOLS = 1_000
 
 # In the order of BotSpec.Callback.
 _EVENTS = (
@@ -35,6 +35,7 @@ _EVENTS = (
 )
 _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
 _HAS_COLUMNS = 1 << 32
+_IS_FREQTRADE = 1 << 33
 # Bots for earlier versions may use these names for their own purposes.
 _REUSABLE = ("signals", "candles", "align", "trade_rules", "open_positions", "pause_entries")
 # Attributes of other frameworks, and what replaces them.
@@ -150,7 +151,9 @@ class Spec:
             parts += [text(name), words(each.is_decimal, each.scaled_default, each.scaled_min, each.scaled_max)]
             parts += [words(len(each.choices)), *map(text, each.choices)]
         events = sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))
-        parts.append(words(events | _HAS_COLUMNS * self.has_columns))
+        settings = self.cls._freqtrade_settings
+        parts.append(words(events | _HAS_COLUMNS * self.has_columns | _IS_FREQTRADE * bool(settings)))
+        parts += map(text, settings)
         return b"".join(parts)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from functools import cache
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -16,6 +17,8 @@ from lockstep.isolation import copied
 from lockstep.signals.calculation import Calculation, candles_of, nanoseconds
 from lockstep.signals.extras import with_extras
 
+_MADE_UP_BARS = 300
+
 
 class SignalColumns:
     """A backtest calculates them once, from all bars. A live bot calculates them from the bars that it keeps."""
@@ -24,20 +27,22 @@ class SignalColumns:
         self,
         bot: Bot,
         market: Market,
-        all_bars: Mapping[tuple[int, int], NDArray[np.int64]],
+        all_bars: dict[tuple[int, int], NDArray[np.int64]],
         extras: Mapping[str, pd.DataFrame],
         on_call: Callable[[], None],
     ) -> None:
-        """`all_bars` is keyed by period and leg, and empty for a live bot."""
+        """`all_bars` is keyed by period and leg, and empty for a live bot. It is emptied, to save memory."""
         self.market = market
         self.cls = type(bot)
         self._attributes = copied(vars(bot))
         self._on_call = on_call
         self._all: dict[BarBuffer, pd.DataFrame] = {}
-        for (period, leg), rows in all_bars.items():
+        self.read: set[str] = set()
+        while all_bars:
+            (period, leg), rows = all_bars.popitem()
             buffer = market.buffers[period][leg]
             self._all[buffer] = with_extras(candles_of(buffer, rows[:, 0], buffer.floats(rows)), buffer, extras)
-        for buffer in market.buffers[-1] if all_bars else ():
+        for buffer in market.buffers[-1] if self._all else ():
             if len(self._all[buffer]) >= max(1, market.timeframes[-1].warmup):
                 buffer.signals = self._calculate(buffer, self._all.__getitem__)
 
@@ -60,21 +65,32 @@ class SignalColumns:
         row = int(np.searchsorted(closes, warm_ns))
         return row if row < len(closes) else None
 
-    def recalculate(self, own: BarBuffer, row: int, *, is_window: bool) -> Columns:
-        """Uses a backtest's bars up to a row: all of them, or those that a live bot keeps."""
+    def known(self, buffer: BarBuffer, time_ns: int, *, is_window: bool, factor: float = 0) -> pd.DataFrame:
+        """A backtest's bars up to a time: all of them, or those that a live bot keeps.
 
-        @cache
-        def source(buffer: BarBuffer) -> pd.DataFrame:
-            frame = self._all[buffer]
-            end = int(np.searchsorted(nanoseconds(frame.index), own.signals.close_ns[row] - buffer.length_ns, "right"))
-            return frame.iloc[max(0, end - buffer.keep) if is_window else 0 : end]
+        With a `factor`, a made-up future follows, in which prices and volumes have jumped by it.
+        """
+        frame = self._all[buffer]
+        opens = nanoseconds(frame.index)
+        end = int(opens.searchsorted(time_ns - buffer.length_ns, "right"))
+        start = max(0, end - buffer.keep) if is_window else 0
+        if not factor:
+            return frame.iloc[start:end]
+        frame = frame.iloc[start : int(opens.searchsorted(time_ns + _MADE_UP_BARS * buffer.shortest.length_ns))]
+        factors = np.where(np.arange(len(frame)) < end - start, 1, factor)
+        return frame.assign(**{field: frame[field].to_numpy() * factors for field in FIELDS})
 
-        return self._calculate(own, source)
+    def recalculate(self, own: BarBuffer, row: int, *, is_window: bool, factor: float = 0) -> dict[str, NDArray[Any]]:
+        """Returns the columns up to a row, from the bars that were `known` at its close."""
+        time_ns = int(own.signals.close_ns[row])
+        result = self._calculate(own, cache(lambda each: self.known(each, time_ns, is_window=is_window, factor=factor)))
+        end = result.row(time_ns) + 1
+        return {name: values[:end] for name, values in result.values.items()}
 
     def _calculate(self, own: BarBuffer, source: Callable[[BarBuffer], pd.DataFrame]) -> Columns:
         self._on_call()
         values = Calculation(self.market, own, source).run(self.cls, self._attributes)
-        return Columns(nanoseconds(source(own).index) + own.length_ns, values)
+        return Columns(nanoseconds(source(own).index) + own.length_ns, values, self.read)
 
 
 def _window(buffer: BarBuffer) -> pd.DataFrame:

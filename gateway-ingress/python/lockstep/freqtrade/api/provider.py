@@ -9,9 +9,11 @@ from typing import Any
 import pandas as pd
 
 from lockstep.bot import Bot
+from lockstep.freqtrade import pairs
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.partial import Partial, Unsupported, unsupported
 from lockstep.freqtrade.api.trades import Book, Trade
+from lockstep.signals.columns import SignalColumns
 
 __all__ = ["DataProvider", "Wallets"]
 
@@ -31,6 +33,9 @@ class DataProvider(Partial):
         self._closed_rows = closed_rows
         self.calculating: Bot | None = None
         """The instance whose `signals` is running, which alone has the right candles."""
+        self.columns: SignalColumns | None = None
+        """Has the candles of a backtest, whose bot skips bars."""
+        self.is_muted = False
 
     @property
     def runmode(self) -> RunMode:
@@ -43,26 +48,30 @@ class DataProvider(Partial):
     def available_pairs(self) -> list[tuple[str, str]]:
         return [(pair, timeframe) for pair in self._symbols for timeframe in self._bot.timeframe]
 
-    def _symbol(self, pair: str) -> str:
-        # Older futures strategies omit the settlement currency.
-        symbol = self._symbols.get(pair) or self._symbols.get(f"{pair}:{pair.partition('/')[2]}")
+    def _symbol(self, pair: str, candle_type: str = "") -> str:
+        pair = pairs.of_candles(pair, candle_type, self._config.get("trading_mode"))
+        symbol = self._symbols.get(pair)
         if symbol is None:
             raise Unsupported(f"the bot has no data for {pair}: add it to informative_pairs and to the market data")
         return symbol
 
     def get_pair_dataframe(self, pair: str, timeframe: str | None = None, candle_type: str = "") -> pd.DataFrame:
-        if candle_type not in ("", "spot", "futures"):
+        if candle_type not in pairs.CANDLE_TYPES:
             unsupported(f"candle type {candle_type}")
         if timeframe and timeframe not in self._bot.timeframe:
             raise Unsupported(
                 f"the bot has no {timeframe} candles: an informative time frame must be in informative_pairs,"
                 f" in minutes, hours or days, and at least {self._config['timeframe']}"
             )
+        symbol = self._symbol(pair, candle_type)
         if self.calculating:
-            frame = self.calculating.candles(self._symbol(pair), timeframe)
+            frame = self.calculating.candles(symbol, timeframe)
             frame.attrs = {}  # pandas would copy them in each operation
+        elif self.columns:
+            buffer, now_ns = self.columns.market.buffer(symbol, timeframe), int(Book.current.now.timestamp()) * 10**9
+            frame = self.columns.known(buffer, now_ns, is_window=True)
         else:
-            history = self._bot.history(self._symbol(pair), timeframe=timeframe)
+            history = self._bot.history(symbol, timeframe=timeframe)
             frame = history.to_pandas().set_axis(pd.DatetimeIndex(history.open_time, tz="UTC"))
         return frame.reset_index(names="date")
 
@@ -88,7 +97,7 @@ class DataProvider(Partial):
         }
 
     def send_msg(self, message: str, *, always_send: bool = False) -> None:
-        if self.runmode is not RunMode.BACKTEST:
+        if self.runmode is not RunMode.BACKTEST and not self.is_muted:
             self._bot.log(message)
 
 

@@ -2,15 +2,20 @@
 @import io.lockstep.archivetools.figures.RoundedTable
 @import io.lockstep.archivetools.figures.Tables
 @import io.lockstep.backtest.page.ReportPage
+@import io.lockstep.backtest.report.TradeTables
 @import io.lockstep.backtest.report.WhyNot
+@import io.lockstep.backtest.result.TradeLabels
 @param ReportPage report
 !{var result = report.result();}
 ${PerformanceView.overview(result)}
 ${report.candles()}
+@for(var condition : TradeLabels.Condition.values())
+  ${RoundedTable.of("Results by " + condition.title, TradeTables.by(condition, result))}
+@endfor
 ${PerformanceView.details(result, WhyNot.orders(result))}
 @template.backtest.funnel(result)
 ${PerformanceView.calendar(result)}
-${RoundedTable.of("Trades", Tables.trades(result, result.listedTrades()))}
+${RoundedTable.of("Trades", TradeTables.trades(result, result.listedTrades()))}
 ${RoundedTable.of("Fills", Tables.fills(result, result.listedFills()))}
 ${report.parameters()}
 <h2>Command</h2>

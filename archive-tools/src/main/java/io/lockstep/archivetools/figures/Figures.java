@@ -41,7 +41,10 @@ public final class Figures {
         return new Figure(
                 "profit",
                 Words.money(equity.profitUnits(), result.asset()) + ", " + Words.percent(equity.profitPart())
-                        + " of the capital",
+                        + " of the capital"
+                        + (result.profitRange().isEmpty()
+                                ? ""
+                                : "; " + result.profitRange() + " with the worst and the best exits within candles"),
                 "Net PnL after fees and funding. Open positions are valued at the mid price.");
     }
 

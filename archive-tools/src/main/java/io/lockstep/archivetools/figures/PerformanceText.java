@@ -46,14 +46,14 @@ public final class PerformanceText {
         }
     }
 
-    private static void heading(String first, String last, PrintWriter out) {
+    public static void heading(String first, String last, PrintWriter out) {
         out.println();
         out.println(TABLE_ROW
                 .formatted(first, "profit", "trades", "win rate", "profit factor", last)
                 .stripTrailing());
     }
 
-    private static void tableRow(String name, long profitUnits, TradeStats trades, String last, PrintWriter out) {
+    public static void tableRow(String name, long profitUnits, TradeStats trades, String last, PrintWriter out) {
         out.println(TABLE_ROW
                 .formatted(
                         name,

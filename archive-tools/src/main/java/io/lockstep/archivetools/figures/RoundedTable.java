@@ -18,11 +18,18 @@ public final class RoundedTable {
     private static final Set<String> PNL =
             Set.of("profit", "realised", "unrealised", "closed", "open", "funding", "expectancy");
     private static final Map<String, String> HEADINGS = Map.of(
-            "buyAndHoldPart", "buy and hold",
-            "heldSeconds", "average duration",
-            "closed", "realised",
-            "open", "unrealised",
-            "won", "winners");
+            "buyAndHoldPart",
+            "buy and hold",
+            "heldSeconds",
+            "average duration",
+            "closed",
+            "realised",
+            "open",
+            "unrealised",
+            "won",
+            "winners",
+            "returnPart",
+            "return");
 
     private RoundedTable() {}
 
@@ -63,8 +70,8 @@ public final class RoundedTable {
 
     private static String number(String column, BigDecimal number) {
         return switch (column) {
-            case "winRate", "buyAndHoldPart" -> Words.percent(number.doubleValue());
-            case "profitFactor" -> Words.number(number.doubleValue());
+            case "winRate", "returnPart", "buyAndHoldPart" -> Words.percent(number.doubleValue());
+            case "profitFactor", "leverage" -> Words.number(number.doubleValue());
             case "heldSeconds" -> UnitWords.duration(number.movePointRight(9).longValue());
             case "fee", "fees" ->
                 Words.signed(number.movePointRight(8).longValue()).replace("+", "");

@@ -37,6 +37,11 @@ public interface Performance {
         return List.of();
     }
 
+    /** The profits with the worst and the best exits that the candles allow; empty if they leave nothing open. */
+    default String profitRange() {
+        return "";
+    }
+
     default List<String> otherNotes() {
         return notes().stream().filter(note -> !warnings().contains(note)).toList();
     }

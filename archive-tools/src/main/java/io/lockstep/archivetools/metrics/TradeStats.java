@@ -8,7 +8,7 @@ public final class TradeStats {
     private long lostUnits;
     private double heldNs;
 
-    void add(long profitUnits, long durationNs) {
+    public void add(long profitUnits, long durationNs) {
         count++;
         heldNs += (double) durationNs;
         if (profitUnits > 0) {

@@ -73,7 +73,7 @@ final class BotBars {
         sentRevision[index] = period.revision();
     }
 
-    static void putBar(RecordWriter out, BarPeriod period, BarSeries series, int ago) {
+    private static void putBar(RecordWriter out, BarPeriod period, BarSeries series, int ago) {
         out.put(period.openNs() - ago * period.lengthNs());
         for (int field = 0; field < BarSeries.FIELDS; field++) {
             out.put(series.value(ago, field));

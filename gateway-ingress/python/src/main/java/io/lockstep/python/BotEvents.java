@@ -109,6 +109,11 @@ public final class BotEvents {
         }
     }
 
+    /** Replaces {@link #bars} after {@link BotIntents#skipBars}. */
+    public void close(long nowNs, long closeNs) {
+        begin(Protocol.CLOSE, nowNs).put(closeNs);
+    }
+
     public void quote(long nowNs, PortfolioLeg leg) {
         if (wants(BotSpec.Callback.QUOTE)) {
             final Book book = leg.shard().book();

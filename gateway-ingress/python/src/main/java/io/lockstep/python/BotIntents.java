@@ -35,4 +35,13 @@ public interface BotIntents {
 
     /** The bot's state for {@link BotEvents#restore}, if it was requested and has changed. */
     void checkpoint(byte[] state);
+
+    /** For a backtest: the leverage of the leg's next trade. */
+    default void leverage(int leg, double leverage) {}
+
+    /** For a backtest: why the leg's latest trade ends. */
+    default void exitTag(int leg, String tag) {}
+
+    /** In a backtest, the bot has all bars: from now on it needs only {@link BotEvents#close}, and none before this closing time. */
+    default void skipBars(long untilNs) {}
 }

@@ -2,7 +2,6 @@ package io.lockstep.python;
 
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
-import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 
@@ -10,7 +9,7 @@ import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 public final class BotResponse {
     private static final ExitKind[] EXITS = ExitKind.values();
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
-    private static final int LAST_LEG = StrategyPortfolio.MAX_LEGS - 1;
+    private static final int LAST_LEG = Protocol.MAX_LEGS - 1;
 
     private final RecordReader records;
     private final boolean needsView;
@@ -36,7 +35,7 @@ public final class BotResponse {
     public void deliver(BotIntents to) throws BotException {
         stepsBeforeView--;
         while (records.hasRemaining()) {
-            final int type = records.within("a record's type", Protocol.STEP, Protocol.MANAGE);
+            final int type = records.within("a record's type", Protocol.STEP, Protocol.SKIP_BARS);
             switch (type) {
                 case Protocol.TARGET_LOTS -> to.target(leg(0), Target.Kind.LOTS, records.word());
                 case Protocol.TARGET_WEIGHT -> to.target(leg(0), Target.Kind.WEIGHT, records.word());
@@ -59,6 +58,10 @@ public final class BotResponse {
                             REQUESTS[records.within("a request", 0, REQUESTS.length - 1)],
                             records.word(),
                             records.word());
+                case Protocol.LEVERAGE ->
+                    to.leverage(leg(0), records.within("a leverage in ppm", 1_000_000, 125_000_000) / 1e6);
+                case Protocol.EXIT_TAG -> to.exitTag(leg(0), records.text());
+                case Protocol.SKIP_BARS -> to.skipBars(records.word());
                 default -> {
                     return;
                 }

@@ -36,13 +36,20 @@ public record BotSpec(
         List<Param> params,
         Set<Callback> callbacks,
         int protocol,
-        boolean hasColumns) {
+        boolean hasColumns,
+        Freqtrade freqtrade) {
     private static final long HAS_COLUMNS = 1L << 32;
+    private static final long IS_FREQTRADE = 1L << 33;
     private static final int MAX_NAME_LENGTH = 32;
     private static final int MAX_BARS = 100_000;
     private static final int MAX_CHOICES = 100_000;
     private static final int MAX_PARAMS = 1_000;
     private static final Pattern NEW_WORD = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+
+    /** The settings of a Freqtrade strategy that set up its backtest. One that is not configured is empty. */
+    public record Freqtrade(boolean isPresent, String exchange, String tradingMode, String marginMode) {
+        public static final Freqtrade NONE = new Freqtrade(false, "", "", "");
+    }
 
     /** The ordinal is the bit in the protocol. */
     public enum Callback {
@@ -87,7 +94,7 @@ public record BotSpec(
         final String symbolsLocation = records.text();
         final String capital = protocol == Protocol.FIRST_VERSION ? "" : records.text();
         final String fees = protocol == Protocol.FIRST_VERSION ? "" : records.text();
-        final List<String> symbols = records.texts("the number of symbols", StrategyPortfolio.MAX_LEGS);
+        final List<String> symbols = records.texts("the number of symbols", Protocol.MAX_LEGS);
         final List<Timeframe> timeframes = new ArrayList<>();
         for (int i = records.within("the number of time frames", 0, StrategyPortfolio.MAX_PERIODS); i > 0; i--) {
             timeframes.add(new Timeframe(
@@ -118,7 +125,10 @@ public record BotSpec(
                 params,
                 callbacks,
                 protocol,
-                (bits & HAS_COLUMNS) != 0);
+                (bits & HAS_COLUMNS) != 0,
+                (bits & IS_FREQTRADE) == 0
+                        ? Freqtrade.NONE
+                        : new Freqtrade(true, records.text(), records.text(), records.text()));
     }
 
     /** Whether the package predates signal columns and trade management, and must not receive their records. */

@@ -9,10 +9,16 @@ package io.lockstep.python;
  */
 final class Protocol {
     /** Raised with every change of a record. */
-    static final int VERSION = 2;
+    static final int VERSION = 3;
 
     /** The oldest package that is still served. It knows no request after READ_AHEAD. */
     static final int FIRST_VERSION = 1;
+
+    /** The first that responds to CHART. */
+    static final int CHART_VERSION = 3;
+
+    /** The limit of a backtest. A live cell has a lower one. */
+    static final int MAX_LEGS = 1_000;
 
     static final int HEADER_BYTES = 8;
     static final int MAX_FRAME_BYTES = 64 << 20;
@@ -64,6 +70,10 @@ final class Protocol {
     static final int PLAN = 23;
     /** Like READ_AHEAD, but for each step a frame with its view follows, and each step has its own response. */
     static final int PIPELINE = 24;
+    /** Replaces BAR and BARS_CLOSED after SKIP_BARS: the log's time and the closing time. */
+    static final int CLOSE = 25;
+    /** After END, requests a leg's {@link Indicator}s at an interval. */
+    static final int CHART = 26;
     // Responses. Their fields are the arguments of BotIntents.
     static final int TARGET_LOTS = 1;
     static final int TARGET_WEIGHT = 2;
@@ -76,6 +86,9 @@ final class Protocol {
     static final int WAKE_AT = 9;
     static final int STATE = 10;
     static final int MANAGE = 11;
+    static final int LEVERAGE = 12;
+    static final int EXIT_TAG = 13;
+    static final int SKIP_BARS = 14;
 
     private Protocol() {}
 }

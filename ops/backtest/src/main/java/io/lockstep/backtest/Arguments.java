@@ -95,6 +95,9 @@ final class Arguments {
     @Mixin
     final FillArguments fills = new FillArguments();
 
+    @Mixin
+    final MarginArguments margin = new MarginArguments();
+
     @Option(
             names = "--cell",
             paramLabel = "FILE",

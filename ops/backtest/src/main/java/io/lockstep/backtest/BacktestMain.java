@@ -3,6 +3,7 @@ package io.lockstep.backtest;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
+import io.lockstep.backtest.cell.AccountTerms;
 import io.lockstep.backtest.cell.BacktestWorkers;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.page.ReportFolder;
@@ -14,6 +15,7 @@ import io.lockstep.backtest.report.Summary;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;
+import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.SearchPart;
 import io.lockstep.backtest.search.TrialService;
@@ -130,9 +132,11 @@ public final class BacktestMain implements Callable<Integer> {
         }
         final Backtest.Span span = Setup.span(arguments);
         arguments.lastDay.print(span.fromNs(), span.toNs(), ChronoUnit.NANOS);
-        final PastMarket market =
+        final AccountTerms terms = arguments.margin.terms(arguments.bot.freqtrade());
+        final PastMarket data =
                 arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
-        final Plan plan = Setup.plan(arguments, grid.fixed(), market, this::warn);
+        final Plan plan = Setup.plan(arguments, grid.fixed(), data, this::warn).with(terms);
+        final PastMarket market = data.forBars(() -> TrialCell.barLengthsNs(data.instruments(), plan));
         if (arguments.worker == null) {
             return run(market, plan, searchOptions, span);
         }

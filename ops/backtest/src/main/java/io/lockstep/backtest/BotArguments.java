@@ -48,6 +48,11 @@ final class BotArguments {
         return loaded;
     }
 
+    BotSpec.Freqtrade freqtrade() throws BotException {
+        final BotBacktest bot = backtest();
+        return bot == null ? BotSpec.Freqtrade.NONE : bot.spec().freqtrade();
+    }
+
     /** Takes the symbols, capital and fees from the bot, unless options give them. */
     PastMarket open(Arguments options, MarketOpener opener) throws IOException {
         if (file != null && (options.strategy != null || options.legs != null)) {
@@ -74,6 +79,9 @@ final class BotArguments {
             }
             reportUnknownSymbol(spec, options, opener);
             throw e;
+        }
+        if (spec.freqtrade().isPresent()) {
+            return market; // the bot reports the pairs that it skips
         }
         final List<FeedInstrument> selected;
         try {

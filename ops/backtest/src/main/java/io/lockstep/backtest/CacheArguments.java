@@ -43,7 +43,13 @@ final class CacheArguments {
                 throw new IllegalArgumentException(
                         "--venue and --cache select from the history cache: remove them, or --source");
             }
-            return Sources.open(arguments.sources, arguments.symbols, span.dataFromNs(), span.toNs(), reading);
+            return Sources.open(
+                    arguments.sources,
+                    arguments.symbols,
+                    span.dataFromNs(),
+                    span.toNs(),
+                    reading,
+                    arguments.bot.freqtrade().exchange());
         }
         if (arguments.symbols.isEmpty()) {
             throw new IllegalArgumentException("no market data is selected: use --symbol for the history cache (see"

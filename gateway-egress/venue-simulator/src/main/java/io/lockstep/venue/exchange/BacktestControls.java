@@ -5,10 +5,12 @@ import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.Position;
+import io.lockstep.venue.exchange.book.LiquidationFee;
 import io.lockstep.venue.exchange.book.OrderRecorder;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.Liquidation;
 import io.lockstep.venue.exchange.margin.MarginControl;
 import io.lockstep.venue.exchange.margin.MarginEstimate;
 import io.lockstep.venue.exchange.order.OrderSide;
@@ -52,6 +54,14 @@ public final class BacktestControls {
     /** Values a contract at a price where the data has no mark price. Funding and price bands are unaffected. */
     public void revalue(Listing listing, long priceTicks) {
         funding.revalue(listing, priceTicks);
+    }
+
+    public void charge(LiquidationFee fee) {
+        recorder.charge(fee);
+    }
+
+    public Liquidation liquidation() {
+        return margins.liquidation();
     }
 
     /** Liquidates the holders of a contract whose margin balance is below the maintenance margin. */

@@ -8,6 +8,7 @@ import io.lockstep.backtest.data.Playback;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Crowd;
 import io.lockstep.backtest.run.Plan;
+import io.lockstep.codecs.log.Side;
 import io.lockstep.python.BacktestBars;
 import io.lockstep.python.BotSpec;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
@@ -50,7 +51,8 @@ final class BarCollector {
 
     /** Runs only the engine's code for bars, in a third of the time. Returns false if quotes or trades would also shape them. */
     private static boolean playCandles(PastMarket market, Plan plan, Backtest.Span span) throws IOException {
-        try (Playback playback = market.play(new Crowd())) {
+        final TickDetector ticks = new TickDetector();
+        try (Playback playback = market.play(ticks)) {
             if (!playback.next()) {
                 return false;
             }
@@ -61,16 +63,20 @@ final class BarCollector {
             long closeNs = 0;
             do {
                 final CandleStep step = playback.candles();
-                if (step == null) {
+                playback.tell();
+                if (ticks.isFound) {
                     return false;
+                } else if (step == null) {
+                    continue;
                 }
                 closeBars(portfolio, playback.timeNs(), span);
+                cell.addToBars(step);
                 for (int i = 0; !step.isOpening() && i < step.candles().size(); i++) {
                     final TickCandle candle = step.candles().get(i);
                     closeNs = candle.closeNs();
                     if (candle.volumeLots() > 0) {
                         traded.set(candle.instrumentId());
-                        cell.addToBars(candle);
+
                     } else if (!traded.get(candle.instrumentId())) {
                         return false;
                     }
@@ -84,6 +90,26 @@ final class BarCollector {
     private static void closeBars(StrategyPortfolio portfolio, long nowNs, Backtest.Span span) {
         for (long dueNs = portfolio.nextDueNs(false); dueNs <= nowNs; dueNs = portfolio.nextDueNs(false)) {
             portfolio.advance(dueNs, dueNs >= span.dataFromNs());
+        }
+    }
+
+    /** Finds the events that shape bars. Mark prices and funding do not. */
+    private static final class TickDetector extends Crowd {
+        private boolean isFound;
+
+        @Override
+        public void bestQuote(long timeNs, int id, long sequence, long bid, long bidLots, long ask, long askLots) {
+            isFound = true;
+        }
+
+        @Override
+        public void trade(long timeNs, int id, Side aggressor, long tradeId, long ticks, long lots) {
+            isFound = true;
+        }
+
+        @Override
+        public void depthEnd() {
+            isFound = true;
         }
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.backtest.bot;
 
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.page.PriceHistory;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.ExternalStrategy;
@@ -9,10 +10,12 @@ import io.lockstep.backtest.run.Plan;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
+import io.lockstep.python.Indicator;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,12 +79,26 @@ public final class BotBacktest implements ExternalStrategy {
                 result = play(market, plan, span, new Decider.Direct(bot), trades, progress);
             }
             final List<String> warnings = bot.endBacktest();
+            final Map<Integer, List<Indicator>> indicators =
+                    plan.samples() == null ? Map.of() : indicators(bot, plan, result, market);
             bot.finish();
             return result.with(
-                    result.parameters().stream().map(this::withChoice).toList(), warnings);
+                    result.parameters().stream().map(this::withChoice).toList(), warnings, indicators);
         } catch (BotFailure e) {
             throw e.reason();
         }
+    }
+
+    private static Map<Integer, List<Indicator>> indicators(BotProcess bot, Plan plan, Result result, PastMarket market)
+            throws BotException {
+        final long periodNs = PriceHistory.intervalNs(
+                result.toNs() - result.fromNs(), market.instruments().size());
+        final List<Integer> shardIds = plan.cell().strategies().getFirst().shardIds();
+        final Map<Integer, List<Indicator>> byShard = new HashMap<>();
+        for (int leg = 0; leg < shardIds.size(); leg++) {
+            byShard.put(shardIds.get(leg), Indicator.request(bot, leg, periodNs));
+        }
+        return byShard;
     }
 
     private Result.Setting withChoice(Result.Setting setting) {

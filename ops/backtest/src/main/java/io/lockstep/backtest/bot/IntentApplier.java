@@ -12,6 +12,9 @@ import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.hosting.Relation;
 import io.lockstep.statemachine.hosting.SignalTrace;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.agrona.collections.Long2LongHashMap;
 
 /** Applies a bot's intents within the engine's callback, with the same calls as a Java strategy makes. */
@@ -20,6 +23,9 @@ final class IntentApplier implements BotIntents {
     private final StrategyPortfolio portfolio;
     private final Long2LongHashMap orderIds = new Long2LongHashMap(SyntheticOrder.NONE);
     private final Long2LongHashMap keys = new Long2LongHashMap(0);
+    private final Map<Integer, Double> leverages = new HashMap<>();
+    private final Map<Integer, String> exitTags = new HashMap<>();
+    private long skipsUntilNs;
     private long wakeNs = Long.MAX_VALUE;
 
     IntentApplier(StrategyContext context, StrategyPortfolio portfolio) {
@@ -108,4 +114,32 @@ final class IntentApplier implements BotIntents {
     /** A backtest requests checkpoints only to find state that a live bot could not save. */
     @Override
     public void checkpoint(byte[] state) {}
+
+    @Override
+    public void leverage(int leg, double leverage) {
+        leverages.put(shardId(leg), leverage);
+    }
+
+    double leverageOf(int shardId) {
+        return leverages.getOrDefault(shardId, 0.0);
+    }
+
+    @Override
+    public void exitTag(int leg, String tag) {
+        exitTags.put(shardId(leg), tag);
+    }
+
+    String takeExitTag(int shardId) {
+        return Objects.requireNonNullElse(exitTags.remove(shardId), "");
+    }
+
+    @Override
+    public void skipBars(long untilNs) {
+        skipsUntilNs = untilNs;
+    }
+
+    /** 0 while the bot receives every bar. */
+    long skipsUntilNs() {
+        return skipsUntilNs;
+    }
 }

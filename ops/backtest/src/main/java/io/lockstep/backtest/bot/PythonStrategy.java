@@ -1,6 +1,7 @@
 package io.lockstep.backtest.bot;
 
 import io.lockstep.backtest.cell.BarsOnly;
+import io.lockstep.backtest.cell.TradeDetails;
 import io.lockstep.python.BacktestBars;
 import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotException;
@@ -10,6 +11,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.BarPeriod;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
@@ -22,7 +24,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a bot as a portfolio strategy of a backtest. Virtual time stands still while the bot decides. */
-final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly {
+final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, TradeDetails {
     private static final long MAX_CAPITAL_UNITS = 1_000_000_000_000_000_000L;
     private static final int CHECKPOINT_EVERY = 1_024;
 
@@ -38,6 +40,7 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly {
     private boolean continuesLive;
     private boolean resumes;
     private long requests;
+    private int positions;
 
     PythonStrategy(StrategyContext context, BotSpec spec, Decider decider) {
         this.context = context;
@@ -203,6 +206,10 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly {
         if (!start() || (continuesLive && !BotStrategy.areBarsCurrent(portfolio, context.nowNs()))) {
             return;
         }
+        if (intents.skipsUntilNs() != 0) {
+            closeIfDue(closedPeriods);
+            return;
+        }
         if (plan == null) {
             enter(BotSpec.Callback.BAR);
             events.bars(context.nowNs()); // also without a callback, because others read the history
@@ -214,6 +221,35 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly {
         } catch (BotException e) {
             throw new BotFailure(e);
         }
+    }
+
+    /** A position that has ended without a callback, as by a liquidation, also wakes the bot. */
+    private void closeIfDue(int closedPeriods) {
+        final int shortest = portfolio.periods().length - 1;
+        final BarPeriod period = portfolio.periods()[shortest];
+        if ((closedPeriods & (1 << shortest)) == 0 || context.nowNs() - period.openNs() >= period.lengthNs()) {
+            return;
+        }
+        final int before = positions;
+        positions = 0;
+        for (final PortfolioLeg leg : portfolio.legs()) {
+            positions += leg.side() == 0 ? 0 : 1;
+        }
+        if (period.openNs() >= intents.skipsUntilNs() || positions != before) {
+            addView();
+            events.close(context.nowNs(), period.openNs());
+            decide();
+        }
+    }
+
+    @Override
+    public double leverage(int shardId) {
+        return intents.leverageOf(shardId);
+    }
+
+    @Override
+    public String takeExitTag(int shardId) {
+        return intents.takeExitTag(shardId);
     }
 
     @Override

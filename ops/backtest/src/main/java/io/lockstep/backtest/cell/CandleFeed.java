@@ -7,7 +7,6 @@ import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -22,7 +21,7 @@ final class CandleFeed {
     private final DeferredOrders deferred;
     private final CandleInputs engine;
     private final QuietCandles quiet;
-    private final TightTrailingStops tightStops;
+
     private final Slots<PricePath> paths = new Slots<>();
     private final Slots<SimulatedInstrument> instruments;
     private boolean hasBars;
@@ -42,7 +41,7 @@ final class CandleFeed {
         this.deferred = deferred;
         this.instruments = instruments;
         engine = log.engine().candles();
-        tightStops = new TightTrailingStops(instruments.end());
+
         quiet = new QuietCandles(log.state(), engine, instruments);
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
@@ -58,8 +57,8 @@ final class CandleFeed {
         quiet.start();
     }
 
-    Optional<String> warning() {
-        return tightStops.warning();
+    ExitRange exitRange(int instrumentId) {
+        return paths.get(instrumentId).exitRange();
     }
 
     long ambiguousCandles() {
@@ -76,6 +75,7 @@ final class CandleFeed {
             final TickCandle candle = candles.get(i);
             final SimulatedInstrument instrument = instrument(candle);
             instrument.candleLengthNs(candle.movesPrice() ? candle.closeNs() - candle.openNs() : 0);
+            instrument.margin().onMarkCandle(candle.marks());
             isSafe &= instrument.margin().isSafe(candle.low(), candle.high());
         }
         if (!isSafe || log.state().orders().openCount() > 0) {
@@ -88,9 +88,7 @@ final class CandleFeed {
             final TickCandle candle = candles.get(i);
             final SimulatedInstrument instrument = instrument(candle);
             if (candle.movesPrice()) {
-                if (!step.isOpening()) {
-                    tightStops.addCandle(candle);
-                }
+
                 quoteClose(instrument, candle);
             }
             if (hasBars && candle.volumeLots() > 0) {
@@ -109,7 +107,7 @@ final class CandleFeed {
                 candles,
                 (path, _) -> venue.matchExistingOrdersOnly(path.instrument().venueBook()));
         each(candles, PricePath::open);
-        tightStops.addStops(log.state().orders());
+
         each(candles, PricePath::toFirstExtreme);
         each(candles, PricePath::toSecondExtreme);
         each(candles, PricePath::toClose);
@@ -139,7 +137,7 @@ final class CandleFeed {
     private void quoteClose(SimulatedInstrument instrument, TickCandle candle) {
         final long askTicks = candle.close() + instrument.priceStepTicks();
         venue.quote(instrument.venueBook(), candle.sequence(), candle.close(), askTicks, candle.quoteLots());
-        instrument.margin().onPrice(candle.close());
+        instrument.margin().onClose(candle.closeNs(), candle.close());
         engine.setPrice(
                 instrument.engineBook(),
                 instrument.toEngine(candle.close()),

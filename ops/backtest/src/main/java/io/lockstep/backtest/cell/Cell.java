@@ -8,7 +8,6 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A cell in virtual time: whoever drives it says how late it is, then what the market does. In between happens what is due:
@@ -41,9 +40,19 @@ public interface Cell {
     /** Closes a shard's position at its last price, if its size allows that, and ends the instrument's market data. */
     default void delist(Shard shard) {}
 
-    /** A warning if the candles are too long for the orders. */
-    default Optional<String> candleWarning() {
-        return Optional.empty();
+    /** What the candles of an instrument have left open so far. */
+    default ExitRange exitRange(int instrumentId) {
+        return ExitRange.NONE;
+    }
+
+    /** The leverage that was chosen for the shard's trade; 1 if none was. */
+    default double leverage(Shard shard) {
+        return 1;
+    }
+
+    /** False for a shard that only supplies prices. */
+    default boolean hasCapital(Shard shard) {
+        return true;
     }
 
     /** The number of candles that reached both the stop and the target of a position, and were resolved as a stop. */

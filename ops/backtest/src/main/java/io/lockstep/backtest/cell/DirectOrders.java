@@ -32,6 +32,7 @@ final class DirectOrders {
     private final Latency latency;
     private final Slots<SimulatedInstrument> instruments;
     private final MarginMonitor margins;
+    private final Leverages leverages;
     private final boolean isEnabled;
 
     DirectOrders(
@@ -40,7 +41,9 @@ final class DirectOrders {
             Fees fees,
             Latency latency,
             Slots<SimulatedInstrument> instruments,
-            MarginMonitor margins) {
+            MarginMonitor margins,
+            Leverages leverages) {
+        this.leverages = leverages;
         this.log = log;
         this.latency = latency;
         this.instruments = instruments;
@@ -53,6 +56,7 @@ final class DirectOrders {
     void send(PlaceRequest request, PaperGateway gateway) {
         final boolean isImmediate = request.type() == OrderType.MARKET || request.timeInForce() == TimeInForce.IOC;
         final Shard shard = log.state().shards().get(request.id().shardId());
+        leverages.apply(gateway.session().account(), shard);
         if (isEnabled
                 && isImmediate
                 && !request.postOnly()
@@ -79,7 +83,7 @@ final class DirectOrders {
             return;
         }
         if (!executed.trades().isEmpty()) {
-            margins.onBooking();
+            instrument.margin().onFill(log.nowNs());
             gateway.session().onDirectFill();
         }
         gateway.session().deliver((PaperGateway.DirectEvent) () -> report(request, executed, instrument));

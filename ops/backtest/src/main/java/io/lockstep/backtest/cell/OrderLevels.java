@@ -4,6 +4,8 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +104,74 @@ final class OrderLevels {
                 && reachesTarget(candle);
     }
 
+    /** The first level within a candle's range, in one direction, at which an order reduces the position; 0 if there is none. */
+    long nearestExit(TickCandle candle, int direction) {
+        long nearest = 0;
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            if (reduces(order)
+                    && direction(order) == direction
+                    && isReached(order, candle)
+                    && (nearest == 0 || direction * (level(order) - nearest) < 0)) {
+                nearest = level(order);
+            }
+        }
+        return nearest;
+    }
+
+    /** Of the stop entries within a candle's range, the level of the one that loses most by the close; 0 if there is none. */
+    long worstStopEntry(TickCandle candle) {
+        long worst = 0;
+        long maxLoss = Long.MIN_VALUE;
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            final long loss = direction(order) * (level(order) - candle.close());
+            if (order.isArmed() && isStop(order) && !reduces(order) && isReached(order, candle) && loss > maxLoss) {
+                worst = level(order);
+                maxLoss = loss;
+            }
+        }
+        return worst;
+    }
+
+    /** Whether a limit order can add to the position, and a take-profit trigger would then close the addition too. */
+    boolean mayAverageDown(TickCandle candle) {
+        return reaches(candle, order -> !isStop(order) && !reduces(order))
+                && !reaches(candle, OrderLevels::isStopLoss)
+                && hasTakeProfit();
+    }
+
+    private boolean hasTakeProfit() {
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            if (order.isArmed() && !isStop(order) && reduces(order)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The trailing stops that follow the price in one direction. */
+    List<TrailingStop> trailingStops(int direction) {
+        final List<TrailingStop> stops = new ArrayList<>();
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            if (order.isArmed()
+                    && order.terms().type() == OrderType.TRAILING_STOP
+                    && direction(order) == -direction
+                    && order.extremeTicks() > 0) {
+                stops.add(new TrailingStop(
+                        direction,
+                        bestTicks(order),
+                        (double) order.terms().trailingPpm() / Money.PPM,
+                        !order.awaitsActivation()));
+            }
+        }
+        return stops;
+    }
+
+    /** Before its activation, a trailing stop's extreme is one tick short of the activation price. */
+    private long bestTicks(SyntheticOrder stop) {
+        final int direction = -stop.side().sign();
+        return instrument.toVenue(stop.extremeTicks() + (stop.awaitsActivation() ? direction : 0), direction);
+    }
+
     boolean reachesTarget(TickCandle candle) {
         return reaches(candle, order -> !isStop(order) && reduces(order));
     }
@@ -117,6 +187,10 @@ final class OrderLevels {
 
     /** False only if the order certainly stays as it is, whichever path the price takes. */
     boolean mayExecute(SyntheticOrder order, TickCandle candle) {
+        if (order.isArmed() && order.awaitsActivation()) {
+            final int direction = -order.side().sign();
+            return direction * (candle.extreme(direction) - bestTicks(order)) >= 0;
+        }
         final long level = level(order);
         if (level == 0 || !(order.isArmed() || order.state().isOnBook()) || isReached(order, level, candle)) {
             return true;

@@ -29,8 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +41,25 @@ public final class PaperCell implements Cell {
      * @param cell shards, limits and strategies
      * @param latency of the way of an order to the matching, and of its answer back
      * @param startUnits what each account begins with, by asset, in 10^-8 of it
+     * @param longerCandles series that only fill bars, each of one instrument and length
      */
     public record Settings(
             List<FeedInstrument> instruments,
             CellConfig cell,
             Fees fees,
             Latency latency,
-            Map<String, Long> startUnits) {}
+            Map<String, Long> startUnits,
+            AccountTerms terms,
+            List<List<TickCandle>> longerCandles) {
+        public Settings(
+                List<FeedInstrument> instruments,
+                CellConfig cell,
+                Fees fees,
+                Latency latency,
+                Map<String, Long> startUnits) {
+            this(instruments, cell, fees, latency, startUnits, AccountTerms.DEFAULT, List.of());
+        }
+    }
 
     /** Sets up an account at the venue before its gateway starts. */
     @FunctionalInterface
@@ -73,6 +83,9 @@ public final class PaperCell implements Cell {
     private final Slots<SimulatedInstrument> instruments = new Slots<>();
     private final BacktestControls venueDesk;
     private final MarginMonitor margins;
+    private final AccountTerms terms;
+    private final Leverages leverages;
+    private final LongerBars longerBars;
     private final DeferredOrders deferred;
     private final CandleFeed candles;
     private final ClosePublisher closes;
@@ -103,20 +116,24 @@ public final class PaperCell implements Cell {
         venue.listings().all().forEach(listing -> define(listing, settings));
         deferred = new DeferredOrders(log.state(), instruments, venueDesk);
         candles = new CandleFeed(log, venueDesk, settings.latency, instruments, deferred, () -> runUntil(log.nowNs()));
+        terms = settings.terms;
+        leverages = new Leverages(terms, log.state(), instruments);
+        longerBars = new LongerBars(settings.longerCandles, log.state(), instruments);
         closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);
         try {
-            // A backtest has no outages, so it runs without backstops.
-            final CellConfig cell = settings.cell;
-            new CellApply(desk, new CellConfig(cell.instruments(), cell.shards(), cell.strategies()), ANSWERED_NS)
-                    .apply();
+            CellSetup.apply(settings.cell, desk, log.state(), ANSWERED_NS);
         } catch (IOException e) {
             throw makers.explain(e);
         }
         commands = new Commands(desk, ANSWERED_NS);
-        final DirectOrders direct = new DirectOrders(log, venue, settings.fees, settings.latency, instruments, margins);
-        accounts(settings).forEach((id, market) -> {
+        final DirectOrders direct =
+                new DirectOrders(log, venue, settings.fees, settings.latency, instruments, margins, leverages);
+        CellSetup.accounts(settings).forEach((id, market) -> {
             gateways.add(new PaperGateway(id, market, log, venue, deferred, direct, margins));
+            if (!terms.hasCapital(market)) {
+                CellSetup.withdraw(gateways.getLast().session().account(), market, settings.startUnits);
+            }
             if (opening != null) {
                 opening.prepare(id, gateways.getLast().session().account(), venue.listings());
             }
@@ -131,26 +148,9 @@ public final class PaperCell implements Cell {
         closes.start();
     }
 
-    /**
-     * Lists the fee and slippage that a spot purchase pays from its cash, so that the engine reserves it. Not for {@code spot-perp}, whose
-     * signal
-     * reads the listed fee and must equal the live one.
-     */
-    private static FeedInstrument withFee(Listing listing, Settings settings) {
-        final FeedInstrument rules = listing.rules();
-        if (listing.market() != Market.SPOT
-                || settings.fees.isSpotBuyFeeInBase()
-                || settings.cell.strategies().stream()
-                        .anyMatch(each -> each.kind().equals("spot-perp"))) {
-            return rules;
-        }
-        return rules.withTerms(
-                rules.terms().withTakerFee(Math.max(0, settings.fees.spotTakerPpm()) + settings.fees.slippagePpm()));
-    }
-
     private void define(Listing listing, Settings settings) {
 
-        feed.define(withFee(listing, settings));
+        feed.define(CellSetup.withFee(listing, settings));
         final Book book = log.state().books().find(listing.instrumentId());
         if (book != null) {
             instruments.put(
@@ -160,7 +160,7 @@ public final class PaperCell implements Cell {
 
     private void onExecution(Execution execution) {
         if (execution.trade() != null) {
-            margins.onBooking();
+            instruments.get(execution.order().listing().instrumentId()).margin().onFill(log.nowNs());
         } else if (execution.kind() == Execution.Kind.NEW && execution.order().isForced()) {
             // A large position is closed by several orders at once, one for each margin bracket.
             final Long previousNs = liquidatedNs.put(execution.order().listing(), execution.timeNs());
@@ -169,25 +169,6 @@ public final class PaperCell implements Cell {
         for (int i = 0; i < gateways.size(); i++) {
             gateways.get(i).session().onExecution(execution);
         }
-    }
-
-    private static Map<Integer, Market> accounts(Settings settings) throws IOException {
-        final Map<Integer, Market> accounts = new TreeMap<>();
-        for (final CellConfig.Shard shard : settings.cell.shards()) {
-            for (final FeedInstrument instrument : settings.instruments) {
-                final Market market = Market.of(instrument.venue());
-                if (instrument.instrumentId() != shard.instrumentId()) {
-                    continue;
-                }
-                if (market == null || accounts.getOrDefault(shard.accountId(), market) != market) {
-                    throw new IOException("account " + shard.accountId() + " cannot trade " + instrument.symbol()
-                            + " of " + instrument.venue()
-                            + ": an account is at one venue, and that is Binance's spot or USD-M here");
-                }
-                accounts.put(shard.accountId(), market);
-            }
-        }
-        return accounts;
     }
 
     @Override
@@ -217,11 +198,17 @@ public final class PaperCell implements Cell {
             feed.feedState(step.candles().get(i).instrumentId(), FeedState.SYNCED);
         }
         candles.trade(step);
+        longerBars.fill(step);
     }
 
-    /** Adds a candle to the strategies' open bars, without moving the clock, prices or orders. */
-    public void addToBars(TickCandle candle) throws IOException {
-        candles.addToBars(candle);
+    /** Adds candles to the strategies' open bars, without moving the clock, prices or orders. */
+    public void addToBars(CandleStep step) throws IOException {
+        for (final TickCandle candle : step.candles()) {
+            if (candle.volumeLots() > 0) {
+                candles.addToBars(candle);
+            }
+        }
+        longerBars.fill(step);
     }
 
     @Override
@@ -255,8 +242,18 @@ public final class PaperCell implements Cell {
     }
 
     @Override
-    public Optional<String> candleWarning() {
-        return candles.warning();
+    public ExitRange exitRange(int instrumentId) {
+        return candles.exitRange(instrumentId);
+    }
+
+    @Override
+    public double leverage(Shard shard) {
+        return Math.max(1, leverages.of(shard));
+    }
+
+    @Override
+    public boolean hasCapital(Shard shard) {
+        return terms.hasCapital(shard.instrument().kind().isSpot() ? Market.SPOT : Market.USDM);
     }
 
     @Override

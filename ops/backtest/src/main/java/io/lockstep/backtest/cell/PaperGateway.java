@@ -19,6 +19,7 @@ import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.UsdmSettings;
 import io.lockstep.venue.exchange.listing.Market;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,9 +48,9 @@ final class PaperGateway {
     private static final int GATEWAY = 1;
     private static final int FIRST_SOURCE = 10;
     private static final int WINDOW = 1 << 20;
-    private static final int MAX_LEVERAGE = 20;
+
     private static final GateLimits LIMITS =
-            new GateLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE, MAX_LEVERAGE);
+            new GateLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE, UsdmSettings.LEVERAGE_MAX);
 
     private final int accountId;
     private final VirtualLog log;

@@ -174,7 +174,10 @@ final class PaperSession implements VenueSession {
                 order.listing().quantity(order.filledLots()));
     }
 
-    private static VenueTrade trade(VenueShard shard, PaperOrder order, PaperTrade trade) {
+    private VenueTrade trade(VenueShard shard, PaperOrder order, PaperTrade trade) {
+        // The engine halts a shard after a liquidation, but the loss of one isolated margin must not end a test.
+        final FillOrigin forced =
+                account().settings().isIsolated(order.listing()) ? FillOrigin.SETTLEMENT : FillOrigin.LIQUIDATION;
         return new VenueTrade(
                 order.clientOrderId(),
                 order.orderId(),
@@ -186,7 +189,7 @@ final class PaperSession implements VenueSession {
                 trade.feeUnits() == 0 ? "" : trade.feeAsset(),
                 trade.isMaker(),
                 trade.timeNs(),
-                order.isForced() ? FillOrigin.LIQUIDATION : FillOrigin.ORDER);
+                order.isForced() ? forced : FillOrigin.ORDER);
     }
 
     // What the gateway asks

@@ -1,14 +1,17 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.venue.exchange.BacktestControls;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the price of one instrument through a candle: to the open, to the extreme that hurts the position, to the other extreme,
  * and to the close. It stops at each price where an order executes or an account is liquidated, and lets the engine and the venue
- * react. The order of the extremes depends on orders and positions, never on the close.
+ * react. On the way, it pulls back to trailing stops.
  */
 final class PricePath {
     /** Within a candle the quantity is not limited, so that a stop always closes the whole position. */
@@ -26,6 +29,10 @@ final class PricePath {
     private long priceTicks;
     private int firstDirection;
     private boolean isAmbiguous;
+    private final List<Shard> shards = new ArrayList<>();
+    private int knownShards;
+    private @Nullable PossibleExits possibleExits;
+    private ExitRange exitRange = ExitRange.NONE;
 
     /** @param settle delivers all pending requests and reports */
     PricePath(SimulatedInstrument instrument, VirtualLog log, BacktestControls venue, Runnable settle) {
@@ -45,25 +52,34 @@ final class PricePath {
     void open(TickCandle candle) {
         final long previous = instrument.toVenue(instrument.engineBook().bidTicks(), -1);
         isAmbiguous = false;
+        possibleExits = null;
         moveTo(candle, candle.open(), candle.open() > previous ? 1 : -1);
     }
 
     /**
      * With a position, the adverse extreme comes first, so a stop wins against a target. Without one, the extreme that is adverse
-     * to the entry orders comes last, so a new position is exposed to it.
+     * to the entry orders comes last, so a new position is exposed to it. A stop entry fills before both extremes, because another fill could
+     * cancel it. An addition by a limit order comes after the favourable extreme, which it must not profit from.
      */
     void toFirstExtreme(TickCandle candle) {
-        final long positionLots = positionLots();
-        final boolean isHighFirst = positionLots == 0 ? levels.netLots(candle) > 0 : positionLots < 0;
-        firstDirection = isHighFirst ? 1 : -1;
-        walkTo(candle, extreme(candle, firstDirection));
+        final long entryTicks = levels.worstStopEntry(candle);
+        if (entryTicks != 0 && !levels.reachesTarget(candle)) {
+            walkTo(candle, entryTicks);
+        }
+        final int side = Long.signum(positionLots());
+        if (side == 0) {
+            firstDirection = levels.netLots(candle) > 0 ? 1 : -1;
+        } else {
+            firstDirection = levels.mayAverageDown(candle) && !reachesLiquidation(candle, -side) ? side : -side;
+        }
+        walkTo(candle, candle.extreme(firstDirection));
     }
 
     /** A stop loss that was placed after the first extreme may have been hit by it, so the price then returns there. */
     void toSecondExtreme(TickCandle candle) {
-        walkTo(candle, extreme(candle, -firstDirection));
+        walkTo(candle, candle.extreme(-firstDirection));
         if (levels.reachesFixedStop(candle, firstDirection)) {
-            walkTo(candle, extreme(candle, firstDirection));
+            walkTo(candle, candle.extreme(firstDirection));
         }
     }
 
@@ -81,23 +97,54 @@ final class PricePath {
         return isAmbiguous;
     }
 
-    private static long extreme(TickCandle candle, int direction) {
-        return direction > 0 ? candle.high() : candle.low();
+    ExitRange exitRange() {
+        return exitRange;
+    }
+
+    private boolean reachesLiquidation(TickCandle candle, int direction) {
+        final long ticks = instrument.margin().isSafe(candle.low(), candle.high())
+                ? 0
+                : instrument.margin().liquidationTicks(direction);
+        return ticks > 0 && direction * (candle.extreme(direction) - ticks) >= 0;
     }
 
     private long positionLots() {
-        final Slots<Shard> shards = log.state().shards();
-        long lots = 0;
-        for (int id = 0; id < shards.end(); id++) {
-            final Shard shard = shards.find(id);
+        for (; knownShards < log.state().shards().end(); knownShards++) {
+            final Shard shard = log.state().shards().find(knownShards);
             if (shard != null && shard.book() == instrument.engineBook()) {
-                lots += shard.position().lots();
+                shards.add(shard);
             }
+        }
+        long lots = 0;
+        for (int i = 0; i < shards.size(); i++) {
+            lots += shards.get(i).position().lots();
         }
         return lots;
     }
 
+    /** Like any other stop, a trailing stop wins against a target if the candle leaves room for both. */
     private void walkTo(TickCandle candle, long toTicks) {
+        final int direction = Long.signum(toTicks - priceTicks);
+        final List<TrailingStop> stops = levels.trailingStops(direction);
+        stops.sort(Comparator.comparingLong(stop -> direction * stop.peakTicks(candle)));
+        for (final TrailingStop stop : stops) {
+            final long targetTicks = levels.nearestExit(candle, direction);
+            final boolean meetsTarget = targetTicks != 0
+                    && direction * (targetTicks - stop.bestTicks()) > 0
+                    && direction * (targetTicks - stop.peakTicks(candle)) <= 0;
+            final long peakTicks = meetsTarget ? targetTicks - direction : stop.peakTicks(candle);
+            final long triggerTicks = stop.triggerTicks(peakTicks);
+            if (direction * (toTicks - peakTicks) > 0
+                    && triggerTicks >= candle.low()
+                    && triggerTicks <= candle.high()) {
+                walkStraightTo(candle, peakTicks);
+                walkStraightTo(candle, triggerTicks);
+            }
+        }
+        walkStraightTo(candle, toTicks);
+    }
+
+    private void walkStraightTo(TickCandle candle, long toTicks) {
         final int direction = Long.signum(toTicks - priceTicks);
         while (priceTicks != toTicks) {
             long next = levels.next(priceTicks, toTicks);
@@ -109,7 +156,22 @@ final class PricePath {
                 isAmbiguous |= levels.reachesTarget(candle);
             }
             isAmbiguous |= levels.isAmbiguous(candle, next);
-            moveTo(candle, next, direction);
+            step(candle, next, direction);
+        }
+    }
+
+    /** Moves the price, and measures how uncertain an exit at it is. */
+    private void step(TickCandle candle, long ticks, int direction) {
+        final long lots = positionLots();
+        if (lots != 0 && possibleExits == null) {
+            possibleExits = PossibleExits.of(candle, Long.signum(lots), levels);
+        }
+        moveTo(candle, ticks, direction);
+        if (possibleExits != null && positionLots() != lots) {
+            exitRange = positionLots() == 0
+                    ? exitRange.plus(possibleExits.around(ticks, lots, candle, instrument))
+                    : exitRange;
+            possibleExits = null;
         }
     }
 

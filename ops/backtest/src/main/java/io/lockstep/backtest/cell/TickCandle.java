@@ -1,5 +1,7 @@
 package io.lockstep.backtest.cell;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A candle in the ticks and lots of its feed instrument.
  *
@@ -8,6 +10,7 @@ package io.lockstep.backtest.cell;
  * @param volumeLots 0 if nothing was traded
  * @param quoteLots the quantity that orders can take at the close
  * @param movesPrice false if quotes or depth cover the same period: the candle then only builds bars
+ * @param marks the mark candle that contains it, if the data has one
  */
 public record TickCandle(
         int instrumentId,
@@ -20,4 +23,10 @@ public record TickCandle(
         long close,
         long volumeLots,
         long quoteLots,
-        boolean movesPrice) {}
+        boolean movesPrice,
+        @Nullable MarkCandle marks) {
+    /** The high for direction 1, the low for -1. */
+    long extreme(int direction) {
+        return direction > 0 ? high : low;
+    }
+}

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
 import java.io.IOException;
@@ -21,6 +22,22 @@ public interface PastMarket {
 
     /** How long the market's news may be ago before prices count as too old: longer than the usual pause between two. */
     long pauseNs();
+
+    /** Supplies the time frames of the strategies, the shortest first. */
+    @FunctionalInterface
+    interface BarLengths {
+        List<Long> getNs() throws IOException;
+    }
+
+    /** Stops playing the candles from which the shortest bars cannot be built, if there are others. */
+    default PastMarket forBars(BarLengths bars) throws IOException {
+        return this;
+    }
+
+    /** The series that are not played, but fill longer bars before an instrument's other data begins. */
+    default List<List<TickCandle>> longerCandles() {
+        return List.of();
+    }
 
     /** The cell that it was told to; null where it is of no cell's log. */
     default @Nullable LoggedCell cell() {

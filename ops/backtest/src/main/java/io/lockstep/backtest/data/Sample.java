@@ -22,6 +22,8 @@ final class Sample implements MarketListener {
     private long quantityStep;
     private long lastNs;
     private long pauseNs;
+    private long firstNs = Long.MAX_VALUE;
+    private long shortestNs = Long.MAX_VALUE;
     private boolean hasQuotes;
     private boolean hasDepth;
     private boolean hasCandles;
@@ -48,6 +50,11 @@ final class Sample implements MarketListener {
 
     private void add(MarketEvent event) {
         event.tell(this);
+        if (event.kind() != MarketEvent.Kind.FUNDING && event.kind() != MarketEvent.Kind.MARK) {
+            final long beginNs = event.kind() == MarketEvent.Kind.CANDLE ? event.openTimeNs() : event.timeNs();
+            firstNs = Math.min(firstNs, beginNs);
+            shortestNs = Math.min(shortestNs, event.timeNs() - beginNs);
+        }
         switch (event.kind()) {
             case CANDLE -> pauseNs = Math.max(pauseNs, event.timeNs() - event.openTimeNs());
             case FUNDING, MARK -> {} // no news of prices
@@ -90,6 +97,16 @@ final class Sample implements MarketListener {
     /** The longest time without news of prices, but for candles that are missing. */
     long pauseNs() {
         return pauseNs;
+    }
+
+    /** When the prices of one file begin. */
+    long firstNs() {
+        return firstNs;
+    }
+
+    /** Whether one file has only candles, and bars of this length cannot be built from them. */
+    boolean isUnfitFor(long barNs) {
+        return hasCandles && (shortestNs > barNs || (shortestNs == pauseNs && barNs % shortestNs != 0));
     }
 
     boolean hasQuotes() {

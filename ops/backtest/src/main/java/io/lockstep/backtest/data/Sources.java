@@ -21,10 +21,11 @@ public final class Sources {
      * @param fromNs of a cell's log nothing is read from long before
      * @param toNs a cell's log tells what the cell was like then
      * @param options for reading tables
+     * @param exchange whose files to use if a folder has several; may be empty
      * @throws IOException if data is missing or cannot be read
      */
     public static PastMarket open(
-            List<String> sources, List<String> symbols, long fromNs, long toNs, TextOptions options)
+            List<String> sources, List<String> symbols, long fromNs, long toNs, TextOptions options, String exchange)
             throws IOException {
         if (sources.size() == 1
                 && !sources.getFirst().isBlank()
@@ -37,7 +38,14 @@ public final class Sources {
         final List<Path> others =
                 files.stream().filter(file -> !recordings.contains(file)).toList();
         if (recordings.stream().allMatch(RecordingName::isExchangeInfo)) {
-            return TableMarket.of(others, symbols, options).during(fromNs, toNs);
+            final DataFolders folders = new DataFolders(exchange, symbols);
+            final List<Path> marks = MarketFiles.markPaths(sources);
+            final List<Path> traded =
+                    others.stream().filter(file -> !marks.contains(file)).toList();
+            final List<Path> selected = folders.select(traded.isEmpty() ? others : traded);
+            return TableMarket.of(selected, folders.marksOf(selected, marks), symbols, options)
+                    .during(fromNs, toNs)
+                    .warning(folders.warnings(selected));
         }
         refuseOptions(options, "WebSocket recordings");
         return RecordedMarket.of(recordings, others.size(), symbols);
@@ -48,6 +56,13 @@ public final class Sources {
             throw new IOException("reading options such as --columns, --market and --zone apply to tables, not to "
                     + source + ": remove them");
         }
+    }
+
+    /** Without a configured exchange. */
+    public static PastMarket open(
+            List<String> sources, List<String> symbols, long fromNs, long toNs, TextOptions options)
+            throws IOException {
+        return open(sources, symbols, fromNs, toNs, options, "");
     }
 
     /** Without reading options. */
@@ -63,11 +78,15 @@ public final class Sources {
 
     /** Whether a symbol of a market is one of those that are wanted. */
     public static boolean isWanted(String symbol, boolean isSpot, List<String> wanted) {
+        final String known = normalised(symbol);
+        final String qualified = known + (isSpot ? ".SPOT" : ".USDM");
         return wanted.isEmpty()
-                || wanted.stream().anyMatch(each -> {
-                    final String name = each.toUpperCase(Locale.ROOT).replaceAll("[-/_]", "");
-                    final String known = symbol.toUpperCase(Locale.ROOT).replaceAll("[-/_]", "");
-                    return name.equals(known) || name.equals(known + (isSpot ? ".SPOT" : ".USDM"));
-                });
+                || wanted.stream()
+                        .map(Sources::normalised)
+                        .anyMatch(name -> name.equals(known) || name.equals(qualified));
+    }
+
+    private static String normalised(String symbol) {
+        return symbol.toUpperCase(Locale.ROOT).replace("-", "").replace("/", "").replace("_", "");
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.backtest.data;
 
 import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.marketfiles.events.Candle;
+import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class TableCandles {
 
     private final TableInstrument instrument;
     private final boolean hasVolumes;
+    private final MarkCandles marks;
     private final CandleCoverage coverage = new CandleCoverage();
     private @Nullable TickCandle current;
     private boolean isAfterGap;
@@ -30,7 +32,8 @@ final class TableCandles {
     private long lastTicks;
     private long quotedNs;
 
-    TableCandles(TableInstrument instrument, boolean hasVolumes) {
+    TableCandles(TableInstrument instrument, boolean hasVolumes, MarkCandles marks) {
+        this.marks = marks;
         this.instrument = instrument;
         this.hasVolumes = hasVolumes;
     }
@@ -52,7 +55,7 @@ final class TableCandles {
      *
      * @return whether it starts a new {@link #current} candle
      */
-    boolean add(Candle candle) {
+    boolean add(Candle candle) throws IOException {
         final long lengthNs = candle.closeTimeNs() - candle.openTimeNs();
         final CandleCoverage.Range shown = coverage.sincePrevious(lengthNs);
         final TickCandle previous = current;
@@ -78,7 +81,11 @@ final class TableCandles {
         return isNew;
     }
 
-    private TickCandle whole(Candle candle) {
+    void close() throws IOException {
+        marks.close();
+    }
+
+    TickCandle whole(Candle candle) throws IOException {
         final long open = instrument.nearest(candle.open());
         final long close = instrument.nearest(candle.close());
         final long high = Math.max(instrument.nearest(candle.high()), Math.max(open, close));
@@ -102,11 +109,12 @@ final class TableCandles {
                 close,
                 volumeLots,
                 quoteLots,
-                quotedNs < candle.openTimeNs() || quotedNs == 0);
+                quotedNs < candle.openTimeNs() || quotedNs == 0,
+                marks.covering(candle));
     }
 
     /** The extremes and the close that the finer data missed, as a last short candle; null if it missed nothing. */
-    private @Nullable TickCandle remainder(Candle candle, CandleCoverage.Range shown) {
+    private @Nullable TickCandle remainder(Candle candle, CandleCoverage.Range shown) throws IOException {
         final TickCandle all = whole(candle);
         final boolean missedHigh = all.high() > shown.high();
         final boolean missedLow = all.low() < shown.low();
@@ -125,7 +133,8 @@ final class TableCandles {
                 all.close(),
                 1,
                 all.quoteLots(),
-                true);
+                true,
+                all.marks());
     }
 
     private static TickCandle widen(TickCandle fine, TickCandle remainder) {
@@ -140,7 +149,8 @@ final class TableCandles {
                 fine.close(),
                 fine.volumeLots(),
                 fine.quoteLots(),
-                fine.movesPrice());
+                fine.movesPrice(),
+                fine.marks());
     }
 
     TickCandle current() {
@@ -167,6 +177,7 @@ final class TableCandles {
                 open,
                 0,
                 instrument.maxLots(),
-                true);
+                true,
+                null);
     }
 }

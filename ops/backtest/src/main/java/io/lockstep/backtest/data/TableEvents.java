@@ -3,6 +3,7 @@ package io.lockstep.backtest.data;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.marketfiles.events.MarketListener;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,14 @@ final class TableEvents implements MarketListener {
         final TableInstrument of = instruments.get(instrument);
         if (of != null) {
             of.funding(timeNs, ratePpb);
+        }
+    }
+
+    void close() throws IOException {
+        for (final TableInstrument each : instruments) {
+            if (each != null) {
+                each.candles().close();
+            }
         }
     }
 }

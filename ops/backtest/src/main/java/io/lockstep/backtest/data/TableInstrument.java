@@ -4,7 +4,9 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** An instrument on its way from a table to a cell: says in ticks and lots what the table says, and guesses what it has not. */
@@ -38,13 +40,14 @@ final class TableInstrument {
     private long lotsBefore;
 
     /** @param sample says what must be guessed: without quotes they follow from the book, or from trades */
-    TableInstrument(SourceInstrument source, FeedInstrument instrument, Sample sample, MarketData to) {
+    TableInstrument(
+            SourceInstrument source, FeedInstrument instrument, Sample sample, List<MarketFile> marks, MarketData to) {
         this.instrument = instrument;
         this.to = to;
         number = instrument.instrumentId();
         hasQuotes = sample.hasQuotes();
         hasDepth = sample.hasDepth();
-        candles = new TableCandles(this, sample.hasVolumes());
+        candles = new TableCandles(this, sample.hasVolumes(), new MarkCandles(marks, instrument));
         priceFactor = power(source.priceExponent() - instrument.priceExponent());
         priceDivisor = power(instrument.priceExponent() - source.priceExponent());
         quantityFactor = power(source.quantityExponent() - instrument.quantityExponent());

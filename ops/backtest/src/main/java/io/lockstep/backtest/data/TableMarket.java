@@ -1,5 +1,8 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.backtest.cell.TickCandle;
+import io.lockstep.backtest.run.Crowd;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedFilters;
@@ -10,6 +13,7 @@ import io.lockstep.gatewayingress.feed.file.RecordingRules;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.Market;
+import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import io.lockstep.marketfiles.text.TextOptions;
@@ -20,16 +24,23 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Market data in tables: trades, quotes, books or candles. What they do not tell is assumed, and a note says so. */
 final class TableMarket implements PastMarket {
     private static final long LEAST_PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final List<MarketFile> files;
+    private final List<SourceInstrument> all;
+    private final List<MarketFile> marks;
+    private final List<SampledFile> files = new ArrayList<>();
+    private final List<List<TickCandle>> longerCandles = new ArrayList<>();
+    private final List<String> selectionWarnings = new ArrayList<>();
 
     /** For each of the files' instruments, in their order. */
     private final List<Function<MarketData, @Nullable TableInstrument>> makers = new ArrayList<>();
@@ -41,23 +52,26 @@ final class TableMarket implements PastMarket {
     private long toNs = Long.MAX_VALUE;
     private volatile List<String> warnings = List.of();
 
-    private TableMarket(List<MarketFile> files) {
-        this.files = files;
+    private TableMarket(List<SourceInstrument> all, List<MarketFile> marks) {
+        this.all = all;
+        this.marks = marks;
     }
 
     /**
      * @param symbols what of it is wanted; all where there is none
      * @throws IOException that says which file cannot be read or understood, and why
      */
-    static TableMarket of(List<Path> paths, List<String> symbols, TextOptions options) throws IOException {
+    static TableMarket of(List<Path> paths, List<Path> markPaths, List<String> symbols, TextOptions options)
+            throws IOException {
         final List<MarketFile> found = find(paths, options);
         final List<MarketFile> files =
                 isUnnamed(found, symbols) ? find(paths, named(symbols.getFirst(), options)) : found;
-        final TableMarket market = new TableMarket(files);
         final List<SourceInstrument> all = instrumentsOf(files);
+        final TableMarket market = new TableMarket(all, find(markPaths, options.withInterval(null)));
         final Map<Integer, Sample> samples = new HashMap<>();
         for (final MarketFile file : files) {
-            Sample.of(file, all).forEach((place, sample) -> samples.merge(place, sample, Sample::and));
+            market.files.add(new SampledFile(file, Sample.of(file, all)));
+            market.files.getLast().samples().forEach((place, sample) -> samples.merge(place, sample, Sample::and));
         }
         for (int place = 0; place < all.size(); place++) {
             market.add(all.get(place), samples.get(place), paths, symbols);
@@ -73,6 +87,73 @@ final class TableMarket implements PastMarket {
         fromNs = newFromNs;
         toNs = newToNs;
         return this;
+    }
+
+    TableMarket warning(List<String> more) {
+        selectionWarnings.addAll(more);
+        return this;
+    }
+
+    @Override
+    public PastMarket forBars(BarLengths bars) throws IOException {
+        final long kinds = files.stream()
+                .flatMap(file -> file.samples().values().stream())
+                .filter(sample -> sample.price() > 0)
+                .map(sample -> sample.hasCandles() ? sample.pauseNs() : 0)
+                .distinct()
+                .count();
+        final List<Long> lengthsNs = kinds > 1 ? bars.getNs() : List.of();
+        final List<SampledFile> unfit = files.stream()
+                .filter(file -> !lengthsNs.isEmpty() && file.isUnfitFor(lengthsNs.getFirst()))
+                .toList();
+        if (!unfit.isEmpty() && files.stream().anyMatch(file -> file.hasPrices() && !unfit.contains(file))) {
+            files.removeAll(unfit);
+            for (int place = 0; place < all.size(); place++) {
+                readLonger(place, unfit, lengthsNs);
+            }
+        }
+        return this;
+    }
+
+    private void readLonger(int place, List<SampledFile> unfit, List<Long> lengthsNs) throws IOException {
+        final TableInstrument instrument = makers.get(place).apply(new Crowd());
+        if (instrument == null) {
+            return;
+        }
+        final long playedFromNs = files.stream()
+                .map(file -> file.samples().get(place))
+                .filter(Objects::nonNull)
+                .mapToLong(Sample::firstNs)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        if (playedFromNs == Long.MAX_VALUE) {
+            selectionWarnings.add(
+                    "not traded, because no candles fit bars of " + UnitWords.duration(lengthsNs.getFirst()) + ": "
+                            + all.get(place).symbol());
+        }
+        final Map<Long, List<TickCandle>> byLength = new TreeMap<>();
+        try (EventSource source = SampledFile.merge(
+                unfit.stream().filter(file -> file.samples().containsKey(place)).toList(), all)) {
+            while (source.next() && source.timeNs() - lengthsNs.getLast() < playedFromNs) {
+                final MarketEvent candle = source.event();
+                final long lengthNs = candle.timeNs() - candle.openTimeNs();
+                if (candle.kind() == MarketEvent.Kind.CANDLE
+                        && candle.instrument() == place
+                        && candle.openTimeNs() < playedFromNs
+                        && lengthsNs.contains(lengthNs)) {
+                    byLength.computeIfAbsent(lengthNs, _ -> new ArrayList<>())
+                            .add(instrument.candles().whole(candle));
+                }
+            }
+        } finally {
+            instrument.candles().close();
+        }
+        longerCandles.addAll(byLength.values());
+    }
+
+    @Override
+    public List<List<TickCandle>> longerCandles() {
+        return longerCandles;
     }
 
     private static List<MarketFile> find(List<Path> paths, TextOptions options) throws IOException {
@@ -141,7 +222,11 @@ final class TableMarket implements PastMarket {
                 ? TableRules.of(number, source, sample, venue)
                 : listed.instrument().withFilters(FeedFilters.NONE);
         instruments.add(instrument);
-        makers.add(to -> new TableInstrument(source, instrument, sample, to));
+        final List<MarketFile> ownMarks = marks.stream()
+                .filter(file ->
+                        !isSpot && file.instruments().getFirst().symbol().equals(source.symbol()))
+                .toList();
+        makers.add(to -> new TableInstrument(source, instrument, sample, ownMarks, to));
         pauseNs = Math.max(pauseNs, sample.pauseNs());
         note(source, sample, listed);
     }
@@ -175,7 +260,7 @@ final class TableMarket implements PastMarket {
 
     @Override
     public List<String> warnings() {
-        return warnings;
+        return Stream.concat(selectionWarnings.stream(), warnings.stream()).toList();
     }
 
     @Override
@@ -187,7 +272,7 @@ final class TableMarket implements PastMarket {
     public Playback play(MarketData to) {
         final List<@Nullable TableInstrument> playing = new ArrayList<>();
         makers.forEach(maker -> playing.add(maker.apply(to)));
-        final EventSource source = new TradableEvents(MarketFiles.merge(files));
+        final EventSource source = SampledFile.merge(files, all);
         final List<@Nullable InstrumentHistory> histories = new ArrayList<>();
         for (int i = 0; i < playing.size(); i++) {
             histories.add(

@@ -121,6 +121,8 @@ final class TablePlayback implements Playback {
 
     @Override
     public void close() throws IOException {
-        source.close();
+        try (source) {
+            events.close();
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.archivetools.page.Templates;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.python.Indicator;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -60,6 +61,7 @@ public record CandleChart(String json) implements HtmlView {
             for (final Performance.Traded market : markets) {
                 json.writeStartObject();
                 candles(json, market.instrument(), prices.of(market.instrument().instrumentId()));
+                indicators(json, result.indicators().getOrDefault(market.shardId(), List.of()));
                 json.writeArrayFieldStart("trades");
                 for (final Trade trade : result.listedTrades()) {
                     if (trade.shardId() == market.shardId()) {
@@ -82,6 +84,28 @@ public record CandleChart(String json) implements HtmlView {
         for (final PriceHistory.Candle each : candles.all()) {
             final long[] row = {seconds(each.openNs()), each.open(), each.high(), each.low(), each.close()};
             json.writeArray(row, 0, row.length);
+        }
+        json.writeEndArray();
+    }
+
+    private static void indicators(JsonGenerator json, List<Indicator> indicators) throws IOException {
+        json.writeArrayFieldStart("indicators");
+        for (final Indicator each : indicators) {
+            json.writeStartObject();
+            json.writeStringField("name", each.name());
+            json.writeStringField("pane", each.pane());
+            json.writeNumberField("first", seconds(each.firstNs()));
+            json.writeNumberField("period", seconds(each.periodNs()));
+            json.writeArrayFieldStart("values");
+            for (final float value : each.values()) {
+                if (Float.isFinite(value)) {
+                    json.writeNumber(value);
+                } else {
+                    json.writeNull();
+                }
+            }
+            json.writeEndArray();
+            json.writeEndObject();
         }
         json.writeEndArray();
     }

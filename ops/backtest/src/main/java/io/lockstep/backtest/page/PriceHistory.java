@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * The candles for the report's chart, from a second pass over the data. Tick data and short candles are aggregated, so that the
  * size of the page does not depend on the length of the data.
  */
-final class PriceHistory implements MarketData {
+public final class PriceHistory implements MarketData {
     private static final int MAX_CANDLES = 100_000;
     private static final int MAX_PER_INSTRUMENT = 20_000;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -68,11 +68,13 @@ final class PriceHistory implements MarketData {
 
     private PriceHistory(List<FeedInstrument> all, long fromNs, long toNs) {
         this.fromNs = fromNs;
-        intervalNs = interval(toNs - fromNs, Math.clamp(MAX_CANDLES / all.size(), 1, MAX_PER_INSTRUMENT));
+        intervalNs = intervalNs(toNs - fromNs, all.size());
         all.forEach(each -> instruments.add(new Candles(each, intervalNs)));
     }
 
-    private static long interval(long lengthNs, int maxCandles) {
+    /** The shortest candles that the chart of a period shows. */
+    public static long intervalNs(long lengthNs, int instruments) {
+        final int maxCandles = Math.clamp(MAX_CANDLES / instruments, 1, MAX_PER_INSTRUMENT);
         for (final long seconds : INTERVAL_SECONDS) {
             if (lengthNs / (seconds * SECOND_NS) <= maxCandles) {
                 return seconds * SECOND_NS;

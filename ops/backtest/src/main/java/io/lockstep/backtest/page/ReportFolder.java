@@ -6,7 +6,9 @@ import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
+import io.lockstep.backtest.report.TradeTables;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.TradeLabels;
 import io.lockstep.backtest.search.Search;
 import io.lockstep.codecs.Csv;
 import java.io.IOException;
@@ -31,7 +33,7 @@ public final class ReportFolder {
     public static Path write(Path folder, Result result, PastMarket market, String command) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("result.json"), ResultJson.of(result, command) + "\n");
-        longTable(folder.resolve("trades.csv"), result.trades().all(), part -> Tables.trades(result, part));
+        longTable(folder.resolve("trades.csv"), result.trades().all(), part -> TradeTables.trades(result, part));
         longTable(folder.resolve("fills.csv"), result.dealing().fillList(), part -> Tables.fills(result, part));
         Files.write(
                 folder.resolve("instruments.csv"),
@@ -41,6 +43,11 @@ public final class ReportFolder {
                 folder.resolve("days.csv"),
                 Tables.periods("day", result.days().days()).csv().toList());
 
+        for (final TradeLabels.Condition each : TradeLabels.Condition.values()) {
+            Files.write(
+                    folder.resolve(each.title.replace(' ', '-') + "s.csv"),
+                    TradeTables.by(each, result).csv().toList());
+        }
         final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
         return Files.writeString(folder.resolve("report.html"), ReportPage.of(result, prices, command));
     }

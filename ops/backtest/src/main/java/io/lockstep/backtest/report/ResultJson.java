@@ -5,6 +5,7 @@ import io.lockstep.archivetools.figures.PerformanceJson;
 import io.lockstep.archivetools.figures.Tables;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.TradeLabels;
 import java.io.IOException;
 import java.time.Instant;
 
@@ -27,6 +28,11 @@ public final class ResultJson {
                                     : null);
             json.generator().writeNumberField("ambiguousCandles", result.ambiguousCandles());
             json.generator().writeNumberField("liquidations", result.liquidations());
+            json.field("profitWorst", Tables.money(result.range().worstUnits()));
+            json.field("profitBest", Tables.money(result.range().bestUnits()));
+            for (final TradeLabels.Condition each : TradeLabels.Condition.values()) {
+                json.table(each.column + "s", TradeTables.by(each, result));
+            }
             funnel(result.funnel(), json.generator());
             json.texts("whyNot", WhyNot.of(result));
             json.table(
@@ -36,7 +42,7 @@ public final class ResultJson {
                             result.parameters(),
                             each -> Tables.row(each.strategy(), each.name(), each.value())));
             json.texts("log", WhyNot.log(result));
-            json.table("tradeList", Tables.trades(result, result.listedTrades()));
+            json.table("tradeList", TradeTables.trades(result, result.listedTrades()));
             json.table("fillList", Tables.fills(result, result.listedFills()));
         });
     }

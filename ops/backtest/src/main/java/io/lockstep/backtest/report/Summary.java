@@ -2,12 +2,15 @@ package io.lockstep.backtest.report;
 
 import io.lockstep.archivetools.figures.Figures;
 import io.lockstep.archivetools.figures.PerformanceText;
+import io.lockstep.archivetools.figures.Words;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.TradeLabels;
 import java.io.PrintWriter;
 
 /** Prints a backtest's result for a terminal. */
 public final class Summary {
     private static final int LOG_LINES = 10;
+    private static final int MAX_GROUPS = 20;
 
     private Summary() {}
 
@@ -17,9 +20,32 @@ public final class Summary {
         PerformanceText.row(orders.name(), orders.text(), out);
         WhyNot.of(result).forEach(line -> PerformanceText.row("", line, out));
         PerformanceText.tables(result, out);
+        for (final TradeLabels.Condition condition : TradeLabels.Condition.values()) {
+            printGroups(result, condition, out);
+        }
         printLog(result, out);
         PerformanceText.notes(result, out);
         out.flush();
+    }
+
+    private static void printGroups(Result result, TradeLabels.Condition condition, PrintWriter out) {
+        final var groups = result.labels().by(condition);
+        if (groups.size() < 2) {
+            return;
+        }
+        PerformanceText.heading(condition.title, "mean return", out);
+        for (final var each : groups.subList(0, Math.min(MAX_GROUPS, groups.size()))) {
+            final TradeLabels.Group group = each.getValue();
+            PerformanceText.tableRow(
+                    each.getKey().isEmpty() ? "(none)" : each.getKey(),
+                    group.trades().profitUnits(),
+                    group.trades(),
+                    Words.percent(group.meanReturn()),
+                    out);
+        }
+        if (groups.size() > MAX_GROUPS) {
+            out.println("and " + (groups.size() - MAX_GROUPS) + " better ones; --report lists all");
+        }
     }
 
     private static void printLog(Result result, PrintWriter out) {

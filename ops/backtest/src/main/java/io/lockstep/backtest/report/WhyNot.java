@@ -75,7 +75,7 @@ public final class WhyNot {
         final Funnel funnel = result.funnel();
         final List<String> lines = new ArrayList<>();
         for (final Funnel.Activity strategy : funnel.strategies().values()) {
-            if (strategy.wanted() == 0) {
+            if (strategy.wanted() == 0 && !strategy.reasons().isEmpty()) {
                 final Instrument instrument = result.instrument(strategy.shardId());
                 final String prefix = funnel.strategies().size() > 1 ? Words.name(instrument) + ": " : "";
                 strategy.reasons().forEach((name, reason) -> lines.add(prefix + reason(name, reason, instrument)));

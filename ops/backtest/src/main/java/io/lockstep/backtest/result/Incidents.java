@@ -24,6 +24,14 @@ final class Incidents {
 
     void onMissedTarget(long timeNs, String symbol, String reason) {
         missedNs = missedNs == 0 ? timeNs : missedNs;
+        count(timeNs, symbol, reason);
+    }
+
+    void onIsolatedLiquidation(long timeNs, String symbol) {
+        count(timeNs, symbol, "a position was liquidated and lost its isolated margin");
+    }
+
+    private void count(long timeNs, String symbol, String reason) {
         firstMisses.computeIfAbsent(reason, _ -> symbol + " at " + Words.millisecond(timeNs));
         missCounts.merge(reason, 1L, Long::sum);
     }

@@ -33,6 +33,7 @@ public final class Measurements {
     private final Exposure exposure = new Exposure();
     private final Days days = new Days();
     private final Recorder recorder;
+    private final TradeLabels labels;
     private @Nullable SampleListener samples;
     private long startNs;
     private boolean hasBenchmark;
@@ -52,6 +53,7 @@ public final class Measurements {
         shardIds = strategies.stream()
                 .map(context -> context.host().shards())
                 .flatMap(shards -> IntStream.range(0, shards.end()).mapToObj(shards::get))
+                .filter(cell::hasCapital)
                 .map(Shard::shardId)
                 .distinct()
                 .sorted()
@@ -59,25 +61,28 @@ public final class Measurements {
         valuation = new Valuation(engine);
         equity = new Equity(cashUnits());
         buyAndHold = new BuyAndHold(valuation, shardIds);
-        recorder = new Recorder(engine, valuation, days, trades);
+        labels = new TradeLabels(cell, valuation);
+        recorder = new Recorder(engine, valuation, days, labels, trades);
         cell.attach(recorder, recorder);
     }
 
     /** The part of the starting capital of all accounts that is held in the reporting asset. */
     public long cashUnits() {
-        return valuation.capitalUnits(Map.of(valuation.asset(), capitalUnits.getOrDefault(valuation.asset(), 0L)));
+        return valuation.capitalUnits(
+                Map.of(valuation.asset(), capitalUnits.getOrDefault(valuation.asset(), 0L)), cell::hasCapital);
     }
 
     /** Trading begins. What the strategies proposed before, during the warm-up, is not counted. */
     public void begin(long nowNs) {
         startNs = nowNs;
         recorder.begin();
-        equity.begin(nowNs, valuation.capitalUnits(capitalUnits));
+        equity.begin(nowNs, valuation.capitalUnits(capitalUnits, cell::hasCapital));
     }
 
     /** Passes on each sample, and keeps all trades and fills. */
     public void reportTo(SampleListener listener) {
         samples = listener;
+        labels.keepAll();
         recorder.trades().keepAll();
         recorder.dealing().keepAll();
     }
@@ -140,8 +145,13 @@ public final class Measurements {
         noteTruncation(notes, "fills", recorder.dealing().fills(), Dealing.KEPT);
         final List<String> symbols =
                 markets.stream().map(each -> each.instrument().symbol()).toList();
+        final ProfitRange range = ProfitRange.of(cell, valuation, markets);
         final List<String> warnings = Notes.merge(
-                Stream.concat(recorder.incidents().warnings().stream(), runWarnings.stream())
+                Stream.of(
+                                recorder.incidents().warnings(),
+                                runWarnings,
+                                range.warning(valuation.asset()).stream().toList())
+                        .flatMap(List::stream)
                         .toList(),
                 symbols);
         return new Result(
@@ -163,7 +173,10 @@ public final class Measurements {
                 Stream.concat(Notes.merge(notes, symbols).stream(), warnings.stream())
                         .toList(),
                 warnings,
-                recorder.incidents().haltedNs(!cell.closedGates().isEmpty(), endNs));
+                recorder.incidents().haltedNs(!cell.closedGates().isEmpty(), endNs),
+                range,
+                labels,
+                Map.of());
     }
 
     private static void noteTruncation(List<String> notes, String what, long count, int kept) {

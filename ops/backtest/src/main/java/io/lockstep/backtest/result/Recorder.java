@@ -59,6 +59,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final Dealing dealing = new Dealing();
     private final Incidents incidents = new Incidents();
     private final Trades trades;
+    private final TradeLabels labels;
     private final Latest<Sent> sent = new Latest<>();
     private final Latest<String> reasons = new Latest<>();
     private final StringBuilder text = new StringBuilder();
@@ -79,11 +80,12 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private boolean isFillMaker;
     private boolean isFillForced;
 
-    Recorder(EngineState engine, Valuation valuation, Days days, Consumer<Trade> closedTrades) {
+    Recorder(EngineState engine, Valuation valuation, Days days, TradeLabels labels, Consumer<Trade> closedTrades) {
+        this.labels = labels;
         this.engine = engine;
         this.valuation = valuation;
         this.days = days;
-        trades = new Trades(valuation, days, closedTrades);
+        trades = new Trades(valuation, days, closedTrades.andThen(labels::onClosed));
         for (int id = 0; id < engine.strategies().end(); id++) {
             final StrategySlot strategy = engine.strategies().find(id);
             if (strategy != null) {
@@ -294,7 +296,9 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         fillOrderId = orderId;
         isFillMaker = liquidity == Liquidity.MAKER;
         isFillForced = origin != FillOrigin.ORDER;
-        if (isFillForced) {
+        if (origin == FillOrigin.SETTLEMENT) {
+            incidents.onIsolatedLiquidation(nowNs(), symbol(shardId));
+        } else if (isFillForced) {
             incidents.onHalt(nowNs(), symbol(shardId), "the position was liquidated");
         }
     }
@@ -340,5 +344,15 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         dealing.onFill(executed, value, of == null ? 0 : of.twiceMidTicks / 2.0);
         days.onFill(executed.timeNs(), value);
         trades.onFill(executed);
+        if (executed.positionLots() != 0
+                && Long.signum(executed.positionLots()) != Long.signum(executed.positionLots() - executed.lots())) {
+            final Shard shard = engine.shards().get(executed.shardId());
+            final SyntheticOrder order = engine.orders().find(executed.orderId());
+            labels.onOpened(
+                    shard,
+                    order == null || order.strategyId() < 0
+                            ? null
+                            : shard.owners().find(order.strategyId()));
+        }
     }
 }

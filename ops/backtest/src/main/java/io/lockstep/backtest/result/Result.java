@@ -9,7 +9,10 @@ import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Series;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.Trades;
+import io.lockstep.python.Indicator;
+import io.lockstep.statemachine.engine.Money;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  * @param parameters of each strategy, at the end of the test
  * @param notes assumptions and warnings
  * @param haltedNs when a halt, a liquidation or an exception ended some of the trading early; 0 if none did
+ * @param indicators by shard, for the chart of a report
  */
 public record Result(
         String asset,
@@ -43,17 +47,25 @@ public record Result(
         List<Setting> parameters,
         List<String> notes,
         List<String> warnings,
-        long haltedNs)
+        long haltedNs,
+        ProfitRange range,
+        TradeLabels labels,
+        Map<Integer, List<Indicator>> indicators)
         implements Performance {
     /** A strategy's parameter. */
     public record Setting(String strategy, String name, String value) {}
+
+    @Override
+    public String profitRange() {
+        return range.finerData().isEmpty() ? "" : range.text(asset);
+    }
 
     public boolean isHalted() {
         return haltedNs != 0;
     }
 
     /** The same figures, with other texts. */
-    public Result with(List<Setting> settings, List<String> moreWarnings) {
+    public Result with(List<Setting> settings, List<String> moreWarnings, Map<Integer, List<Indicator>> newIndicators) {
         return new Result(
                 asset,
                 fromNs,
@@ -72,7 +84,10 @@ public record Result(
                 settings,
                 notes,
                 Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
-                haltedNs);
+                haltedNs,
+                range,
+                labels,
+                newIndicators);
     }
 
     /** For JSON and HTML: the first closed trades, and all open ones. */

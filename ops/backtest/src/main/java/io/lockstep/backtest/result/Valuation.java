@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,10 +119,13 @@ final class Valuation implements Marks {
      *
      * @param perAccount the starting balances of each account, by asset
      */
-    long capitalUnits(Map<String, Long> perAccount) {
+    long capitalUnits(Map<String, Long> perAccount, Predicate<Shard> hasCapital) {
         final Set<Integer> accounts = new HashSet<>();
         final Set<Integer> spotAccounts = new HashSet<>();
         for (final Part part : parts) {
+            if (!hasCapital.test(part.shard)) {
+                continue;
+            }
             final int accountId = part.shard.account().accountId();
             accounts.add(accountId);
             if (part.shard.instrument().kind().isSpot()) {

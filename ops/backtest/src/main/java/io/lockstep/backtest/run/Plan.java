@@ -1,5 +1,6 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.backtest.cell.AccountTerms;
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.SampleListener;
@@ -27,7 +28,8 @@ public record Plan(
         Fees fees,
         Latency.Bounds latency,
         Map<String, Long> capitalUnits,
-        @Nullable SampleListener samples) {
+        @Nullable SampleListener samples,
+        AccountTerms terms) {
     public Plan(
             CellConfig cell,
             Map<String, String> parameters,
@@ -35,27 +37,37 @@ public record Plan(
             Fees fees,
             Latency.Bounds latency,
             Map<String, Long> capitalUnits) {
-        this(cell, parameters, strategies, fees, latency, capitalUnits, null);
+        this(cell, parameters, strategies, fees, latency, capitalUnits, null, AccountTerms.DEFAULT);
     }
 
     /** The same with other parameters beside, or instead. */
     public Plan with(Map<String, String> more) {
         final Map<String, String> all = new LinkedHashMap<>(parameters);
         all.putAll(more);
-        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples);
+        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples, terms);
     }
 
     public Plan with(StrategyFactory otherStrategies) {
-        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits, samples);
+        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits, samples, terms);
     }
 
     public Plan reportingTo(@Nullable SampleListener listener) {
-        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener);
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener, terms);
+    }
+
+    public Plan with(AccountTerms otherTerms) {
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, otherTerms);
     }
 
     /** The plan for a cell whose strategies are not started yet. */
     public PaperCell.Settings settings(PastMarket market) {
         return new PaperCell.Settings(
-                market.instruments(), Run.stopped(cell), fees, new Latency(latency, 1), capitalUnits);
+                market.instruments(),
+                Run.stopped(cell),
+                fees,
+                new Latency(latency, 1),
+                capitalUnits,
+                terms,
+                market.longerCandles());
     }
 }

@@ -267,7 +267,7 @@ final class Run {
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
         warnings.addAll(delistings.warnings());
-        cell.candleWarning().ifPresent(warnings::add);
+
         noteEndedData();
         cell.shortfalls().forEach(why -> notes.add("orders without funds were not sent: " + why));
         if (cell.ambiguousCandles() > 0) {
@@ -276,8 +276,8 @@ final class Run {
                             + " position and was counted as a stop. Add finer data for these periods to resolve them");
         }
         if (cell.liquidations() > 0) {
-            notes.add("liquidations: " + cell.liquidations() + ". The margin balance fell below the maintenance margin,"
-                    + " and trading in the liquidated instruments was halted");
+            notes.add(
+                    "liquidations: " + cell.liquidations() + ". The margin balance fell below the maintenance margin");
         }
         cell.closedGates().forEach(why -> warnings.addFirst("the order gateway stopped sending: " + why));
         return measurements.finish(nowNs, parameters.now(), notes, warnings);

@@ -6,6 +6,7 @@ import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.statemachine.engine.portfolio.BarPeriod;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.venue.exchange.order.Fees;
@@ -90,16 +91,25 @@ public final class TrialCell {
 
     /** How far back the bars reach that the portfolio strategies of a plan keep; 0 if it has none. */
     public static long lookbackNs(List<FeedInstrument> instruments, Plan plan) throws IOException {
+        return periods(instruments, plan)
+                .mapToLong(period -> (long) ((period.capacity() + 1.0) * period.lengthNs()))
+                .max()
+                .orElse(0);
+    }
+
+    /** The time frames of a plan's portfolio strategies, the shortest first. */
+    public static List<Long> barLengthsNs(List<FeedInstrument> instruments, Plan plan) throws IOException {
+        return periods(instruments, plan).map(BarPeriod::lengthNs).sorted().toList();
+    }
+
+    private static Stream<BarPeriod> periods(List<FeedInstrument> instruments, Plan plan) throws IOException {
         final PaperCell cell = open(instruments, Run.stopped(plan.cell()), plan.strategies());
         return plan.cell().strategies().stream()
                 .map(strategy -> cell.engine().strategies().find(strategy.id()))
                 .filter(Objects::nonNull)
                 .map(StrategySlot::portfolio)
                 .filter(Objects::nonNull)
-                .flatMap(portfolio -> Stream.of(portfolio.periods()))
-                .mapToLong(period -> (long) ((period.capacity() + 1.0) * period.lengthNs()))
-                .max()
-                .orElse(0);
+                .flatMap(portfolio -> Stream.of(portfolio.periods()));
     }
 
     private static PaperCell open(List<FeedInstrument> instruments, CellConfig cell, StrategyFactory strategies)

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.search;
 
 import io.lockstep.backtest.cell.CandleStep;
+import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Playback;
 import io.lockstep.backtest.run.Crowd;
@@ -24,6 +25,11 @@ record CachedMarket(PastMarket source, StepCache cache) implements PastMarket {
     @Override
     public List<String> notes() {
         return source.notes();
+    }
+
+    @Override
+    public List<List<TickCandle>> longerCandles() {
+        return source.longerCandles();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.search;
 
 import io.lockstep.backtest.cell.CandleStep;
+import io.lockstep.backtest.cell.MarkCandle;
 import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Side;
@@ -100,6 +101,14 @@ final class StepCodec implements MarketData {
                 .put(PRICE, candle.low())
                 .put(PRICE, candle.close());
         block.put(LOTS, candle.volumeLots()).put(LOTS, candle.quoteLots()).put(SMALL, candle.movesPrice() ? 1 : 0);
+        final MarkCandle marks = candle.marks();
+        block.put(SMALL, marks == null ? 0 : 1);
+        if (marks != null) {
+            block.put(TIME, marks.openNs())
+                    .put(TIME, marks.closeNs())
+                    .put(PRICE, marks.low())
+                    .put(PRICE, marks.high());
+        }
     }
 
     private TickCandle readCandle() {
@@ -114,7 +123,8 @@ final class StepCodec implements MarketData {
                 price(),
                 lots(),
                 lots(),
-                small() == 1);
+                small() == 1,
+                small() == 0 ? null : new MarkCandle(readTime(), readTime(), price(), price()));
     }
 
     private int small() {

@@ -1,5 +1,5 @@
 // The report's candlestick chart. CandleChart.java embeds this file, the chart library and the data in the page.
-import { CandlestickSeries, createChart, createSeriesMarkers } from 'lightweight-charts';
+import { CandlestickSeries, createChart, createSeriesMarkers, LineSeries } from 'lightweight-charts';
 
 /**
  * @typedef {import('lightweight-charts').UTCTimestamp} Time
@@ -7,13 +7,16 @@ import { CandlestickSeries, createChart, createSeriesMarkers } from 'lightweight
  * @typedef {[time: Time, open: number, high: number, low: number, close: number]} Candle Prices are in ticks.
  * @typedef {{ isLong: boolean, isWinner: boolean, entry: number, entryPrice: number, exit: number, exitPrice: number,
  *   exitType: string, profit: string, reason: string }} Trade Times are in seconds; `exit` is 0 while the trade is open.
- * @typedef {{ name: string, priceExponent: number, candles: Candle[], trades: Trade[] }} Market
+ * @typedef {{ name: string, pane: string, first: number, period: number, values: (number | null)[] }} Indicator
+ * @typedef {{ name: string, priceExponent: number, candles: Candle[], trades: Trade[], indicators: Indicator[] }} Market
  */
 
 /** With more candles in view, markers are drawn small and without labels. */
 const MAX_LABELLED_CANDLES = 300;
 const MARGIN_CANDLES = 30;
 const MAX_LEGEND_TRADES = 3;
+const LINE_COLOURS = ['#3b82f6', '#e08a00', '#a855f7', '#0d9488', '#db2777', '#84a300'];
+const PANE_PIXELS = 110;
 
 const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
 const colours = isDark
@@ -48,6 +51,9 @@ const markers = createSeriesMarkers(series, [], { zOrder: 'top' });
 let market = markets[0];
 let selectedTrade = -1;
 let hasLabels = false;
+/** @type {import('lightweight-charts').ISeriesApi<'Line'>[]} */
+let indicatorLines = [];
+const candlePixels = element('candles').clientHeight;
 
 /** @param {number} ticks */
 const price = (ticks) => ticks * 10 ** market.priceExponent;
@@ -145,7 +151,28 @@ function zoomToTrade(step) {
   drawLegend();
 }
 
+function drawIndicators() {
+  const panes = [...new Set(['', ...market.indicators.map((each) => each.pane)])];
+  indicatorLines = market.indicators.map(({ name, pane, first, period, values }, index) => {
+    const color = LINE_COLOURS[index % LINE_COLOURS.length];
+    const line = chart.addSeries(LineSeries, { title: name, color, lineWidth: 1, priceLineVisible: false }, panes.indexOf(pane));
+    if (!pane) {
+      line.applyOptions({ priceFormat: series.options().priceFormat });
+    }
+    line.setData(
+      market.candles.map(([time]) => {
+        const value = values[Math.floor((time - first) / period)];
+        return typeof value === 'number' ? { time, value } : { time };
+      }),
+    );
+    return line;
+  });
+  element('candles').style.height = `${candlePixels + PANE_PIXELS * (panes.length - 1)}px`;
+  chart.panes().forEach((pane, index) => pane.setStretchFactor(index ? PANE_PIXELS : candlePixels));
+}
+
 function showMarket() {
+  indicatorLines.forEach((line) => chart.removeSeries(line));
   market = markets[select.selectedIndex];
   selectedTrade = -1;
   const precision = Math.max(0, -market.priceExponent);
@@ -156,6 +183,7 @@ function showMarket() {
       return { time, open, high, low, close };
     }),
   );
+  drawIndicators();
   for (const id of ['previous', 'next']) {
     element(id).toggleAttribute('disabled', market.trades.length === 0);
   }
@@ -173,6 +201,7 @@ chart.timeScale().subscribeVisibleLogicalRangeChange((range) => {
 });
 chart.subscribeCrosshairMove((event) => drawLegend(event.time === undefined ? undefined : event.logical));
 select.append(...markets.map((each) => new Option(each.name)));
+select.selectedIndex = Math.max(0, markets.findIndex((each) => each.trades.length > 0));
 select.addEventListener('change', showMarket);
 element('previous').addEventListener('click', () => zoomToTrade(-1));
 element('next').addEventListener('click', () => zoomToTrade(1));

@@ -126,9 +126,9 @@ final class CandleModelTest {
 
     @ParameterizedTest
     @CsvSource({
-        "BUY, 100 110 99 100, SELL 104.5",
+        "BUY, 100 107 99 100, SELL 101.6",
         "BUY, 100 110 94 110, SELL 95.0",
-        "SELL, 100 101 90 100, BUY 94.5",
+        "SELL, 100 101 94 100, BUY 98.7",
         "SELL, 100 106 90 90, BUY 105.0"
     })
     void shouldTrailAlongThePath(Side side, String candle, String exit) throws IOException {
@@ -140,21 +140,6 @@ final class CandleModelTest {
         });
 
         assertThat(fills).endsWith(exit + " in hour 1");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"10000, 1", "90000, 0"})
-    void shouldWarnOfATrailingStopTighterThanACandle(long ppm, int count) throws IOException {
-        run.hourly("XYZUSDT", FLAT, "100 110 100 100");
-
-        final Result result = play(s -> {
-            s.order(BUY, 1).market();
-            s.order(SELL, 1).terms().type(OrderType.TRAILING_STOP, 0).trigger(TriggerBy.LAST, 0, ppm);
-        });
-
-        assertThat(result.warnings())
-                .filteredOn(each -> each.contains("tighter than an average candle of 5.00%"))
-                .hasSize(count);
     }
 
     @Test

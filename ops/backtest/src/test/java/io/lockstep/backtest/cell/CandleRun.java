@@ -30,6 +30,7 @@ final class CandleRun {
     long latencyNs = TimeUnit.MILLISECONDS.toNanos(3);
     long capitalUnits = 10_000 * UNIT;
     boolean isPair;
+    AccountTerms terms = AccountTerms.DEFAULT;
     Backtest.Span span = Backtest.Span.ALL;
 
     private final Path source;
@@ -74,7 +75,8 @@ final class CandleRun {
             return cells.getLast();
         };
         trades.clear();
-        final Result result = Backtest.play(market, opener, List.of(plan), span, trades::add, (_, _, _) -> {})
+        final Result result = Backtest.play(
+                        market, opener, List.of(plan.with(terms)), span, trades::add, (_, _, _) -> {})
                 .getFirst();
         if (result.funnel().thrown() != null) {
             throw new AssertionError("the strategy threw", result.funnel().thrown());

@@ -92,8 +92,7 @@ final class WarningsTest {
                     }),
                     new Fees(0, 0, 0, 0),
                     new Latency.Bounds(1_000_000, 0, 1_000_000, 0),
-                    Map.of("USDT", 10_000 * QuoteBacktest.UNIT),
-                    samples);
+                    Map.of("USDT", 10_000 * QuoteBacktest.UNIT)).reportingTo(samples);
             return Backtest.play(data, List.of(plan), span, _ -> {}, (_, _, _) -> {})
                     .getFirst();
         }

@@ -74,6 +74,7 @@ final class SimulationOptions {
                 params,
                 spec.callbacks(),
                 spec.protocol(),
-                spec.hasColumns());
+                spec.hasColumns(),
+                spec.freqtrade());
     }
 }

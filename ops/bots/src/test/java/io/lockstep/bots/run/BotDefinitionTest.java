@@ -14,7 +14,20 @@ final class BotDefinitionTest {
     private static BotDefinition hourly(BotSpec.Callback callback) {
         final List<BotSpec.Timeframe> frames = List.of(new BotSpec.Timeframe(TimeUnit.HOURS.toNanos(1), 50, 500));
         return BotDefinition.of(
-                new BotSpec("bot", List.of(), "", "", "", frames, List.of(), Set.of(callback), 2, false), null, null);
+                new BotSpec(
+                        "bot",
+                        List.of(),
+                        "",
+                        "",
+                        "",
+                        frames,
+                        List.of(),
+                        Set.of(callback),
+                        2,
+                        false,
+                        BotSpec.Freqtrade.NONE),
+                null,
+                null);
     }
 
     @ParameterizedTest

@@ -42,6 +42,7 @@ public final class OrderRecorder implements PaperBook.Fills {
     private final List<PaperTrade> recentTrades = new ArrayList<>();
     private final SequencedSet<Holding> traded = new LinkedHashSet<>();
     private final SequencedSet<OrderList> changedLists = new LinkedHashSet<>();
+    private LiquidationFee liquidationFee = new LiquidationFee(0);
     private Settling settling = _ -> {};
     private ListSettling listSettling = _ -> {};
     private OrderList.Listener listListener = _ -> {};
@@ -66,6 +67,10 @@ public final class OrderRecorder implements PaperBook.Fills {
     public void settle(Settling newSettling, ListSettling newListSettling) {
         settling = newSettling;
         listSettling = newListSettling;
+    }
+
+    public void charge(LiquidationFee fee) {
+        liquidationFee = fee;
     }
 
     public void listenToLists(OrderList.Listener newListener) {
@@ -189,7 +194,9 @@ public final class OrderRecorder implements PaperBook.Fills {
         final Listing listing = order.listing();
         final boolean isInBase = fees.isInBase(listing.market(), order.terms().side());
         final long tradedUnits = isInBase ? listing.baseUnits(lots) : listing.notionalUnits(priceTicks, lots);
-        final long feeUnits = order.isForced() ? 0 : fees.feeUnits(listing.market(), isMaker, tradedUnits);
+        final long feeUnits = order.isForced()
+                ? liquidationFee.units(order, priceTicks, lots)
+                : fees.feeUnits(listing.market(), isMaker, tradedUnits);
         final long number = say(new Fact.Filled(
                 time.epochNs(),
                 order.orderId(),

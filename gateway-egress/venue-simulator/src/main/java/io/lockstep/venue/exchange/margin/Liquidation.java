@@ -57,6 +57,14 @@ public final class Liquidation {
         }
     }
 
+    /** Closes one position with isolated margin at a price, and leaves the rest of the account as it is. */
+    public void closeIsolated(PaperAccount account, Position position, long priceTicks, long bankruptcyTicks) {
+        final long lots = Math.abs(position.lots());
+        expireOrders(account.holding(position.listing()));
+        recorder.onFill(place(account, position, bankruptcyTicks, lots), priceTicks, lots, false);
+        recorder.commit();
+    }
+
     private long notionalUnits(Position position) {
         return Math.abs(Margin.notionalUnits(position, funding.mark(position.listing())));
     }

@@ -46,6 +46,10 @@ public final class MarginControl {
         this.liquidation = liquidation;
     }
 
+    public Liquidation liquidation() {
+        return liquidation;
+    }
+
     public void listen(Listener newListener) {
         listener = newListener;
     }

@@ -1,0 +1,58 @@
+package io.lockstep.backtest.cell;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.UsdmSettings;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.listing.Listing;
+
+/** Sets the leverage and the margin mode of a contract at the venue, as its owner would before an order. */
+final class Leverages {
+    private final AccountTerms terms;
+    private final EngineState engine;
+    private final Slots<SimulatedInstrument> instruments;
+
+    Leverages(AccountTerms terms, EngineState engine, Slots<SimulatedInstrument> instruments) {
+        this.terms = terms;
+        this.engine = engine;
+        this.instruments = instruments;
+    }
+
+    /** 0 if neither the strategy nor the user has chosen one. */
+    double of(Shard shard) {
+        if (shard.instrument().kind().isSpot()) {
+            return 0;
+        }
+        final double own = TradeDetails.of(engine)
+                .map(details -> details.leverage(shard.shardId()))
+                .orElse(0.0);
+        return own > 0 ? own : terms.leverage();
+    }
+
+    void apply(PaperAccount account, Shard shard) {
+        final double leverage = of(shard);
+        if (leverage == 0) {
+            return;
+        }
+        final SimulatedInstrument instrument =
+                instruments.get(shard.instrument().instrumentId());
+        final Listing listing = instrument.venueBook().listing();
+        final UsdmSettings settings = account.settings();
+        try {
+            // A strategy that sets its own leverage also limits its own stakes, so the venue only has to allow them.
+            settings.setLeverage(
+                    listing,
+                    Math.max((long) Math.ceil(leverage), terms.leverage() > 0 ? 1 : settings.lowestLeverage()));
+            if (terms.isIsolated() && !settings.isIsolated(listing)) {
+                settings.setMarginType(account.holding(listing), "ISOLATED");
+            }
+        } catch (Refusal refusal) {
+            throw new IllegalStateException("the paper venue rejected the leverage " + leverage, refusal);
+        }
+        if (terms.isIsolated()) {
+            instrument.margin().isolate(account, leverage);
+        }
+    }
+}

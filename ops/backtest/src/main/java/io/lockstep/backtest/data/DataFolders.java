@@ -1,0 +1,97 @@
+package io.lockstep.backtest.data;
+
+import io.lockstep.marketfiles.text.TextTable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Selects files by their paths, from folders that hold several exchanges and many pairs. */
+final class DataFolders {
+    private static final Set<String> EXCHANGES = Set.of(
+            "binance",
+            "binanceus",
+            "binanceusdm",
+            "bingx",
+            "bitget",
+            "bitmart",
+            "bitvavo",
+            "bybit",
+            "coinbase",
+            "gate",
+            "gateio",
+            "htx",
+            "huobi",
+            "hyperliquid",
+            "kraken",
+            "kucoin",
+            "mexc",
+            "myokx",
+            "okx");
+
+    private final String exchange;
+    private final List<String> symbols;
+
+    /** @param exchange empty if none is configured */
+    DataFolders(String exchange, List<String> symbols) {
+        this.exchange = exchange.toLowerCase(Locale.ROOT);
+        this.symbols = symbols.stream()
+                .map(each -> each.replaceFirst("(?i)\\.(?:spot|usdm)$", ""))
+                .toList();
+    }
+
+    /** Keeps the files of other symbols if there are no others, so that an error can list them. */
+    List<Path> select(List<Path> files) throws IOException {
+        final boolean hasExchange = !exchange.isEmpty()
+                && files.stream().anyMatch(file -> exchangeOf(file).equals(exchange));
+        final List<Path> ofExchange = files.stream()
+                .filter(file -> !hasExchange || List.of("", exchange).contains(exchangeOf(file)))
+                .toList();
+        final List<Path> wanted = ofExchange.stream().filter(this::mayBeWanted).toList();
+        final Map<String, String> exchanges = new HashMap<>();
+        for (final Path file : wanted) {
+            final String pair = String.valueOf(file.getFileName()).replaceFirst("-.*", "");
+            final String other = exchangeOf(file).isEmpty() ? null : exchanges.put(pair, exchangeOf(file));
+            if (other != null && !other.equals(exchangeOf(file))) {
+                throw new IOException("the data has " + pair + " from both " + other + " and " + exchangeOf(file)
+                        + ": set --source to the folder of one exchange");
+            }
+        }
+        return wanted.isEmpty() ? ofExchange : wanted;
+    }
+
+    /** The mark candles that belong to the selected files. */
+    List<Path> marksOf(List<Path> selected, List<Path> marks) {
+        final Set<String> exchanges = selected.stream().map(this::exchangeOf).collect(Collectors.toSet());
+        return marks.stream()
+                .filter(file -> exchanges.contains(exchangeOf(file)) && mayBeWanted(file))
+                .toList();
+    }
+
+    List<String> warnings(List<Path> selected) {
+        return selected.stream()
+                .map(this::exchangeOf)
+                .distinct()
+                .filter(each -> !exchange.isEmpty() && !each.isEmpty() && !each.equals(exchange))
+                .map(each -> "the configured exchange is " + exchange + ", but the data is from " + each)
+                .toList();
+    }
+
+    private boolean mayBeWanted(Path file) {
+        final String symbol = TextTable.freqtradeSymbol(String.valueOf(file.getFileName()));
+        return symbol == null || symbols.contains(symbol) || Sources.isWanted(symbol, true, symbols);
+    }
+
+    /** Freqtrade keeps its files in EXCHANGE and EXCHANGE/futures. Empty for any other file. */
+    private String exchangeOf(Path file) {
+        final Path path = file.toAbsolutePath().normalize();
+        final String name = String.valueOf(path.getFileName());
+        final int folder = path.getNameCount() - (path.endsWith(Path.of("futures", name)) ? 3 : 2);
+        final String found = folder < 0 ? "" : path.getName(folder).toString().toLowerCase(Locale.ROOT);
+        return TextTable.isFreqtradeName(name) && (found.equals(exchange) || EXCHANGES.contains(found)) ? found : "";
+    }
+}

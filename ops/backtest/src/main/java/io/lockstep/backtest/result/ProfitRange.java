@@ -1,0 +1,67 @@
+package io.lockstep.backtest.result;
+
+import io.lockstep.archivetools.figures.Words;
+import io.lockstep.archivetools.metrics.Performance;
+import io.lockstep.backtest.cell.Cell;
+import io.lockstep.backtest.cell.ExitRange;
+import io.lockstep.statemachine.engine.market.Instrument;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The profit if every trade had the worst, or the best, exit that its last candle allows, in 10^-8 of the reporting asset.
+ *
+ * @param finerData the data that would narrow it; empty if the candles leave nothing open
+ */
+public record ProfitRange(long worstUnits, long bestUnits, String finerData) {
+    private static final int MAX_SYMBOLS = 5;
+
+    static ProfitRange of(Cell cell, Valuation valuation, List<Performance.Traded> markets) {
+        final Map<Instrument, ExitRange> ranges = new LinkedHashMap<>();
+        for (final Performance.Traded each : markets) {
+            final ExitRange own = cell.exitRange(each.instrument().instrumentId());
+            ranges.put(
+                    each.instrument(),
+                    new ExitRange(
+                            valuation.convert(each.shardId(), own.worseUnits()),
+                            valuation.convert(each.shardId(), own.betterUnits()),
+                            own.firstNs(),
+                            own.lastNs(),
+                            own.candleNs()));
+        }
+        final ExitRange total = ranges.values().stream().reduce(ExitRange.NONE, ExitRange::plus);
+        final List<String> symbols = ranges.entrySet().stream()
+                .filter(each -> each.getValue().widthUnits() > 0)
+                .sorted(Comparator.comparingLong(each -> -each.getValue().widthUnits()))
+                .map(each -> each.getKey().symbol())
+                .toList();
+        final long profitUnits = valuation.money().profitUnits();
+        return new ProfitRange(
+                profitUnits - total.worseUnits(),
+                profitUnits + total.betterUnits(),
+                symbols.isEmpty() ? "" : finerData(total, symbols));
+    }
+
+    private static String finerData(ExitRange total, List<String> symbols) {
+        return (total.candleNs() > TimeUnit.MINUTES.toNanos(1) ? "1m candles or trades" : "trades") + " of "
+                + symbols.stream().limit(MAX_SYMBOLS).collect(Collectors.joining(", "))
+                + (symbols.size() > MAX_SYMBOLS ? " and " + (symbols.size() - MAX_SYMBOLS) + " more" : "") + " from "
+                + Words.minute(total.firstNs()) + " to " + Words.minute(total.lastNs());
+    }
+
+    public String text(String asset) {
+        return Words.signed(worstUnits) + " to " + Words.money(bestUnits, asset);
+    }
+
+    Optional<String> warning(String asset) {
+        return worstUnits < 0 && bestUnits > 0
+                ? Optional.of("the sign of the profit depends on the order of prices within candles (" + text(asset)
+                        + "): to decide it, add " + finerData + " to --source")
+                : Optional.empty();
+    }
+}
