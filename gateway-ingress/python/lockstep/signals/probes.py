@@ -63,13 +63,19 @@ class Probes:
         if not self._firsts:
             return
         leg = max(self._firsts, key=lambda each: len(self._buffers[each].signals.values))
-        first, end = self._firsts[leg], len(self._buffers[leg].signals.close_ns)
+        first = self._firsts[leg]
+        # After its data ends, an instrument has flat bars, on which indicators are only rounding noise.
+        end = first + 1 + int(np.flatnonzero(_changes(self._closes(leg)[first:])).max(initial=0))
         yield Probe(leg, first, is_window=False)
         yield Probe(leg, end - 1)
         for part, factor in enumerate(FACTORS):
             yield Probe(leg, first + int((part + self._rng.random()) * (end - first) / len(FACTORS)), factor, False)
         yield from self._at_rare_values(leg, first)
         yield from self._in_large_moves()
+
+    def _closes(self, leg: int) -> NDArray[Any]:
+        buffer = self._buffers[leg]
+        return self._columns.known(buffer, buffer.signals.close_ns[-1], is_window=False)["close"].to_numpy()
 
     def _at_rare_values(self, leg: int, first: int) -> Iterator[Probe]:
         """Random rows would miss a rare value that was copied from the next row."""
@@ -85,8 +91,7 @@ class Probes:
         """Early in the largest falls and rises, where a filter may have removed signals."""
         largest: dict[tuple[int, int], tuple[float, Probe]] = {}
         for leg, first in self._firsts.items():
-            buffer = self._buffers[leg]
-            closes = self._columns.known(buffer, buffer.signals.close_ns[-1], is_window=False)["close"].to_numpy()
+            closes = self._closes(leg)
             for rows, sign in ((rows, sign) for rows in _HORIZONS for sign in (-1, 1) if first + rows < len(closes)):
                 moves = sign * closes[first + rows :] / closes[first:-rows]
                 found = moves.max(), Probe(leg, first + int(moves.argmax()) + rows // 4)

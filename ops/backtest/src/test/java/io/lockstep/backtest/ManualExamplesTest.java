@@ -1,5 +1,9 @@
 package io.lockstep.backtest;
 
+import java.util.Collections;
+import io.lockstep.backtest.run.PlainCell;
+import io.lockstep.backtest.run.TrialCell;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.strategies.JarBuilder;
@@ -87,13 +91,12 @@ final class ManualExamplesTest {
 
     @Test
     @Tag("slow")
-    void shouldTradeTwoHundredInstrumentsAndRefuseMore(@TempDir Path candles) throws IOException {
-        writeCandles(candles, 200, 24);
+    void shouldTradeMoreInstrumentsThanALiveCell(@TempDir Path candles) throws IOException {
+        writeCandles(candles, 201, 24);
         final String result = backtest("grid", candles, "--capital", "1000000");
         assertThat(result).contains("\"whyNot\":[]");
-        assertThat(result.substring(result.indexOf("\"fillList\""))).contains("\"C0USDT\"", "\"C199USDT\"");
-        writeCandles(candles, 201, 24);
-        assertThat(backtest("grid", candles)).contains("200", "201").doesNotContain("fillList");
+        assertThat(result.substring(result.indexOf("\"fillList\""))).contains("\"C0USDT\"", "\"C200USDT\"");
+        assertThatThrownBy(() -> PlainCell.portfolio(Collections.nCopies(1_001, TrialCell.instrument(0, "BTCUSDT")), "grid", "grid", 1)).hasMessageContaining("at most 1000 instruments, but the data has 1001");
     }
 
     /** Hourly random walks, of about 1 % a step. */
