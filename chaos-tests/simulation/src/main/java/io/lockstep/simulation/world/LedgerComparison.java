@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -26,12 +28,15 @@ public final class LedgerComparison {
     }
 
     /** @return what differs, each with both numbers */
-    public static List<String> differences(EngineState engine, ModelledVenue venue) {
+    public static List<String> differences(EngineState engine, ModelledVenue venue) { return differences(engine, venue, _ -> true); }
+
+/** In a position world, unowned coins and fees part a spot position from the sum of its trades. OWNED checks it there. */
+public static List<String> differences(World world) { return differences(world.engine(), world.venue(), id -> !world.settings().hasPositions() || !TradedWorld.isSpot(id)); }
+
+private static List<String> differences(EngineState engine, ModelledVenue venue, IntPredicate shards) {
         final LedgerComparison comparison = new LedgerComparison(engine, venue);
         comparison.compareWallets();
-        for (int id = 0; id < TradedWorld.SHARDS; id++) {
-            comparison.compareShard(id);
-        }
+        IntStream.range(0, TradedWorld.SHARDS).filter(shards).forEach(comparison::compareShard);
         return comparison.differences;
     }
 

@@ -24,6 +24,7 @@ public enum Topic {
     UNPROTECTED_POSITION,
     BOT_DOWN,
     CONNECTOR_DOWN,
+    BACKSTOP,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -1,0 +1,88 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.order.BackstopPlan;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.Bookkeeper;
+import io.lockstep.statemachine.engine.order.Side;
+
+/** Rule 3: spot positions never have more coins than their wallet, and coins that leave from outside open no short. */
+final class Coins {
+    private final Bookkeeper bookkeeper;
+    private final OrderWorker worker;
+    private final RoleClassifier classifier;
+    private final Outputs out;
+    private final Transfers transfers = new Transfers();
+
+    Coins(ExitPolicies.Parts parts, RoleClassifier classifier) {
+        bookkeeper = parts.bookkeeper();
+        worker = parts.desk().worker();
+        out = parts.out();
+        this.classifier = classifier;
+    }
+
+    /** How much of an outside sale reduces no position. To be called before it is booked. */
+    static long unownedPart(Shard shard, long soldUnits) {
+        final long beyondSuspense =
+                Math.max(0, soldUnits - Math.max(0, shard.owners().suspenseUnits()));
+        final long unownedUnits = Math.clamp(Holdings.unownedUnits(shard), 0, beyondSuspense);
+        return Math.max(unownedUnits, soldUnits - Holdings.grossUnits(shard, Side.SELL));
+    }
+
+    /** The same for an order that only closes. */
+    static long unownedPart(SyntheticOrder sale, long soldUnits) {
+        final Shard shard = sale.shard();
+        final long heldUnits = sale.ownerId() == Owner.ANY ? Holdings.grossUnits(shard, Side.SELL) : shard.owners().units(sale.ownerId());
+        return Holdings.sellsWallet(sale) ? soldUnits : soldUnits - Math.clamp(heldUnits, 0, soldUnits);
+    }
+
+    void review(Shard shard) {
+        if (!shard.instrument().kind().isSpot()) {
+            return;
+        }
+        final long suspenseUnits = shard.owners().suspenseUnits();
+        if (suspenseUnits < 0) {
+            writeOff(shard, suspenseUnits);
+        }
+        final long missingUnits = shard.accounts().isHeldKnown() ? -Holdings.unownedUnits(shard) : 0;
+        if (missingUnits > 0) {
+            writeOff(shard, Math.min(missingUnits, Holdings.grossUnits(shard, Side.SELL)));
+        }
+        if (shard.accounts().isHeldKnown() && shard.exposure().workingLots(Side.SELL) > -missingUnits / shard.instrument().unitsPerLot()) {
+            cancelUncoveredSales(shard);
+        }
+    }
+
+    /** A sale was accepted for coins that have left since. It must not take those of other owners instead. */
+    private void cancelUncoveredSales(Shard shard) {
+        long spareLots = shard.accounts().heldUnits() / shard.instrument().unitsPerLot();
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            spareLots -= order.side() == Side.SELL && !Claims.isLeaving(order) ? order.reservedLots() : 0;
+        }
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.side() == Side.SELL && order.reservedLots() > 0 && order.ownerId() != Owner.ANY && !order.role().reduces()
+                    && !Claims.isLeaving(order) && Holdings.ownedUnits(shard) > Math.max(0, shard.owners().units(order.ownerId()))
+                    && classifier.withheldUnits(shard, order.strategyId(), order.terms()) / shard.instrument().unitsPerLot() > spareLots) {
+                spareLots += order.reservedLots();
+                worker.cancel(order, RejectReason.BALANCE);
+            }
+        }
+    }
+
+    private void writeOff(Shard shard, long units) {
+        final long ticks = Transfers.valuationTicks(shard);
+        if (units != 0 && bookkeeper.bookWriteOff(shard, units, ticks)) {
+            transfers.begin(-units, ticks);
+            transfers.reduceSuspense(shard);
+            transfers.reduceAll(shard);
+            Transfers.finish(shard);
+            out.positionChanged(shard);
+        }
+    }
+}
