@@ -18,8 +18,6 @@ from lockstep.trade_rules import Duration, TradeRules, period_ns
 if TYPE_CHECKING:
     import pandas as pd
 
-    from lockstep.signals.adapter import Adapter
-
 T = TypeVar("T")
 
 
@@ -54,7 +52,7 @@ class Bot:
     # For the bot that runs a Freqtrade strategy.
     _backtest_capital = _backtest_fees = ""
     _freqtrade_settings: Sequence[str] = ()
-    _lockstep_adapter: Adapter | None = None
+    _lockstep_adapter: Any = None
     _first_sampled_row = 0
     _warmup_name = "warmup"
 

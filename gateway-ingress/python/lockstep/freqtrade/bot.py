@@ -25,6 +25,7 @@ from lockstep.freqtrade.definition import Definition
 from lockstep.freqtrade.entry_schedule import EntrySchedule
 from lockstep.freqtrade.features import Feature, report_differences, require_support
 from lockstep.freqtrade.trader import Trader
+from lockstep.signals.adapter import Adapter
 from lockstep.signals.chart import Line
 from lockstep.signals.columns import SignalColumns
 from lockstep.timers import NEVER
@@ -79,7 +80,7 @@ class FreqtradeBot(Bot):
         self._run.on_rejected(rejection)
 
 
-class _Run:
+class _Run(Adapter):
     """The state of a running bot. It is a separate object, because each call of `signals` gets a copy of the bot."""
 
     decisions = DECISIONS

@@ -16,6 +16,7 @@ from lockstep.runtime.loading import locate
 from lockstep.runtime.spec import Spec
 from lockstep.runtime.watchdog import Watchdog
 from lockstep.signals import chart
+from lockstep.signals.adapter import Adapter
 from lockstep.signals.columns import SignalColumns
 from lockstep.signals.look_ahead import LookAheadCheck
 
@@ -42,7 +43,7 @@ class SignalRunner:
             watchdog.calls += 1
 
         self.columns = SignalColumns(bot, market, all_bars, spec.extras, on_call)
-        self._adapter = bot._lockstep_adapter
+        self._adapter: Adapter | None = bot._lockstep_adapter
         if self._adapter and bot._lockstep.is_backtest:
             self._adapter.on_columns(self.columns)
 

@@ -1,11 +1,10 @@
 package io.lockstep.backtest;
 
-import java.util.Collections;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +13,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -96,7 +96,9 @@ final class ManualExamplesTest {
         final String result = backtest("grid", candles, "--capital", "1000000");
         assertThat(result).contains("\"whyNot\":[]");
         assertThat(result.substring(result.indexOf("\"fillList\""))).contains("\"C0USDT\"", "\"C200USDT\"");
-        assertThatThrownBy(() -> PlainCell.portfolio(Collections.nCopies(1_001, TrialCell.instrument(0, "BTCUSDT")), "grid", "grid", 1)).hasMessageContaining("at most 1000 instruments, but the data has 1001");
+        assertThatThrownBy(() -> PlainCell.portfolio(
+                        Collections.nCopies(1_001, TrialCell.instrument(0, "BTCUSDT")), "grid", "grid", 1))
+                .hasMessageContaining("at most 1000 instruments, but the data has 1001");
     }
 
     /** Hourly random walks, of about 1 % a step. */

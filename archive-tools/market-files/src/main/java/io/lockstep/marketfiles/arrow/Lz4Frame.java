@@ -20,8 +20,8 @@ final class Lz4Frame {
     private final ByteBuffer in;
     private final byte[] out;
     private int size;
-/** The position in the current block. */
-private int at;
+    /** The position in the current block. */
+    private int at;
 
     private Lz4Frame(ByteBuffer in, int length) {
         this.in = in;
@@ -60,31 +60,41 @@ private int at;
 
     /** A block alternates between literals and matches, and ends with literals. */
     private void readBlock(int end) {
-final byte[] block = new byte[in.slice(in.position(), end - in.position()).remaining()];
-in.get(block);
-int to = size;
-for (at = 0; at < block.length; ) {
-final int token = block[at++] & 0xFF;
-for (int left = length(token >>> 4, block); left > 0; left--) { out[to++] = block[at++]; }
-if (at < block.length) {
-int from = to - ((block[at] & 0xFF) | (block[at + 1] & 0xFF) << Byte.SIZE);
-at += Short.BYTES;
-for (int left = length(token & EXTENDED_LENGTH, block) + MIN_MATCH; left > 0; left--) {
-out[to++] = out[from++]; // byte by byte, because a match may overlap its own output
-}}}
-size = to;
-}
+        final byte[] block =
+                new byte[in.slice(in.position(), end - in.position()).remaining()];
+        in.get(block);
+        int to = size;
+        for (at = 0; at < block.length; ) {
+            final int token = block[at++] & 0xFF;
+            for (int left = length(token >>> 4, block); left > 0; left--) {
+                out[to++] = block[at++];
+            }
+            if (at < block.length) {
+                int from = to - ((block[at] & 0xFF) | (block[at + 1] & 0xFF) << Byte.SIZE);
+                at += Short.BYTES;
+                for (int left = length(token & EXTENDED_LENGTH, block) + MIN_MATCH; left > 0; left--) {
+                    out[to++] = out[from++]; // byte by byte, because a match may overlap its own output
+                }
+            }
+        }
+        size = to;
+    }
 
-private int length(int nibble, byte[] block) { return nibble == EXTENDED_LENGTH ? extendedLength(block) : nibble; }
+    private int length(int nibble, byte[] block) {
+        return nibble == EXTENDED_LENGTH ? extendedLength(block) : nibble;
+    }
 
-private int extendedLength(byte[] block) {
-int length = EXTENDED_LENGTH;
-int more;
-do { more = block[at++] & 0xFF; length += more; } while (more == 0xFF);
-return length;
-}
+    private int extendedLength(byte[] block) {
+        int length = EXTENDED_LENGTH;
+        int more;
+        do {
+            more = block[at++] & 0xFF;
+            length += more;
+        } while (more == 0xFF);
+        return length;
+    }
 
-private void copyLiterals(int length) {
+    private void copyLiterals(int length) {
         in.get(out, size, length);
         size += length;
     }

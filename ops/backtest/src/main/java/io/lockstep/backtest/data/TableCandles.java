@@ -85,7 +85,7 @@ final class TableCandles {
         marks.close();
     }
 
-    TickCandle whole(Candle candle) throws IOException {
+    private TickCandle whole(Candle candle) throws IOException {
         final long open = instrument.nearest(candle.open());
         final long close = instrument.nearest(candle.close());
         final long high = Math.max(instrument.nearest(candle.high()), Math.max(open, close));

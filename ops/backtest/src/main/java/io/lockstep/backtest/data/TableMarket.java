@@ -1,8 +1,9 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.TickCandle;
-import io.lockstep.backtest.run.Crowd;
+
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedFilters;
@@ -46,7 +47,7 @@ final class TableMarket implements PastMarket {
     private final List<Function<MarketData, @Nullable TableInstrument>> makers = new ArrayList<>();
 
     private final List<FeedInstrument> instruments = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    private final Map<Integer, FeedInstrument> byPlace = new HashMap<>(); private final List<String> notes = new ArrayList<>();
     private long pauseNs = LEAST_PAUSE_NS;
     private long fromNs = Long.MIN_VALUE;
     private long toNs = Long.MAX_VALUE;
@@ -116,7 +117,7 @@ final class TableMarket implements PastMarket {
     }
 
     private void readLonger(int place, List<SampledFile> unfit, List<Long> lengthsNs) throws IOException {
-        final TableInstrument instrument = makers.get(place).apply(new Crowd());
+        final FeedInstrument instrument = byPlace.get(place);
         if (instrument == null) {
             return;
         }
@@ -142,14 +143,18 @@ final class TableMarket implements PastMarket {
                         && candle.openTimeNs() < playedFromNs
                         && lengthsNs.contains(lengthNs)) {
                     byLength.computeIfAbsent(lengthNs, _ -> new ArrayList<>())
-                            .add(instrument.candles().whole(candle));
+                            .add(forBarsOnly(candle, all.get(place), instrument));
                 }
             }
-        } finally {
-            instrument.candles().close();
-        }
+        } 
         longerCandles.addAll(byLength.values());
     }
+
+private static TickCandle forBarsOnly(Candle candle, SourceInstrument source, FeedInstrument instrument) {
+final double ticks = Math.pow(10, source.priceExponent() - instrument.priceExponent());
+final double lots = Math.pow(10, source.quantityExponent() - instrument.quantityExponent());
+return new TickCandle(instrument.instrumentId(), 0, candle.openTimeNs(), candle.closeTimeNs(), Math.round(candle.open() * ticks), Math.round(candle.high() * ticks), Math.round(candle.low() * ticks), Math.round(candle.close() * ticks), Math.round(candle.volume() * lots), 0, false, null);
+}
 
     @Override
     public List<List<TickCandle>> longerCandles() {
@@ -221,7 +226,7 @@ final class TableMarket implements PastMarket {
         final FeedInstrument instrument = listed == null
                 ? TableRules.of(number, source, sample, venue)
                 : listed.instrument().withFilters(FeedFilters.NONE);
-        instruments.add(instrument);
+        instruments.add(instrument); byPlace.put(makers.size(), instrument);
         final List<MarketFile> ownMarks = marks.stream()
                 .filter(file ->
                         !isSpot && file.instruments().getFirst().symbol().equals(source.symbol()))

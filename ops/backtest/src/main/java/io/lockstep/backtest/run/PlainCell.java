@@ -15,7 +15,7 @@ public final class PlainCell {
     public static final int PORTFOLIO = 0;
 
     private static final int MAX_LEGS = 1_000;
-private static final int NO_SHARD = 65_535;
+    private static final int NO_SHARD = 65_535;
     private static final long COLLAR_PPM = 50_000;
     private static final long MOST_ORDERS = 1_000;
 
@@ -23,8 +23,11 @@ private static final int NO_SHARD = 65_535;
 
     /** One portfolio strategy on all instruments, in their order. */
     public static CellConfig portfolio(List<FeedInstrument> instruments, String kind, String name, long pauseNs) {
-        if (instruments.size() > MAX_LEGS) { throw new IllegalArgumentException("a backtest can trade at most " + MAX_LEGS + " instruments, but the data has " + instruments.size() + ": select some with --symbol"); }
-return of(instruments, kind, name, PORTFOLIO, pauseNs);
+        if (instruments.size() > MAX_LEGS) {
+            throw new IllegalArgumentException("a backtest can trade at most " + MAX_LEGS
+                    + " instruments, but the data has " + instruments.size() + ": select some with --symbol");
+        }
+        return of(instruments, kind, name, PORTFOLIO, pauseNs);
     }
 
     /** A pair has spot as its first leg. */

@@ -73,26 +73,27 @@ final class WarningsTest {
         final PastMarket data = Sources.open(files, List.of(), span.dataFromNs(), span.toNs(), TextOptions.NONE);
         try (SampleFiles samples = new SampleFiles(folder)) {
             final Plan plan = new Plan(
-                    PlainCell.portfolio(data.instruments(), "test", "test", data.pauseNs()),
-                    Map.of(),
-                    (_, context) -> new HostedStrategy(context, portfolio -> {
-                        portfolio.timeframe("1h", warmup);
-                        return new PortfolioStrategy() {
-                            @Override
-                            public void onBar(Bars bars) {
-                                lastPnl = bars.instrument().unrealisedPnl();
-                                lastReturn = bars.instrument().unrealisedReturn();
-                            }
+                            PlainCell.portfolio(data.instruments(), "test", "test", data.pauseNs()),
+                            Map.of(),
+                            (_, context) -> new HostedStrategy(context, portfolio -> {
+                                portfolio.timeframe("1h", warmup);
+                                return new PortfolioStrategy() {
+                                    @Override
+                                    public void onBar(Bars bars) {
+                                        lastPnl = bars.instrument().unrealisedPnl();
+                                        lastReturn = bars.instrument().unrealisedReturn();
+                                    }
 
-                            @Override
-                            public void onStart() {
-                                portfolio.instruments().forEach(each -> each.targetWeight(weight));
-                            }
-                        };
-                    }),
-                    new Fees(0, 0, 0, 0),
-                    new Latency.Bounds(1_000_000, 0, 1_000_000, 0),
-                    Map.of("USDT", 10_000 * QuoteBacktest.UNIT)).reportingTo(samples);
+                                    @Override
+                                    public void onStart() {
+                                        portfolio.instruments().forEach(each -> each.targetWeight(weight));
+                                    }
+                                };
+                            }),
+                            new Fees(0, 0, 0, 0),
+                            new Latency.Bounds(1_000_000, 0, 1_000_000, 0),
+                            Map.of("USDT", 10_000 * QuoteBacktest.UNIT))
+                    .reportingTo(samples);
             return Backtest.play(data, List.of(plan), span, _ -> {}, (_, _, _) -> {})
                     .getFirst();
         }
