@@ -96,9 +96,23 @@ final class EngineRulesTest {
 
     @Test
     void shouldKeepTheExitRulesFreeOfLevelsAndCycles() {
-        noClasses().that().resideInAPackage("..engine.exit").should().dependOnClassesThat().haveNameMatching(".*\\.(Levels|Behaviour)").check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("..engine.exit")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(Levels|Behaviour)")
+                .check(CLASSES);
         for (String rules : new String[] {"..engine.exit", "..engine.legacy"}) {
-            noClasses().that().resideInAPackage(ENGINE).and().resideOutsideOfPackage(rules).should().dependOnClassesThat().resideInAPackage(rules).check(CLASSES);
+            noClasses()
+                    .that()
+                    .resideInAPackage(ENGINE)
+                    .and()
+                    .resideOutsideOfPackage(rules)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(rules)
+                    .check(CLASSES);
         }
     }
 }

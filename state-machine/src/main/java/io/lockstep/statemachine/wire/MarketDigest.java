@@ -1,12 +1,12 @@
 package io.lockstep.statemachine.wire;
 
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.OrderFilters;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 
 /**
  * A digest of the state that no event reveals, mainly order books. Orders, positions and leases need none, because each of their
@@ -62,7 +62,9 @@ final class MarketDigest {
     }
 
     private void addOwners(Shard shard) {
-        for (Owner owner = shard.owners().operator(); owner != null && shard.owners().areSeparate(); owner = owner.next()) {
+        for (Owner owner = shard.owners().operator();
+                owner != null && shard.owners().areSeparate();
+                owner = owner.next()) {
             if (owner.position().units() != 0) {
                 digest.add(owner.id());
                 digest.add(owner.position().units());

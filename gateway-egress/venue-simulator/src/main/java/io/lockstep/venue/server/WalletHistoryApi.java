@@ -23,7 +23,11 @@ record WalletHistoryApi(PaperVenue venue) {
         return switch (operation) {
             case "GET capital/deposit/hisrec" -> transfers(apiKey, parameters, 1);
             case "GET capital/withdraw/history" -> transfers(apiKey, parameters, -1);
-            case "GET convert/tradeFlow" -> Json.object(json -> { json.writeArrayFieldStart("list"); json.writeEndArray(); });
+            case "GET convert/tradeFlow" ->
+                Json.object(json -> {
+                    json.writeArrayFieldStart("list");
+                    json.writeEndArray();
+                });
             case "GET asset/transfer" -> Json.object(json -> json.writeNumberField("total", 0));
             case "GET sub-account/transfer/subUserHistory" -> CommonJson.EMPTY_LIST;
             default -> null;
@@ -56,8 +60,20 @@ record WalletHistoryApi(PaperVenue venue) {
     }
 
     private static Json.Body row(Fact.Transferred transfer, long timeMs) {
-        return Json.object(json -> { json.writeStringField("id", Long.toString(transfer.transactionId())); json.writeStringField("coin", transfer.asset()); json.writeStringField("amount", Decimals.money(transfer.units().abs())); json.writeNumberField("walletType", 0);
-if (transfer.units().signum() > 0) { json.writeNumberField("status", 1); json.writeNumberField("insertTime", timeMs); json.writeNumberField("completeTime", timeMs); }
-else { json.writeNumberField("status", 6); json.writeStringField("transactionFee", "0"); json.writeStringField("applyTime", UTC.format(Instant.ofEpochMilli(timeMs))); } });
+        return Json.object(json -> {
+            json.writeStringField("id", Long.toString(transfer.transactionId()));
+            json.writeStringField("coin", transfer.asset());
+            json.writeStringField("amount", Decimals.money(transfer.units().abs()));
+            json.writeNumberField("walletType", 0);
+            if (transfer.units().signum() > 0) {
+                json.writeNumberField("status", 1);
+                json.writeNumberField("insertTime", timeMs);
+                json.writeNumberField("completeTime", timeMs);
+            } else {
+                json.writeNumberField("status", 6);
+                json.writeStringField("transactionFee", "0");
+                json.writeStringField("applyTime", UTC.format(Instant.ofEpochMilli(timeMs)));
+            }
+        });
     }
 }

@@ -51,7 +51,8 @@ final class Attribution implements ExitPolicy.Trades {
         if (order.role() == OrderRole.REDUCTION) {
             return order.attempt().isReduceOnly() || Roles.mustReduce(order.shard(), order.strategyId(), order.terms());
         }
-        final boolean sellsWallet = order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
+        final boolean sellsWallet =
+                order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
         return order.isBackstop() || (order.role().isExit() && (order.purpose().extraLots() == 0 || sellsWallet));
     }
 

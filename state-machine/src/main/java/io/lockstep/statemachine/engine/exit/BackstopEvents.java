@@ -95,7 +95,10 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
 
     @Override
     public void onPlaced(SyntheticOrder backstop) {
-        backstop.shard().owners().get(backstop.ownerId()).setBackstopPlacedNs(parts.state().clock().nowNs());
+        backstop.shard()
+                .owners()
+                .get(backstop.ownerId())
+                .setBackstopPlacedNs(parts.state().clock().nowNs());
     }
 
     /** The lost part of a log may have cancelled an older backstop. */

@@ -28,7 +28,9 @@ final class Claims {
 
     /** An operator's plain order counts for the operator, and every order for {@link Owner#ANY}. */
     static boolean isOf(SyntheticOrder order, int ownerId, Side side) {
-        return order.side() == side && (ownerId == Owner.ANY || Protection.ownerOf(order) == ownerId) && !Holdings.sellsWallet(order);
+        return order.side() == side
+                && (ownerId == Owner.ANY || Protection.ownerOf(order) == ownerId)
+                && !Holdings.sellsWallet(order);
     }
 
     static long restingLots(Shard shard, int ownerId, Side side) {
@@ -58,7 +60,9 @@ final class Claims {
     static long ownInFlightLots(Shard shard, int ownerId, Side side) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order) ? order.reservedLots() : 0;
+            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order)
+                    ? order.reservedLots()
+                    : 0;
         }
         return lots;
     }
@@ -106,13 +110,15 @@ final class Claims {
     /** Whether an operator's orders in flight close the net position, which makes every owner flat. */
     static boolean isShardClosing(Shard shard) {
         final Side side = Holdings.closingSide(shard, Owner.ANY);
-        return shard.exposure().workingLots(side) > 0 && ownInFlightLots(shard, Owner.ANY, side) >= Math.max(1, Holdings.lots(shard, Owner.ANY, side));
+        return shard.exposure().workingLots(side) > 0
+                && ownInFlightLots(shard, Owner.ANY, side) >= Math.max(1, Holdings.lots(shard, Owner.ANY, side));
     }
 
     /** Whether another owner holds a position, or has an entry at the venue that may give it one on the same side. */
     static boolean isShared(SyntheticOrder exit) {
         final Shard shard = exit.shard();
-        return Holdings.holders(shard) > 1 || enteringLots(shard, Owner.ANY, exit.side()) > enteringLots(shard, exit.ownerId(), exit.side());
+        return Holdings.holders(shard) > 1
+                || enteringLots(shard, Owner.ANY, exit.side()) > enteringLots(shard, exit.ownerId(), exit.side());
     }
 
     /** The most that a new reduce-only attempt can close, because a venue counts the other reduce-only orders against it. */

@@ -1,16 +1,14 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.order.ExitPolicies;
-import io.lockstep.statemachine.engine.order.OrderWorker;
-import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.order.BackstopPlan;
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 
 /** Rule 3: spot positions never have more coins than their wallet, and coins that leave from outside open no short. */
 final class Coins {
@@ -38,7 +36,9 @@ final class Coins {
     /** The same for an order that only closes. */
     static long unownedPart(SyntheticOrder sale, long soldUnits) {
         final Shard shard = sale.shard();
-        final long heldUnits = sale.ownerId() == Owner.ANY ? Holdings.grossUnits(shard, Side.SELL) : shard.owners().units(sale.ownerId());
+        final long heldUnits = sale.ownerId() == Owner.ANY
+                ? Holdings.grossUnits(shard, Side.SELL)
+                : shard.owners().units(sale.ownerId());
         return Holdings.sellsWallet(sale) ? soldUnits : soldUnits - Math.clamp(heldUnits, 0, soldUnits);
     }
 
@@ -54,7 +54,9 @@ final class Coins {
         if (missingUnits > 0) {
             writeOff(shard, Math.min(missingUnits, Holdings.grossUnits(shard, Side.SELL)));
         }
-        if (shard.accounts().isHeldKnown() && shard.exposure().workingLots(Side.SELL) > -missingUnits / shard.instrument().unitsPerLot()) {
+        if (shard.accounts().isHeldKnown()
+                && shard.exposure().workingLots(Side.SELL)
+                        > -missingUnits / shard.instrument().unitsPerLot()) {
             cancelUncoveredSales(shard);
         }
     }
@@ -66,9 +68,15 @@ final class Coins {
             spareLots -= order.side() == Side.SELL && !Claims.isLeaving(order) ? order.reservedLots() : 0;
         }
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (order.side() == Side.SELL && order.reservedLots() > 0 && order.ownerId() != Owner.ANY && !order.role().reduces()
-                    && !Claims.isLeaving(order) && Holdings.ownedUnits(shard) > Math.max(0, shard.owners().units(order.ownerId()))
-                    && classifier.withheldUnits(shard, order.strategyId(), order.terms()) / shard.instrument().unitsPerLot() > spareLots) {
+            if (order.side() == Side.SELL
+                    && order.reservedLots() > 0
+                    && order.ownerId() != Owner.ANY
+                    && !order.role().reduces()
+                    && !Claims.isLeaving(order)
+                    && Holdings.ownedUnits(shard) > Math.max(0, shard.owners().units(order.ownerId()))
+                    && classifier.withheldUnits(shard, order.strategyId(), order.terms())
+                                    / shard.instrument().unitsPerLot()
+                            > spareLots) {
                 spareLots += order.reservedLots();
                 worker.cancel(order, RejectReason.BALANCE);
             }

@@ -69,8 +69,11 @@ final class ExitSender {
         final long wantedLots = fit(exit, closableLots);
         final long lots = Room.availableLots(exit, wantedLots);
         final boolean needsAll = Room.rank(exit) == 0 || Holdings.openingLots(exit) > 0;
-        final boolean awaitsClose = exit.ownerId() != Owner.ANY && !Holdings.sellsWallet(exit) && Claims.isShardClosing(shard);
-        if (lots == 0 || awaitsClose || Room.isAwaited(shard, exit.side(), Room.rank(exit))
+        final boolean awaitsClose =
+                exit.ownerId() != Owner.ANY && !Holdings.sellsWallet(exit) && Claims.isShardClosing(shard);
+        if (lots == 0
+                || awaitsClose
+                || Room.isAwaited(shard, exit.side(), Room.rank(exit))
                 || (lots < wantedLots && needsAll && Claims.inFlightLots(shard, exit.ownerId(), exit.side()) > 0)) {
             worker.setWaiting(exit, RejectReason.NONE);
         } else if (TriggerList.isMarketable(exit) || limits.mayRest(exit, lots)) {
@@ -89,10 +92,11 @@ final class ExitSender {
         final Shard shard = exit.shard();
         final long step = ExitRules.stepLots(shard);
         final long lots = Math.min(closableLots, Math.ceilDiv(Math.min(closableLots, exit.leavesLots()), step) * step);
-        final long wholeLots = lots + (Holdings.sellsWallet(exit) ? 0 : exit.purpose().extraLots());
+        final long wholeLots =
+                lots + (Holdings.sellsWallet(exit) ? 0 : exit.purpose().extraLots());
         // While an entry works, the exit keeps its size for further fills.
         if (wholeLots > exit.leavesLots() || !Claims.awaitsEntry(exit)) {
-            
+
             OrderEdits.setQuantityLots(exit, exit.filledLots() + wholeLots);
         }
         if (limits.isBeyondBackstop(exit)) {

@@ -33,9 +33,13 @@ final class Halts {
     private boolean survivesHalt(SyntheticOrder order, boolean isKill) {
         final Shard shard = order.shard();
         if (order.role().isExit()) {
-            return !(order.orderId() < orders.firstSafeId() && order.isArmed() && shard.owners().isExit(order));
+            return !(order.orderId() < orders.firstSafeId()
+                    && order.isArmed()
+                    && shard.owners().isExit(order));
         }
-        return order.role() == OrderRole.REDUCTION && ExitRules.isUrgent(order.terms()) && !order.isHeld()
+        return order.role() == OrderRole.REDUCTION
+                && ExitRules.isUrgent(order.terms())
+                && !order.isHeld()
                 && (!isKill || ExitRules.isOperatorClose(shard, order.strategyId(), order.terms()));
     }
 

@@ -1,11 +1,11 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 
 /** What owners hold. A side is that of the orders which close the position, and lots are never negative. */
@@ -39,9 +39,14 @@ final class Holdings {
         final Shard shard = order.shard();
         final long lots = exactLots(shard, order.ownerId(), order.side());
         if (hasWalletPart(order)) {
-            return toStep(shard, sellsWallet(order) ? unownedLots(shard, order.leavesLots()) : Math.min(lots, Protection.coveredLots(order)));
+            return toStep(
+                    shard,
+                    sellsWallet(order)
+                            ? unownedLots(shard, order.leavesLots())
+                            : Math.min(lots, Protection.coveredLots(order)));
         }
-        final boolean isPlainLimit = !order.role().isExit() && !order.terms().type().isAtMarket();
+        final boolean isPlainLimit =
+                !order.role().isExit() && !order.terms().type().isAtMarket();
         return isPlainLimit ? lots - lots % shard.instrument().quantityStepLots() : toStep(shard, lots);
     }
 

@@ -47,7 +47,8 @@ final class NewExits {
         }
         if (leg != null) {
             if (!leg.reliesOnStop()) {
-                shard.lostStops().put(ownerId, -side.sign() * ticks); // until it is armed, which needs the venue's minimum
+                shard.lostStops()
+                        .put(ownerId, -side.sign() * ticks); // until it is armed, which needs the venue's minimum
             }
             leg.tightenStop(side, ticks);
         } else {

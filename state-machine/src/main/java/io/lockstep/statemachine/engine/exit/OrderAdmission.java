@@ -14,7 +14,6 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TriggerBy;
-import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.ExitRules;
@@ -94,7 +93,9 @@ final class OrderAdmission implements ExitPolicy.Admission {
         final OrderTerms terms = proposal.terms();
         final int senderId = proposal.strategyId();
         final OrderRole role = terms.purpose().role();
-        if (role == OrderRole.ENTRY && (Roles.mustReduce(shard, senderId, terms) || (shard.owners().find(senderId) != null && isMarketClose(proposal)))) {
+        if (role == OrderRole.ENTRY
+                && (Roles.mustReduce(shard, senderId, terms)
+                        || (shard.owners().find(senderId) != null && isMarketClose(proposal)))) {
             return !shard.positionSide().permits(terms.side().sign()) && !terms.isReduceOnly()
                     ? RejectReason.POSITION_SIDE
                     : RejectReason.REDUCE_ONLY;
@@ -110,7 +111,6 @@ final class OrderAdmission implements ExitPolicy.Admission {
 
     private static boolean isMarketClose(Proposal proposal) {
         return proposal.terms().type() == OrderType.MARKET
-                
                 && proposal.quantityLots() <= Holdings.lots(proposal.shard(), proposal.strategyId(), proposal.side());
     }
 
@@ -136,8 +136,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
     /** Includes the stop of an entry that has not filled yet. */
     private static boolean usesStop(Shard shard, Owner owner) {
         final PortfolioLeg leg = owner.leg();
-        final boolean hasLevel = leg != null
-                && leg.exits().hasStop();
+        final boolean hasLevel = leg != null && leg.exits().hasStop();
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order.ownerId() == owner.id()
                     && (hasLevel || order.isStop() || order.role() == OrderRole.PROTECTED_ENTRY)) {
@@ -190,7 +189,10 @@ final class OrderAdmission implements ExitPolicy.Admission {
     /** An operator's close also follows the orders in flight, because any of them may leave a rest. */
     private static boolean isBlockedByOrders(Proposal close, int ownerId) {
         final Shard shard = close.shard();
-        final long inFlightLots = ExitRules.isOperatorClose(shard, close.strategyId(), close.terms()) ? 0 : Claims.inFlightLots(shard, ownerId, close.side());
-        return close.quantityLots() > 0 && close.quantityLots() <= Holdings.lots(shard, ownerId, close.side()) - inFlightLots;
+        final long inFlightLots = ExitRules.isOperatorClose(shard, close.strategyId(), close.terms())
+                ? 0
+                : Claims.inFlightLots(shard, ownerId, close.side());
+        return close.quantityLots() > 0
+                && close.quantityLots() <= Holdings.lots(shard, ownerId, close.side()) - inFlightLots;
     }
 }

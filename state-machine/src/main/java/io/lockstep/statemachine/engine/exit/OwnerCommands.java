@@ -112,12 +112,10 @@ final class OwnerCommands implements ExitPolicy.Commands {
         return RejectReason.NONE;
     }
 
-    
     private static boolean isMovable(SyntheticOrder order, int ownerId, Side side) {
         return BackstopPlan.isStopOf(order, ownerId, side)
                 && order.isArmed()
-                && order.terms().type() == OrderType.STOP_MARKET
-                ;
+                && order.terms().type() == OrderType.STOP_MARKET;
     }
 
     /** Only a close of the whole position may follow another that is open. */

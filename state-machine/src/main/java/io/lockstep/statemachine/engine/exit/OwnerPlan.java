@@ -34,8 +34,7 @@ final class OwnerPlan extends BackstopPlan {
         final boolean isSpot = shard.instrument().kind().isSpot();
         side = isSpot ? Side.SELL : Holdings.closingSide(shard, Owner.ANY);
         netLots = isSpot
-                ? Holdings.grossLots(shard, side)
-                        + (shard.accounts().isHeldKnown() ? Holdings.unownedLots(shard) : 0)
+                ? Holdings.grossLots(shard, side) + (shard.accounts().isHeldKnown() ? Holdings.unownedLots(shard) : 0)
                 : Holdings.lots(shard, Owner.ANY, side);
         coverCount = 0;
         isMoving = false;
@@ -60,7 +59,7 @@ final class OwnerPlan extends BackstopPlan {
     private void readOrders(Shard shard) {
         orderCount = 0;
         isClosing = false;
-        
+
         hasOneHolder = Holdings.holders(shard) == 1;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             ofShard.put(orderCount++, order);
@@ -102,7 +101,7 @@ final class OwnerPlan extends BackstopPlan {
 
     private long unclaimedLots(Shard shard, int ownerId) {
         long lots = Holdings.exactLots(shard, ownerId, side);
-        
+
         long shardLots = 0;
         for (int i = 0; i < orderCount; i++) {
             final SyntheticOrder order = ofShard.get(i);
@@ -110,12 +109,9 @@ final class OwnerPlan extends BackstopPlan {
                 shardLots += claimedLots(order);
             } else if (Claims.isOf(order, ownerId, side)) {
                 lots -= claimedLots(order);
-                
             }
         }
-        return lots
-                
-                - Claims.takenLots(shard, ownerId, side, shardLots);
+        return lots - Claims.takenLots(shard, ownerId, side, shardLots);
     }
 
     /** Spot orders lock their coins. On a derivative, an order claims nothing if the venue's reduce-only rule prevents a double sale. */

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.protection.LostStops;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -14,6 +13,7 @@ import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
+import io.lockstep.statemachine.engine.protection.LostStops;
 import io.lockstep.statemachine.engine.protection.Protection;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,6 @@ final class Reassignment {
         }
         if (lots == 0) {
             shard.owners().unowned().clear();
-            
         }
         return RejectReason.NONE;
     }

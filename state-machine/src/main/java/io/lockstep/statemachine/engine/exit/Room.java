@@ -11,8 +11,8 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.order.TriggerList;
-import io.lockstep.statemachine.engine.time.Timers;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -66,7 +66,9 @@ final class Room {
                         && (order.role().reduces()
                                 || Holdings.isSpotSale(exit.shard(), exit.side())
                                 || (isRejected(exit) && yields(order, exit)))
-                : Holdings.sellsWallet(exit) ? Holdings.sellsWallet(order) : Claims.isOf(order, exit.ownerId(), exit.side());
+                : Holdings.sellsWallet(exit)
+                        ? Holdings.sellsWallet(order)
+                        : Claims.isOf(order, exit.ownerId(), exit.side());
     }
 
     /** A venue may count any resting order against a reduce-only one, so after two rejections those give way too. */
@@ -83,13 +85,13 @@ final class Room {
         if (!inPool && !Holdings.sellsWallet(exit)) {
             return Claims.freeLots(shard, exit.ownerId(), side);
         }
-        long lots = (inPool ? Holdings.grossLots(shard, side) : 0) + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
+        long lots = (inPool ? Holdings.grossLots(shard, side) : 0)
+                + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             lots -= competes(order, exit, inPool) ? Math.max(0, order.reservedLots() - Holdings.openingLots(order)) : 0;
         }
         return lots;
     }
-
 
     private static long yieldingLots(SyntheticOrder exit, boolean inPool) {
         final Shard shard = exit.shard();
@@ -164,14 +166,21 @@ final class Room {
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order.role().reduces() && order.reservedLots() > 0 && keptLots(order) > 0) {
                 final boolean sellsWallet = Holdings.sellsWallet(order);
-                final long key = (sellsWallet ? WALLET_KEY : order.ownerId() + 1L) * order.side().sign();
-                final long heldLots = sellsWallet ? Holdings.unownedLots(shard) : Holdings.exactLots(shard, order.ownerId(), order.side());
+                final long key = (sellsWallet ? WALLET_KEY : order.ownerId() + 1L)
+                        * order.side().sign();
+                final long heldLots = sellsWallet
+                        ? Holdings.unownedLots(shard)
+                        : Holdings.exactLots(shard, order.ownerId(), order.side());
                 final long openingLots = Holdings.openingLots(order);
                 final long claimedLots = claimedByOwner.get(key);
                 if (!sellsWallet && isOverbooked(order)) {
                     limit(order, 0);
                 } else if (keptLots(order) - openingLots > heldLots - claimedLots) {
-                    limit(order, order.terms().type().isAtMarket() ? Holdings.toStep(shard, heldLots - claimedLots) : heldLots - claimedLots);
+                    limit(
+                            order,
+                            order.terms().type().isAtMarket()
+                                    ? Holdings.toStep(shard, heldLots - claimedLots)
+                                    : heldLots - claimedLots);
                 }
                 if (keptLots(order) > openingLots) {
                     claimedByOwner.put(key, claimedLots + keptLots(order) - openingLots);

@@ -1,9 +1,9 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 
 /**
  * Rule 2: hands a change of the net position to its owners. The ledger's booking has put it into the suspense account, where any

@@ -65,7 +65,12 @@ public final class Bookkeeper {
         exchange(accounts, instrument, priceTicks, units, false);
         if (unownedUnits > 0) {
             // The difference of two rounded values, so that the wallet gets exactly the value of the whole sale.
-            exchangeCapital(shard, -unownedUnits, Money.sum(instrument.valueUnits(priceTicks, units - unownedUnits), -instrument.valueUnits(priceTicks, units)));
+            exchangeCapital(
+                    shard,
+                    -unownedUnits,
+                    Money.sum(
+                            instrument.valueUnits(priceTicks, units - unownedUnits),
+                            -instrument.valueUnits(priceTicks, units)));
         }
         if (feeUnits == 0) {
             return post(shard);
@@ -99,10 +104,7 @@ public final class Bookkeeper {
     private void exchangeCapital(Shard shard, long boughtUnits, long valueUnits) {
         final Instrument instrument = shard.instrument();
         group.move(capital(shard, instrument.quantityAssetId()), shard.accounts().heldQuantity, boughtUnits);
-        group.move(
-                shard.accounts().wallet,
-                capital(shard, instrument.settleAssetId()),
-                valueUnits);
+        group.move(shard.accounts().wallet, capital(shard, instrument.settleAssetId()), valueUnits);
     }
 
     private @Nullable LedgerAccount capital(Shard shard, int assetId) {

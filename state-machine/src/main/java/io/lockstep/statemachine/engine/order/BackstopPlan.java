@@ -92,7 +92,8 @@ public abstract class BackstopPlan {
                     wholeTicks = ticks;
                 }
             } else if (order.ownerId() == cover.ownerId && order.terms.side == side && order.triggered && !order.held) {
-                isExiting |= order.terms.type.isAtMarket() && order.leavesLots() - order.purpose().extraLots() >= availableLots;
+                isExiting |= order.terms.type.isAtMarket()
+                        && order.leavesLots() - order.purpose().extraLots() >= availableLots;
             }
         }
         final boolean isDeclared = leg != null && leg.reliesOnStop();

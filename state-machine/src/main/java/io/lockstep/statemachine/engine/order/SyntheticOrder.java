@@ -384,6 +384,8 @@ public final class SyntheticOrder {
 
     /** Whether it is a stop with a part for its owner's position. Without a role, any stop order counts. */
     public boolean isStop() {
-        return role() == OrderRole.STOP ? wantedLots() - filledLots > purpose().extraLots() : role() == OrderRole.UNSPECIFIED && terms.type.isStop();
+        return role() == OrderRole.STOP
+                ? wantedLots() - filledLots > purpose().extraLots()
+                : role() == OrderRole.UNSPECIFIED && terms.type.isStop();
     }
 }

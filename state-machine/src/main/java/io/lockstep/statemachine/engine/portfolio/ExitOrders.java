@@ -1,8 +1,8 @@
 package io.lockstep.statemachine.engine.portfolio;
 
-import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -171,7 +171,7 @@ final class ExitOrders {
         if (exits.side() == 0) {
             exits.setSide(side);
         }
-        
+
         final boolean protects = side != 0 && side == exits.side();
         if (!protects) {
             exits.setBestTicks(0);
@@ -197,7 +197,10 @@ final class ExitOrders {
     }
 
     private static boolean isEnteringWithStop(PortfolioLeg leg, @Nullable SyntheticOrder working) {
-        return working != null && working.role() == OrderRole.ENTRY && working.side().sign() == leg.exits().side() && leg.exits().hasStop();
+        return working != null
+                && working.role() == OrderRole.ENTRY
+                && working.side().sign() == leg.exits().side()
+                && leg.exits().hasStop();
     }
 
     /** A position keeps its stop when a price, or another owner's trade, takes it below the venue's minimum. */

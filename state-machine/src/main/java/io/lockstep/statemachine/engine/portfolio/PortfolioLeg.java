@@ -142,7 +142,11 @@ public final class PortfolioLeg {
         final long wantedLots = side * target.value();
         final SyntheticOrder working = portfolio.orders().findOpen(target.orderId());
         final boolean isNewer = target.isClosingOut() || (working != null && !target.owns(working.orderId()));
-        if (target.kind() != Target.Kind.WEIGHT && !isNewer && wantedLots > 0 && wantedLots <= side * lotsBefore && wantedLots > side * lots()) {
+        if (target.kind() != Target.Kind.WEIGHT
+                && !isNewer
+                && wantedLots > 0
+                && wantedLots <= side * lotsBefore
+                && wantedLots > side * lots()) {
             target.drop();
         }
     }

@@ -89,7 +89,7 @@ public final class Protection {
 
     /** Whether an order is a stop-loss or trailing stop of its owner's position. */
     public static boolean isStop(SyntheticOrder order) {
-        return order.isStop() 
+        return order.isStop()
                 && !order.isHeld()
                 && !order.awaitsActivation()
                 && order.goal() != SyntheticOrder.Goal.CANCEL
