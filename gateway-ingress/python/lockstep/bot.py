@@ -51,7 +51,9 @@ class Bot:
     _lockstep: Context
     # For the bot that runs a Freqtrade strategy.
     _backtest_capital = _backtest_fees = ""
-    _sampled_rows = range(10_000)
+    _freqtrade_settings: Sequence[str] = ()
+    _lockstep_adapter: Any = None
+    _first_sampled_row = 0
     _warmup_name = "warmup"
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:

@@ -51,7 +51,8 @@ final class Attribution implements ExitPolicy.Trades {
         if (order.role() == OrderRole.REDUCTION) {
             return order.attempt().isReduceOnly() || Roles.mustReduce(order.shard(), order.strategyId(), order.terms());
         }
-        final boolean sellsWallet = order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
+        final boolean sellsWallet =
+                order.ownerId() == Owner.OPERATOR && Holdings.isSpotSale(order.shard(), order.side());
         return order.isBackstop() || (order.role().isExit() && (order.purpose().extraLots() == 0 || sellsWallet));
     }
 
@@ -96,6 +97,11 @@ final class Attribution implements ExitPolicy.Trades {
         final long unitsBefore = order.side().sign() * transfers.heldUnits(shard, ownerId);
         if (onlyCloses(order) && (order.isBackstop() || order.attempt().isReduceOnly() || isOneSided(shard))) {
             close(shard, ownerId, trade);
+        } else if (order.role() == OrderRole.REDUCTION
+                && ownerId == Owner.OPERATOR
+                && -unitsBefore < Math.abs(transfers.restUnits())) {
+            transfers.reduce(shard, ownerId, 0);
+            open(shard, Owner.ANY, order.side(), trade);
         } else {
             open(shard, ownerId, order.side(), trade);
         }

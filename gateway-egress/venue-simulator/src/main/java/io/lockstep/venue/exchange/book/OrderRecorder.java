@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class OrderRecorder implements PaperBook.Fills {
     private final List<PaperTrade> recentTrades = new ArrayList<>();
     private final SequencedSet<Holding> traded = new LinkedHashSet<>();
     private final SequencedSet<OrderList> changedLists = new LinkedHashSet<>();
+    private LiquidationFee liquidationFee = new LiquidationFee(0);
     private Settling settling = _ -> {};
     private ListSettling listSettling = _ -> {};
     private OrderList.Listener listListener = _ -> {};
@@ -66,6 +68,10 @@ public final class OrderRecorder implements PaperBook.Fills {
     public void settle(Settling newSettling, ListSettling newListSettling) {
         settling = newSettling;
         listSettling = newListSettling;
+    }
+
+    public void charge(LiquidationFee fee) {
+        liquidationFee = fee;
     }
 
     public void listenToLists(OrderList.Listener newListener) {
@@ -189,14 +195,20 @@ public final class OrderRecorder implements PaperBook.Fills {
         final Listing listing = order.listing();
         final boolean isInBase = fees.isInBase(listing.market(), order.terms().side());
         final long tradedUnits = isInBase ? listing.baseUnits(lots) : listing.notionalUnits(priceTicks, lots);
-        final long feeUnits = order.isForced() ? 0 : fees.feeUnits(listing.market(), isMaker, tradedUnits);
+        final long feeUnits = order.isForced()
+                ? liquidationFee.units(order, priceTicks, lots)
+                : fees.feeUnits(listing.market(), isMaker, tradedUnits);
         final long number = say(new Fact.Filled(
                 time.epochNs(),
                 order.orderId(),
                 table.nextTradeId(),
                 listing.price(priceTicks),
                 listing.quantity(lots),
-                Decimals.money(feeUnits),
+                isInBase
+                                && Objects.requireNonNull(table.findAccount(order.account()))
+                                        .isUnified()
+                        ? fees.exactSpotFee(isMaker, tradedUnits).toPlainString()
+                        : Decimals.money(feeUnits),
                 isInBase ? listing.rules().baseAsset() : listing.rules().quoteAsset(),
                 isMaker,
                 listing.market() == Market.USDM && table.truncatesPnl()));
@@ -229,7 +241,8 @@ public final class OrderRecorder implements PaperBook.Fills {
                         ? 0
                         : holding.position(PositionSide.BOTH)
                                 .realisedUnits(side, priceTicks, lots, table.truncatesPnl()),
-                PositionSide.BOTH);
+                PositionSide.BOTH,
+                0);
         table.book(account, listing, trade);
         if (!holding.open().isEmpty()) {
             traded.add(holding);
