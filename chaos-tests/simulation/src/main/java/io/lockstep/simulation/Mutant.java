@@ -253,6 +253,10 @@ enum Mutant {
             "a recovery skips no order ids",
             Checker.RECOVERED,
             engine("Recovery", "begin", new Change.LeavesOut("skipTo"))),
+    UNOWNED_COINS_IGNORED(
+            "an outside sale reduces positions although the wallet has unowned coins",
+            Checker.OWNED,
+            engine("exit.Coins", "unownedPart", new Change.DoesNothing())),
     STOP_NOT_RESIZED(
             "a stop does not grow with its position",
             Checker.PROTECTED,
@@ -294,7 +298,8 @@ enum Mutant {
             Checker.BACKSTOPPED,
             engine("order.BackstopAgenda", "defers", new Change.DoesNothing())),
     BACKSTOP_FILL_FOREIGN(
-            "the fill of a triggered backstop is booked without its owner", Checker.OWNED,
+            "the fill of a triggered backstop is booked without its owner",
+            Checker.BACKSTOPPED,
             gateway("account.TriggeredStops", "find", new Change.DoesNothing())),
     KILL_BLOCKS_CLOSE(
             "the kill switch rejects an operator's close",

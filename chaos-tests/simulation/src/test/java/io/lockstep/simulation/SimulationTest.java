@@ -122,7 +122,10 @@ final class SimulationTest {
 
     @Test
     void shouldRefuseWhatIsNoTrace() {
-        assertThatThrownBy(() -> Trace.parse("{\"actions\":[\"1 GAP 9 1\"]}")).isInstanceOf(IOException.class).hasMessageContaining("unknown shard 9"); assertThatThrownBy(() -> Trace.parse("[]"))
+        assertThatThrownBy(() -> Trace.parse("{\"actions\":[\"1 GAP 9 1\"]}"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("unknown shard 9");
+        assertThatThrownBy(() -> Trace.parse("[]"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("JSON object");
         assertThatThrownBy(() -> Trace.parse("{\"sed\":1}"))
@@ -228,7 +231,18 @@ final class SimulationTest {
 
     private static Outcome outcome(Checker checker) {
         return new Outcome(
-                1, List.of(new Violation(checker, "what it is")), 0, 0, 0, 0, 0, 1_000_000, Map.of(), Map.of(), Map.of(), 0);
+                1,
+                List.of(new Violation(checker, "what it is")),
+                0,
+                0,
+                0,
+                0,
+                0,
+                1_000_000,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                0);
     }
 
     @Test
@@ -245,7 +259,8 @@ final class SimulationTest {
                         "\"violations\":[]",
                         "\"positionWorlds\":2",
                         "\"coverage\":{\"LEADER_CHANGED\":",
-                        "\"faults\":{", "\"exemptions\":{\"KILL\":");
+                        "\"faults\":{",
+                        "\"exemptions\":{\"KILL\":");
     }
 
     @Test
@@ -287,7 +302,7 @@ final class SimulationTest {
                 .setOut(new PrintWriter(direct))
                 .execute("--positions", "--seed", "6", "--seeds", "2");
         assertThat(selected.toString()).isEqualTo(direct.toString()).contains("2 seeds");
-        
+
         assertThat(selected.toString().lines().filter(line -> line.startsWith("never seen")))
                 .singleElement()
                 .asString()
