@@ -78,7 +78,7 @@ final class LiveConsentTest {
         assertThatThrownBy(() -> config("venue-environment=LIVE", account.replace("okx-eea", "okx-mars")))
                 .hasMessageContaining(
                         "must be one of [binance-spot, binance-usdm, bybit, bybit-ae, bybit-ge, bybit-id, bybit-jp, bybit-kz,"
- + " bybit-nl, bybit-tr, okx, okx-eea, okx-us], but is \"okx-mars\"");
+                                + " bybit-nl, bybit-tr, okx, okx-eea, okx-us], but is \"okx-mars\"");
     }
 
     @Test

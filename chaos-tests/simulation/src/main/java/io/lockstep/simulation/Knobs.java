@@ -1,11 +1,11 @@
 package io.lockstep.simulation;
 
-import io.lockstep.simulation.world.VenueRules;
-import io.lockstep.simulation.positions.Action;
-import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.simulation.positions.Action;
 import io.lockstep.simulation.world.ClusterSettings;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.VenueRules;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.WorldSettings;
 import io.lockstep.statemachine.engine.Levels;
@@ -34,7 +34,9 @@ record Knobs(
         boolean isLossy,
         Set<Fault> venueFaults,
         List<FaultEvent> faults,
-        Broken broken, List<Action> actions, boolean isLevelFixed) {
+        Broken broken,
+        List<Action> actions,
+        boolean isLevelFixed) {
     /** What a world must be able to do without. */
     enum Broken {
         NOTHING,
@@ -46,9 +48,10 @@ record Knobs(
     }
 
     /** The first level with all the commands that position worlds send. */
-static final int FIRST_POSITION_LEVEL = 8;
+    static final int FIRST_POSITION_LEVEL = 8;
 
-private static final long SHORTEST_MS = 20; private static final Set<FaultKind> UPGRADES = EnumSet.range(FaultKind.MEMBER_UPGRADED, FaultKind.LEVEL_RAISED);
+    private static final long SHORTEST_MS = 20;
+    private static final Set<FaultKind> UPGRADES = EnumSet.range(FaultKind.MEMBER_UPGRADED, FaultKind.LEVEL_RAISED);
 
     // Last digits of the seeds that have these faults.
     private static final int OLD_TAILS = 5;
@@ -61,7 +64,9 @@ private static final long SHORTEST_MS = 20; private static final Set<FaultKind> 
     }
 
     /** The shard with the most trading in the seed's position world. */
- static int busyShard(long seed) { return new SplittableRandom(seed).nextInt(TradedWorld.SHARDS); }
+    static int busyShard(long seed) {
+        return new SplittableRandom(seed).nextInt(TradedWorld.SHARDS);
+    }
 
     /** Whether the seed's position world has backstops from the start. Odd seeds among these are in hedge mode. */
     static boolean hasBackstops(long seed) {
@@ -79,7 +84,9 @@ private static final long SHORTEST_MS = 20; private static final Set<FaultKind> 
                 random.nextInt(3) > 0,
                 venueFaults(random.split()),
                 faults(random.split(), attackMs),
-                broken(random, world), List.of(), false);
+                broken(random, world),
+                List.of(),
+                false);
         return switch (digit) {
             case OLD_TAILS -> knobs.withMore(random, 5_000, 12_000, FaultKind.OLD_TAIL);
             case STANDSTILLS -> knobs.withMore(random, 10_000, 20_000, FaultKind.ALL_ASLEEP);
@@ -93,23 +100,54 @@ private static final long SHORTEST_MS = 20; private static final Set<FaultKind> 
 
     /** @param hasPositions whether the seed's faults strike a position world */
     static Knobs of(long seed, boolean hasPositions) {
-        return hasPositions ? of(seed).shortened().withPositions(seed) : of(seed); }
+        return hasPositions ? of(seed).shortened().withPositions(seed) : of(seed);
+    }
 
-/** A position world costs more for each second than a world of plain orders. */
-private Knobs shortened() { return withAttackMs(attackMs * 2 / 3); }
+    /** A position world costs more for each second than a world of plain orders. */
+    private Knobs shortened() {
+        return withAttackMs(attackMs * 2 / 3);
+    }
 
-/** A third of the worlds have no faults. Only those have withdrawals, because one that no gateway sees is a ledger difference. */
-private Knobs withPositions(long seed) {
-final SplittableRandom random = new SplittableRandom(Long.reverse(seed));
-final WorldSettings settings = world.withPositions(VenueRules.random(random)).withFirstLevel(Math.max(FIRST_POSITION_LEVEL, world.firstLevel()));
-final boolean isCalm = random.nextInt(3) == 0 && !world.isUpgradable();
-final List<Action> script = Action.script(random, attackMs, busyShard(seed), Set.of(isCalm ? Action.Kind.FAILOVER_AT_CANCEL : Action.Kind.WITHDRAWAL));
-return new Knobs(settings, attackMs, isLossy && !isCalm, isCalm ? Set.of() : venueFaults, isCalm ? List.of() : faults, Broken.NOTHING, script, false); }
+    /** A third of the worlds have no faults. Only those have withdrawals, because one that no gateway sees is a ledger difference. */
+    private Knobs withPositions(long seed) {
+        final SplittableRandom random = new SplittableRandom(Long.reverse(seed));
+        final WorldSettings settings = world.withPositions(VenueRules.random(random))
+                .withFirstLevel(Math.max(FIRST_POSITION_LEVEL, world.firstLevel()));
+        final boolean isCalm = random.nextInt(3) == 0 && !world.isUpgradable();
+        final List<Action> script = Action.script(
+                random,
+                attackMs,
+                busyShard(seed),
+                Set.of(isCalm ? Action.Kind.FAILOVER_AT_CANCEL : Action.Kind.WITHDRAWAL));
+        return new Knobs(
+                settings,
+                attackMs,
+                isLossy && !isCalm,
+                isCalm ? Set.of() : venueFaults,
+                isCalm ? List.of() : faults,
+                Broken.NOTHING,
+                script,
+                false);
+    }
 
-/** The same world at one behaviour level, without an upgrade. */
-Knobs atLevel(int level) { return new Knobs(world.withFirstLevel(level), attackMs, isLossy, venueFaults, faults.stream().filter(fault -> !UPGRADES.contains(fault.kind())).toList(), broken, actions, level < Levels.NEWEST); }
+    /** The same world at one behaviour level, without an upgrade. */
+    Knobs atLevel(int level) {
+        return new Knobs(
+                world.withFirstLevel(level),
+                attackMs,
+                isLossy,
+                venueFaults,
+                faults.stream()
+                        .filter(fault -> !UPGRADES.contains(fault.kind()))
+                        .toList(),
+                broken,
+                actions,
+                level < Levels.NEWEST);
+    }
 
-Knobs withActions(List<Action> newActions) { return new Knobs(world, attackMs, isLossy, venueFaults, faults, broken, newActions, isLevelFixed); }
+    Knobs withActions(List<Action> newActions) {
+        return new Knobs(world, attackMs, isLossy, venueFaults, faults, broken, newActions, isLevelFixed);
+    }
 
     Knobs at(Exchange exchange) {
         return new Knobs(world.at(exchange), attackMs, isLossy, venueFaults, faults, broken, actions, isLevelFixed);
@@ -117,7 +155,8 @@ Knobs withActions(List<Action> newActions) { return new Knobs(world, attackMs, i
 
     /** The exchanges take turns by tens, because a seed's last digit selects faults. Older builds do not know every exchange. */
     Knobs atExchangeOf(long seed) {
-        return world.isUpgradable() && !world.hasPositions() ? this
+        return world.isUpgradable() && !world.hasPositions()
+                ? this
                 : at(VenueRegistry.EXCHANGES.get(Math.floorMod(seed / 10, VenueRegistry.EXCHANGES.size())));
     }
 
@@ -226,6 +265,9 @@ Knobs withActions(List<Action> newActions) { return new Knobs(world, attackMs, i
                 newAttackMs,
                 isLossy,
                 venueFaults,
-                faults.stream().filter(fault -> fault.atMs() < newAttackMs).toList(), broken, actions.stream().filter(action -> action.atMs() < newAttackMs).toList(), isLevelFixed);
+                faults.stream().filter(fault -> fault.atMs() < newAttackMs).toList(),
+                broken,
+                actions.stream().filter(action -> action.atMs() < newAttackMs).toList(),
+                isLevelFixed);
     }
 }

@@ -24,7 +24,8 @@ record Outcome(
         long leaderChanges,
         long virtualMs,
         Map<String, Long> faults,
-        Map<Mark, Long> marks, Map<Exemption, Long> exemptions,
+        Map<Mark, Long> marks,
+        Map<Exemption, Long> exemptions,
         long hash) {
     boolean isGood() {
         return violations.isEmpty();

@@ -1,12 +1,12 @@
 package io.lockstep.simulation;
 
 import io.lockstep.simulation.positions.Action;
-import java.util.function.BiFunction;
 import io.lockstep.venue.faults.Fault;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -40,7 +40,10 @@ final class Shrinker {
         tryOne(best.knobs().withVenueFaults(EnumSet.noneOf(Fault.class)));
         tryOne(best.knobs().withLossy(false));
         tryOne(best.knobs().withBroken(Knobs.Broken.NOTHING));
-        shrinkList(Knobs::faults, Knobs::withFaults); shrinkKinds(); shrinkList(Knobs::actions, Knobs::withActions); shrinkVenueFaults();
+        shrinkList(Knobs::faults, Knobs::withFaults);
+        shrinkKinds();
+        shrinkList(Knobs::actions, Knobs::withActions);
+        shrinkVenueFaults();
         return best;
     }
 
@@ -48,9 +51,17 @@ final class Shrinker {
         return outcome;
     }
 
-    private void shrinkKinds() { for (final Action.Kind kind : Action.Kind.values()) { tryOne(best.knobs().withActions(best.knobs().actions().stream().filter(action -> action.kind() != kind).toList())); } }
+    private void shrinkKinds() {
+        for (final Action.Kind kind : Action.Kind.values()) {
+            tryOne(best.knobs()
+                    .withActions(best.knobs().actions().stream()
+                            .filter(action -> action.kind() != kind)
+                            .toList()));
+        }
+    }
 
-private <T> void shrinkList(Function<Knobs, List<T>> list, BiFunction<Knobs, List<T>, Knobs> with) { int size = list.apply(best.knobs()).size();
+    private <T> void shrinkList(Function<Knobs, List<T>> list, BiFunction<Knobs, List<T>, Knobs> with) {
+        int size = list.apply(best.knobs()).size();
         while (size > 0 && runs < runsMax) {
             boolean isLess = false;
             for (int from = 0; from < list.apply(best.knobs()).size() && runs < runsMax; ) {
@@ -87,8 +98,8 @@ private <T> void shrinkList(Function<Knobs, List<T>> list, BiFunction<Knobs, Lis
         }
         best = candidate;
         outcome = its;
-        progress.accept("shrunk to " + less.actions().size() + " actions, " + less.faults().size() + " faults and "
-                + less.venueFaults().size() + " of the venue");
+        progress.accept("shrunk to " + less.actions().size() + " actions, "
+                + less.faults().size() + " faults and " + less.venueFaults().size() + " of the venue");
         return true;
     }
 }

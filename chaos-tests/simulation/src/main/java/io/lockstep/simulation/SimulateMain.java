@@ -1,11 +1,11 @@
 package io.lockstep.simulation;
 
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.world.Checker;
+import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -95,10 +95,14 @@ public final class SimulateMain implements Callable<Integer> {
                     "The exchange whose sessions and protocol run: ${COMPLETION-CANDIDATES} (default: all, ten seeds in turn).")
     private @Nullable String venue;
 
-    @Option(names = "--level", paramLabel = "N", description = "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
-private @Nullable Integer level;
+    @Option(
+            names = "--level",
+            paramLabel = "N",
+            description =
+                    "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
+    private @Nullable Integer level;
 
-@Option(names = "--keep-going", description = "Continue after a failure.")
+    @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
     @Option(
@@ -156,8 +160,12 @@ private @Nullable Integer level;
         if (isOfCheckers) {
             return checkers();
         }
-        hasPositions |= hasBackstops; final int lowest = hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST;
-if (level != null && (level < lowest || level > Levels.NEWEST)) { throw new ParameterException(spec.commandLine(), "--level must be " + lowest + " to " + Levels.NEWEST + ", but is " + level); }
+        hasPositions |= hasBackstops;
+        final int lowest = hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST;
+        if (level != null && (level < lowest || level > Levels.NEWEST)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--level must be " + lowest + " to " + Levels.NEWEST + ", but is " + level);
+        }
         final Totals totals = new Totals(hasPositions);
         if (trace != null) {
             replay(trace, totals);
@@ -199,7 +207,8 @@ if (level != null && (level < lowest || level > Levels.NEWEST)) { throw new Para
     }
 
     private Knobs knobs(long ofSeed, boolean isPositionWorld) {
-        final Knobs drawn = Knobs.of(ofSeed, isPositionWorld); final Knobs knobs = level == null ? drawn : drawn.atLevel(level);
+        final Knobs drawn = Knobs.of(ofSeed, isPositionWorld);
+        final Knobs knobs = level == null ? drawn : drawn.atLevel(level);
         return venue == null ? knobs.atExchangeOf(ofSeed) : knobs.at(VenueRegistry.named(venue));
     }
 
@@ -293,9 +302,9 @@ if (level != null && (level < lowest || level > Levels.NEWEST)) { throw new Para
         if (store != null) {
             Files.writeString(store, least.json() + System.lineSeparator());
         }
-        System.err.println(
-                "to reproduce: ./lockstep simulate --seed " + failed.seed() + (isPositionWorld ? " --positions" : "")
-                        + (venue == null ? "" : " --venue " + venue) + (level == null ? "" : " --level " + level) + ", or the trace above with --trace FILE");
+        System.err.println("to reproduce: ./lockstep simulate --seed " + failed.seed()
+                + (isPositionWorld ? " --positions" : "") + (venue == null ? "" : " --venue " + venue)
+                + (level == null ? "" : " --level " + level) + ", or the trace above with --trace FILE");
     }
 
     private void print(Totals totals) throws IOException {
@@ -305,7 +314,8 @@ if (level != null && (level < lowest || level > Levels.NEWEST)) { throw new Para
         } else {
             totals.faults().forEach((fault, times) -> out.printf("%,12d %s%n", times, fault));
             totals.marks().forEach((mark, times) -> out.printf("%,12d seen %s%n", times, mark));
-            totals.exemptions().forEach((cause, times) -> out.printf("%,12d exempt %s%n", times, cause.text())); out.println("never seen: " + totals.unseen());
+            totals.exemptions().forEach((cause, times) -> out.printf("%,12d exempt %s%n", times, cause.text()));
+            out.println("never seen: " + totals.unseen());
             out.println(totals.text());
             totals.failed()
                     .forEach(outcome -> outcome.violations().stream()

@@ -1,19 +1,18 @@
 package io.lockstep.simulation;
 
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import java.util.EnumMap;
-import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.positions.Users;
 import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.simulation.firm.FirmSimulation;
 import io.lockstep.simulation.positions.PositionTrading;
+import io.lockstep.simulation.positions.Users;
 import io.lockstep.simulation.recovery.RecoverySimulation;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.DoubtEvidence;
+import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.LedgerComparison;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.Mark;
@@ -33,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation implements ClusterObserver {
     private static final int MOST_VIOLATIONS = 20;
-    
+
     private static final long CAUGHT_UP_WITHIN_NS = 120 * VirtualTime.SECOND;
 
     private final long seed;
@@ -65,7 +65,9 @@ final class Simulation implements ClusterObserver {
     private final Set<Checker> checkers;
     private final CommittedOrders committed = new CommittedOrders(ModelledGateway.CELL);
     private final DoubtEvidence doubts = new DoubtEvidence();
-    private final World world; private final SplittableRandom random; private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
+    private final World world;
+    private final SplittableRandom random;
+    private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     private final Nemesis nemesis;
     private final @Nullable PositionTrading positions;
     private final Narrator narrator;
@@ -86,19 +88,29 @@ final class Simulation implements ClusterObserver {
         this.knobs = knobs;
         this.directory = directory;
         this.checkers = checkers;
-        
+
         // The model knows only the newest behaviour, and no exits.
- final boolean isModelled = !knobs.world().isUpgradable() && !knobs.world().hasPositions();
+        final boolean isModelled =
+                !knobs.world().isUpgradable() && !knobs.world().hasPositions();
         modelWatch = isModelled && checkers.contains(Checker.MODEL) ? new ModelWatch(this) : null;
         random = new SplittableRandom(~seed);
         world = new World(knobs.world(), seed, directory, this);
-        narrator = new Narrator(world, story); nemesis = new Nemesis(
+        narrator = new Narrator(world, story);
+        nemesis = new Nemesis(
                 world, new MemberFaults(world, this, random.split()), knobs.faults(), random.split(), narrator::onNote);
-        positions = knobs.world().hasPositions() ? newPositions() : null; }
+        positions = knobs.world().hasPositions() ? newPositions() : null;
+    }
 
-private PositionTrading newPositions() {
-if (Knobs.hasBackstops(seed) && seed % 2 != 0) { world.hedge(); }
-return new PositionTrading(world, this, new Users(world, this, knobs.actions(), Knobs.busyShard(seed), random.split()), knobs.isLevelFixed()); }
+    private PositionTrading newPositions() {
+        if (Knobs.hasBackstops(seed) && seed % 2 != 0) {
+            world.hedge();
+        }
+        return new PositionTrading(
+                world,
+                this,
+                new Users(world, this, knobs.actions(), Knobs.busyShard(seed), random.split()),
+                knobs.isLevelFixed());
+    }
 
     Outcome run() throws IOException {
         try (world) {
@@ -107,13 +119,20 @@ return new PositionTrading(world, this, new Users(world, this, knobs.actions(), 
                     live();
                 }
                 final boolean hasMoreWorlds = positions == null && !knobs.isLevelFixed();
-if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) {
+                if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) {
                     new FirmSimulation(seed, this).run();
                 }
                 if (violations.isEmpty()
-                        && hasMoreWorlds && Knobs.hasRecovery(seed)
+                        && hasMoreWorlds
+                        && Knobs.hasRecovery(seed)
                         && !Collections.disjoint(checkers, RecoverySimulation.CHECKERS)) {
-                    new RecoverySimulation(seed, knobs.world().exchange(), directory.resolve("recovery"), this, other -> new Narrator(other, narrator.story())).run();
+                    new RecoverySimulation(
+                                    seed,
+                                    knobs.world().exchange(),
+                                    directory.resolve("recovery"),
+                                    this,
+                                    other -> new Narrator(other, narrator.story()))
+                            .run();
                 }
             } catch (RuntimeException | Error e) {
                 onViolation(
@@ -126,8 +145,13 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
 
     private void live() throws IOException {
         final boolean hasBackstops = positions != null && Knobs.hasBackstops(seed);
-        
-        world.start(); if (positions != null) { onAction(knobs.world().exchange().name() + ", level " + knobs.world().firstLevel() + ", " + knobs.world().rules() + (hasBackstops ? ", backstops" : "") + (world.market().isHedged() ? ", hedge mode" : "")); }
+
+        world.start();
+        if (positions != null) {
+            onAction(knobs.world().exchange().name() + ", level "
+                    + knobs.world().firstLevel() + ", " + knobs.world().rules() + (hasBackstops ? ", backstops" : "")
+                    + (world.market().isHedged() ? ", hedge mode" : ""));
+        }
         if (hasBackstops) {
             world.useBackstops(new SplittableRandom(seed).nextLong(200, 10_000));
         }
@@ -227,10 +251,15 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
     @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
         narrator.onOutput(entry, buffer, offset, length);
-        if (positions == null || !isOutsideFill(buffer, offset)) { committed.onOutput(buffer, offset); }
+        if (positions == null || !isOutsideFill(buffer, offset)) {
+            committed.onOutput(buffer, offset);
+        }
         doubts.onOutput(buffer, offset);
         if (positions == null) {
-            haltWatch.onOutput(buffer, offset); } else { positions.onOutput(buffer, offset, length); }
+            haltWatch.onOutput(buffer, offset);
+        } else {
+            positions.onOutput(buffer, offset, length);
+        }
         sources.onOutput(buffer, offset);
         onceWatch.onOutput(
                 sources.isAgain()
@@ -260,7 +289,8 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
     @Override
     public void onViolation(Checker checker, String what) {
         if (checkers.contains(checker) && violations.size() < MOST_VIOLATIONS) {
-            narrator.onViolation(checker, what); violations.add(new Violation(checker, what));
+            narrator.onViolation(checker, what);
+            violations.add(new Violation(checker, what));
         }
     }
 
@@ -274,17 +304,32 @@ if (violations.isEmpty() && hasMoreWorlds && checkers.contains(Checker.BUDGET)) 
         }
     }
 
-    @Override public void onExemption(Exemption exemption) { exemptions.merge(exemption, 1L, Long::sum); }
+    @Override
+    public void onExemption(Exemption exemption) {
+        exemptions.merge(exemption, 1L, Long::sum);
+    }
 
-@Override public void onNote(String line) { narrator.onNote(line); }
+    @Override
+    public void onNote(String line) {
+        narrator.onNote(line);
+    }
 
-@Override public void onAction(String description) { narrator.onAction(description); }
+    @Override
+    public void onAction(String description) {
+        narrator.onAction(description);
+    }
 
-/** LEDGER checks these. If it was the cell's own trade, LOST misses it in the log. */
-private static boolean isOutsideFill(DirectBuffer buffer, int offset) { final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
-return header.templateId() == FillAppliedDecoder.TEMPLATE_ID && new FillAppliedDecoder().wrapAndApplyHeader(buffer, offset, header).orderId() == 0; }
+    /** LEDGER checks these. If it was the cell's own trade, LOST misses it in the log. */
+    private static boolean isOutsideFill(DirectBuffer buffer, int offset) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        return header.templateId() == FillAppliedDecoder.TEMPLATE_ID
+                && new FillAppliedDecoder()
+                                .wrapAndApplyHeader(buffer, offset, header)
+                                .orderId()
+                        == 0;
+    }
 
-private boolean isAnyOnTheWay() {
+    private boolean isAnyOnTheWay() {
         final SyntheticOrders orders = world.engine().orders();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             final OrderState state = order.attempt().state();
@@ -316,7 +361,8 @@ private boolean isAnyOnTheWay() {
                 world.cluster().leaderChanges(),
                 narrator.nowMs(),
                 faults,
-                marks, exemptions,
+                marks,
+                exemptions,
                 world.cluster().agreed().lastHash());
     }
 }

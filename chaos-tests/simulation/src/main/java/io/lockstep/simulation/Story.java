@@ -1,10 +1,9 @@
 package io.lockstep.simulation;
 
-import io.lockstep.codecs.log.TradeDecoder;
-import java.util.ArrayList;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.codecs.outbox.InputAckDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.simulation.world.LogEntry;
@@ -14,6 +13,7 @@ import io.lockstep.statemachine.wire.LogLine;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OutputText;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -33,18 +33,29 @@ final class Story {
     private final Deque<String> lines = new ArrayDeque<>();
     private final Map<String, String> last = new HashMap<>();
 
-    private final List<String> actions = new ArrayList<>(); private boolean isEnded;
+    private final List<String> actions = new ArrayList<>();
+    private boolean isEnded;
 
-Story(int linesMax) {
+    Story(int linesMax) {
         this.linesMax = linesMax;
     }
 
     /** Later events are left out, so that the last lines lead to the first violation. */
-void end() { isEnded = true; }
+    void end() {
+        isEnded = true;
+    }
 
-void onAction(long ms, String what) { if (!isEnded) { say(ms, what); actions.add(lines.getLast()); } }
+    void onAction(long ms, String what) {
+        if (!isEnded) {
+            say(ms, what);
+            actions.add(lines.getLast());
+        }
+    }
 
-void say(long ms, String what) { if (isEnded) { return; }
+    void say(long ms, String what) {
+        if (isEnded) {
+            return;
+        }
         lines.addLast(String.format("%,10d ms  %s", ms, what));
         if (lines.size() > linesMax) {
             lines.removeFirst();
@@ -56,8 +67,9 @@ void say(long ms, String what) { if (isEnded) { return; }
             case MESSAGE -> {
                 final int template =
                         new MessageHeaderDecoder().wrap(entry.bytes(), 0).templateId();
-                final boolean isMarket =
-                        template == BestQuoteDecoder.TEMPLATE_ID || template == TradeDecoder.TEMPLATE_ID || template == MarkPriceDecoder.TEMPLATE_ID;
+                final boolean isMarket = template == BestQuoteDecoder.TEMPLATE_ID
+                        || template == TradeDecoder.TEMPLATE_ID
+                        || template == MarkPriceDecoder.TEMPLATE_ID;
                 if (!isMarket) {
                     final LogLine line = new InputText(new Names(state))
                             .of(entry.bytes(), 0, entry.bytes().capacity());
@@ -95,6 +107,11 @@ void say(long ms, String what) { if (isEnded) { return; }
     }
 
     List<String> lines() {
-        final List<String> all = new ArrayList<>(lines); if (!actions.isEmpty()) { all.add("all actions:"); all.addAll(actions); } return all;
+        final List<String> all = new ArrayList<>(lines);
+        if (!actions.isEmpty()) {
+            all.add("all actions:");
+            all.addAll(actions);
+        }
+        return all;
     }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.simulation;
 
-import io.lockstep.simulation.world.Exemption;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.codecs.Release;
+import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.Violation;
 import java.io.IOException;
@@ -25,7 +25,8 @@ final class Totals {
     private final List<Outcome> failed = new ArrayList<>();
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
-    private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class); private final List<Outcome> failedPositionWorlds = new ArrayList<>();
+    private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
+    private final List<Outcome> failedPositionWorlds = new ArrayList<>();
     private final boolean hasOnlyPositionWorlds;
     private long positionWorlds;
     private long seeds;
@@ -51,7 +52,8 @@ final class Totals {
         virtualMs += outcome.virtualMs();
         hash ^= outcome.hash();
         outcome.faults().forEach((fault, times) -> faults.merge(fault, times, Long::sum));
-        outcome.marks().forEach((mark, times) -> marks.merge(mark, times, Long::sum));outcome.exemptions().forEach((cause, times) -> exemptions.merge(cause, times, Long::sum));
+        outcome.marks().forEach((mark, times) -> marks.merge(mark, times, Long::sum));
+        outcome.exemptions().forEach((cause, times) -> exemptions.merge(cause, times, Long::sum));
         if (!outcome.isGood()) {
             failed.add(outcome);
         }
@@ -60,7 +62,8 @@ final class Totals {
     /** A seed's second world adds only its violations and marks, so that the other totals and the hash remain those of the seeds. */
     void addPositionWorld(Outcome outcome) {
         positionWorlds++;
-        outcome.marks().forEach((mark, times) -> marks.merge(mark, times, Long::sum));outcome.exemptions().forEach((cause, times) -> exemptions.merge(cause, times, Long::sum));
+        outcome.marks().forEach((mark, times) -> marks.merge(mark, times, Long::sum));
+        outcome.exemptions().forEach((cause, times) -> exemptions.merge(cause, times, Long::sum));
         if (!outcome.isGood()) {
             failed.add(outcome);
             failedPositionWorlds.add(outcome);
@@ -140,9 +143,11 @@ final class Totals {
         return marks;
     }
 
-    Map<Exemption, Long> exemptions() { return exemptions; }
+    Map<Exemption, Long> exemptions() {
+        return exemptions;
+    }
 
-String json() throws IOException {
+    String json() throws IOException {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
             json.writeStartObject();
@@ -167,7 +172,12 @@ String json() throws IOException {
                 }
             }
             json.writeEndArray();
-            json.writeObjectFieldStart("exemptions"); for (final Exemption cause : Exemption.values()) { json.writeNumberField(cause.name(), exemptions.getOrDefault(cause, 0L)); } json.writeEndObject(); json.writeObjectFieldStart("coverage");
+            json.writeObjectFieldStart("exemptions");
+            for (final Exemption cause : Exemption.values()) {
+                json.writeNumberField(cause.name(), exemptions.getOrDefault(cause, 0L));
+            }
+            json.writeEndObject();
+            json.writeObjectFieldStart("coverage");
             for (final Mark mark : Mark.values()) {
                 json.writeNumberField(mark.name(), marks.getOrDefault(mark, 0L));
             }

@@ -1,21 +1,21 @@
 package io.lockstep.simulation;
 
-import io.lockstep.statemachine.engine.Levels;
-import java.util.Objects;
-import io.lockstep.simulation.positions.Action;
-import io.lockstep.simulation.world.TradedWorld;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -35,8 +35,14 @@ record Trace(long seed, Knobs knobs) {
             json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
-            json.writeNumberField("level", knobs.world().firstLevel()); json.writeBooleanField("isLevelFixed", knobs.isLevelFixed());
-json.writeArrayFieldStart("actions"); for (final Action action : knobs.actions()) { json.writeString(action.atMs() + " " + action.kind() + " " + action.shardId() + " " + action.seed()); } json.writeEndArray(); json.writeArrayFieldStart("venueFaults");
+            json.writeNumberField("level", knobs.world().firstLevel());
+            json.writeBooleanField("isLevelFixed", knobs.isLevelFixed());
+            json.writeArrayFieldStart("actions");
+            for (final Action action : knobs.actions()) {
+                json.writeString(action.atMs() + " " + action.kind() + " " + action.shardId() + " " + action.seed());
+            }
+            json.writeEndArray();
+            json.writeArrayFieldStart("venueFaults");
             for (final Fault fault : knobs.venueFaults()) {
                 json.writeString(fault.word());
             }
@@ -67,7 +73,10 @@ json.writeArrayFieldStart("actions"); for (final Action action : knobs.actions()
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
             Set<Fault> venueFaults = EnumSet.noneOf(Fault.class);
-            List<FaultEvent> faults = List.of(); List<Action> actions = null; int level = 0; boolean isLevelFixed = false;
+            List<FaultEvent> faults = List.of();
+            List<Action> actions = null;
+            int level = 0;
+            boolean isLevelFixed = false;
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 final String name = json.currentName();
                 json.nextToken();
@@ -79,11 +88,26 @@ json.writeArrayFieldStart("actions"); for (final Action action : knobs.actions()
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
                     case "venueFaults" -> venueFaults = venueFaults(json);
-                    case "faults" -> faults = faults(json); case "actions" -> actions = actions(json); case "level" -> level = json.getIntValue(); case "isLevelFixed" -> isLevelFixed = json.getBooleanValue();
+                    case "faults" -> faults = faults(json);
+                    case "actions" -> actions = actions(json);
+                    case "level" -> level = json.getIntValue();
+                    case "isLevelFixed" -> isLevelFixed = json.getBooleanValue();
                     default -> throw new IOException("unknown field " + name);
                 }
             }
-            require(level >= 0 && level <= Levels.NEWEST, "unknown level " + level); final Knobs drawn = Knobs.of(seed, hasPositions).at(exchange); return new Trace(seed, new Knobs(level == 0 ? drawn.world() : drawn.world().withFirstLevel(level), attackMs, isLossy, venueFaults, faults, broken, Objects.requireNonNullElse(actions, drawn.actions()), isLevelFixed));
+            require(level >= 0 && level <= Levels.NEWEST, "unknown level " + level);
+            final Knobs drawn = Knobs.of(seed, hasPositions).at(exchange);
+            return new Trace(
+                    seed,
+                    new Knobs(
+                            level == 0 ? drawn.world() : drawn.world().withFirstLevel(level),
+                            attackMs,
+                            isLossy,
+                            venueFaults,
+                            faults,
+                            broken,
+                            Objects.requireNonNullElse(actions, drawn.actions()),
+                            isLevelFixed));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid trace file: " + e.getMessage(), e);
         }
@@ -131,9 +155,17 @@ json.writeArrayFieldStart("actions"); for (final Action action : knobs.actions()
         return faults;
     }
 
-private static List<Action> actions(JsonParser json) throws IOException { final List<Action> actions = new ArrayList<>();
-while (json.nextToken() != JsonToken.END_ARRAY) { final String text = String.valueOf(json.getText()); final String[] words = text.split(" ", -1);
-require(words.length == 4, "an action has a time, kind, shard and seed, but is " + text);
-final int shardId = Integer.parseInt(words[2]); require(shardId >= 0 && shardId < TradedWorld.SHARDS, "unknown shard " + shardId);
-actions.add(new Action(Long.parseLong(words[0]), Action.Kind.valueOf(words[1]), shardId, Integer.parseInt(words[3]))); } return actions; }
+    private static List<Action> actions(JsonParser json) throws IOException {
+        final List<Action> actions = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            final String text = String.valueOf(json.getText());
+            final String[] words = text.split(" ", -1);
+            require(words.length == 4, "an action has a time, kind, shard and seed, but is " + text);
+            final int shardId = Integer.parseInt(words[2]);
+            require(shardId >= 0 && shardId < TradedWorld.SHARDS, "unknown shard " + shardId);
+            actions.add(new Action(
+                    Long.parseLong(words[0]), Action.Kind.valueOf(words[1]), shardId, Integer.parseInt(words[3])));
+        }
+        return actions;
+    }
 }

@@ -228,7 +228,18 @@ final class SimulationTest {
 
     private static Outcome outcome(Checker checker) {
         return new Outcome(
-                1, List.of(new Violation(checker, "what it is")), 0, 0, 0, 0, 0, 1_000_000, Map.of(), Map.of(), Map.of(), 0);
+                1,
+                List.of(new Violation(checker, "what it is")),
+                0,
+                0,
+                0,
+                0,
+                0,
+                1_000_000,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                0);
     }
 
     @Test
@@ -287,7 +298,7 @@ final class SimulationTest {
                 .setOut(new PrintWriter(direct))
                 .execute("--positions", "--seed", "6", "--seeds", "2");
         assertThat(selected.toString()).isEqualTo(direct.toString()).contains("2 seeds");
-        
+
         assertThat(selected.toString().lines().filter(line -> line.startsWith("never seen")))
                 .singleElement()
                 .asString()

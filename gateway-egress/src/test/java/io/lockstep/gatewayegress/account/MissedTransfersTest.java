@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import org.junit.jupiter.api.Tag;
 import static io.lockstep.gatewayegress.account.PaperRig.COIN_LOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +50,8 @@ final class MissedTransfersTest {
         }
     }
 
-    @Tag("long") @Test
+    @Tag("long")
+    @Test
     void shouldEndEqualToTheVenueAfterRandomOutages() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             final Random random = new Random(1);

@@ -174,7 +174,9 @@ final class StrictVenueTest {
             rig.run(1);
             stops.add(rig.place(shard.shardId(), -COIN_LOTS, 950_00));
         }
-        rig.run(phaseSeconds); rig.restart(); rig.price(0, 940_00, COIN_LOTS);
+        rig.run(phaseSeconds);
+        rig.restart();
+        rig.price(0, 940_00, COIN_LOTS);
         rig.run(3);
         rig.roundTripNs = SECOND_NS;
         rig.reports.clear();

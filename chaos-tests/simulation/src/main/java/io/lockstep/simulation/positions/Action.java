@@ -1,12 +1,13 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
-import java.util.Collections;
-import java.util.EnumSet;
-import java.util.Set;
-import java.util.SplittableRandom;
 import io.lockstep.simulation.world.TradedWorld;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
 /**
  * One thing that a user or the market does in a position world. It has its own seed, so that removing one leaves the others unchanged.
  *
@@ -14,33 +15,68 @@ import java.util.ArrayList;
  */
 public record Action(long atMs, Kind kind, int shardId, int seed) {
     public enum Kind {
-        MARKET_ORDER(6), LIMIT_ORDER(2), BRACKET(4), OTO(3), OCO(3), STOP(5), STOP_LIMIT(3), TRAILING_STOP(1), TAKE_PROFIT(1),
-        SET_STOP(2), CLOSE_TRADE(3), CLOSE_SHARD(2), CANCEL(1), CANCEL_ALL(1), AMEND(1), ASSIGN(1),
-        RESTRICT(1), RESUME(4), LIMIT(2), LOSS_LIMIT(1), ADMINISTRATION(3),
-        START_TICK_STRATEGY(1), START_PORTFOLIO(1), CONTROL_STRATEGY(1), QUARANTINE(1), BOT_DECISION(8), SIGNAL(8),
-        CREATE_KILL_FILE(1), DELETE_KILL_FILE(2), OUTSIDE_TRADE(2), OUTSIDE_CANCEL(1), WITHDRAWAL(2), LIQUIDATION(1),
-        GAP(8), FAILOVER_AT_CANCEL(1);
+        MARKET_ORDER(6),
+        LIMIT_ORDER(2),
+        BRACKET(4),
+        OTO(3),
+        OCO(3),
+        STOP(5),
+        STOP_LIMIT(3),
+        TRAILING_STOP(1),
+        TAKE_PROFIT(1),
+        SET_STOP(2),
+        CLOSE_TRADE(3),
+        CLOSE_SHARD(2),
+        CANCEL(1),
+        CANCEL_ALL(1),
+        AMEND(1),
+        ASSIGN(1),
+        RESTRICT(1),
+        RESUME(4),
+        LIMIT(2),
+        LOSS_LIMIT(1),
+        ADMINISTRATION(3),
+        START_TICK_STRATEGY(1),
+        START_PORTFOLIO(1),
+        CONTROL_STRATEGY(1),
+        QUARANTINE(1),
+        BOT_DECISION(8),
+        SIGNAL(8),
+        CREATE_KILL_FILE(1),
+        DELETE_KILL_FILE(2),
+        OUTSIDE_TRADE(2),
+        OUTSIDE_CANCEL(1),
+        WITHDRAWAL(2),
+        LIQUIDATION(1),
+        GAP(8),
+        FAILOVER_AT_CANCEL(1);
 
         private final int weight;
 
-        Kind(int weight) { this.weight = weight; }
+        Kind(int weight) {
+            this.weight = weight;
+        }
     }
 
     private static final Set<Kind> ALWAYS = EnumSet.of(Kind.MARKET_ORDER, Kind.GAP, Kind.RESUME, Kind.DELETE_KILL_FILE);
 
     /** These suppress other trading, so fewer worlds have them. */
-    private static final Set<Kind> RARE = EnumSet.of(Kind.QUARANTINE, Kind.LIQUIDATION, Kind.CREATE_KILL_FILE, Kind.LOSS_LIMIT, Kind.LIMIT);
+    private static final Set<Kind> RARE =
+            EnumSet.of(Kind.QUARANTINE, Kind.LIQUIDATION, Kind.CREATE_KILL_FILE, Kind.LOSS_LIMIT, Kind.LIMIT);
 
     /** Draws from a random subset of the kinds and shards, so that some worlds are crowded and others have long, simple histories. */
     public static List<Action> script(SplittableRandom random, long durationMs, int busyShard, Set<Kind> excluded) {
         final int percent = random.nextInt(30, 100);
         final List<Kind> kinds = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            if (!excluded.contains(kind) && (ALWAYS.contains(kind) || random.nextInt(RARE.contains(kind) ? 200 : 100) < percent)) {
+            if (!excluded.contains(kind)
+                    && (ALWAYS.contains(kind) || random.nextInt(RARE.contains(kind) ? 200 : 100) < percent)) {
                 kinds.addAll(Collections.nCopies(kind.weight, kind));
             }
         }
-        final int[] shards = random.ints(random.nextInt(1, 4), 0, TradedWorld.SHARDS).toArray(); shards[0] = busyShard;
+        final int[] shards =
+                random.ints(random.nextInt(1, 4), 0, TradedWorld.SHARDS).toArray();
+        shards[0] = busyShard;
         final List<Action> script = new ArrayList<>();
         for (Kind start : List.of(Kind.START_TICK_STRATEGY, Kind.START_PORTFOLIO)) {
             for (int i = kinds.contains(start) ? random.nextInt(4) : 0; i > 0; i--) {
@@ -49,7 +85,11 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         }
         final long maxPauseMs = random.nextLong(100, 600);
         for (long atMs = 100; atMs < durationMs; atMs += random.nextLong(random.nextInt(4) == 0 ? 30 : maxPauseMs)) {
-            script.add(new Action(atMs, kinds.get(random.nextInt(kinds.size())), shards[random.nextInt(shards.length)], random.nextInt()));
+            script.add(new Action(
+                    atMs,
+                    kinds.get(random.nextInt(kinds.size())),
+                    shards[random.nextInt(shards.length)],
+                    random.nextInt()));
         }
         return script;
     }

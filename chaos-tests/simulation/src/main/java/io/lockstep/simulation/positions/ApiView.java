@@ -1,27 +1,42 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.protection.Protection;
-import java.util.stream.Stream;
 import io.lockstep.codecs.outbox.OrderType;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.simulation.stops.UserView;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.BackstopState;
+import io.lockstep.statemachine.engine.protection.Protection;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+
 /** Reads the fields that the API publishes in order events, in the list of positions and in alerts, and no others. */
 public record ApiView(EngineState state) implements UserView {
     @Override
     public Terms order(long orderId) {
         final SyntheticOrder order = Objects.requireNonNull(state.orders().find(orderId));
-        return new Terms(OrderType.valueOf(order.terms().type().name()), order.terms().triggerTicks(), order.terms().isReduceOnly(), order.parentId(), order.partnerId(), order.ownerId());
+        return new Terms(
+                OrderType.valueOf(order.terms().type().name()),
+                order.terms().triggerTicks(),
+                order.terms().isReduceOnly(),
+                order.parentId(),
+                order.partnerId(),
+                order.ownerId());
     }
 
     @Override
     public List<UserView.Position> positions(int shardId) {
         final Shard shard = state.shards().find(shardId);
-        return shard == null ? List.of() : Stream.of(new Protection(state).positions(shard)).map(each -> new UserView.Position(
-            each.strategyId(), each.lots(), each.stopTicks(), each.state().name(), each.state().isUnprotected() || each.backstop().state() == BackstopState.FAILING)).toList();
+        return shard == null
+                ? List.of()
+                : Stream.of(new Protection(state).positions(shard))
+                        .map(each -> new UserView.Position(
+                                each.strategyId(),
+                                each.lots(),
+                                each.stopTicks(),
+                                each.state().name(),
+                                each.state().isUnprotected() || each.backstop().state() == BackstopState.FAILING))
+                        .toList();
     }
 }

@@ -1,21 +1,22 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.commands.json.RecordBinder;
-import java.util.HashMap;
+import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
-import io.lockstep.commands.validation.Conventions;
-import io.lockstep.commands.validation.CommandValidator;
-import io.lockstep.simulation.world.World;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import io.lockstep.statemachine.wire.EngineHost;
-import io.lockstep.simulation.world.ClusterObserver;
-import com.fasterxml.jackson.core.JsonToken;
-import java.util.stream.Stream;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.json.JsonField;
+import io.lockstep.commands.json.RecordBinder;
+import io.lockstep.commands.validation.CommandValidator;
+import io.lockstep.commands.validation.Conventions;
+import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.wire.EngineHost;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Sends an operator's commands through the real command layer, which validates them and fills in the defaults. */
 final class Console {
     private final World world;
@@ -27,7 +28,9 @@ final class Console {
         this.observer = observer;
         final EngineQueries cell = new EngineQueries(new EngineQueries.EngineReader() {
             @Override
-            public <T extends @Nullable Object> T ask(Function<EngineHost, T> query) { return query.apply(world.cluster().host()); }
+            public <T extends @Nullable Object> T ask(Function<EngineHost, T> query) {
+                return query.apply(world.cluster().host());
+            }
         });
         validator = new CommandValidator(cell, Conventions.JSON, world.time()::nowNs);
     }
@@ -35,8 +38,14 @@ final class Console {
     /** @param arguments the API's fields, such as {@code shard=1 force}; a field without a value is true */
     void send(Class<? extends OperatorCommand> type, String arguments) {
         final Map<String, JsonField> fields = new HashMap<>();
-        Stream.of(arguments.split(" ", -1)).filter(field -> !field.isEmpty()).map(field -> field.split("=", 2)).forEach(field ->
-            fields.put(field[0], field.length == 1 ? new JsonField(JsonToken.VALUE_TRUE, "true") : new JsonField(JsonToken.VALUE_STRING, field[1])));
+        Stream.of(arguments.split(" ", -1))
+                .filter(field -> !field.isEmpty())
+                .map(field -> field.split("=", 2))
+                .forEach(field -> fields.put(
+                        field[0],
+                        field.length == 1
+                                ? new JsonField(JsonToken.VALUE_TRUE, "true")
+                                : new JsonField(JsonToken.VALUE_STRING, field[1])));
         final OperatorCommand command = RecordBinder.read(type, fields, Map.of());
         final String text = type.getSimpleName() + " " + arguments;
         try {

@@ -1,24 +1,25 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.commands.SetLimit;
-import java.io.IOException;
-import io.lockstep.simulation.world.Node;
-import io.lockstep.commands.HaltTrading;
-import io.lockstep.simulation.world.VirtualTime;
-import java.util.stream.IntStream;
-import java.util.SplittableRandom;
-import io.lockstep.commands.RaiseLevel;
-import io.lockstep.simulation.world.World;
 import io.lockstep.commands.CancelAll;
-import io.lockstep.simulation.world.ClusterObserver;
-import io.lockstep.simulation.world.Checker;
-import io.lockstep.simulation.world.LedgerComparison;
-import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.HaltTrading;
+import io.lockstep.commands.RaiseLevel;
+import io.lockstep.commands.SetLimit;
+import io.lockstep.simulation.stops.StopChecker;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.LedgerComparison;
+import io.lockstep.simulation.world.Node;
 import io.lockstep.simulation.world.TradedWorld;
-import java.util.function.BooleanSupplier;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import java.io.IOException;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
 /** Ends a world whose faults are healed: prices cross the stops, and a loss limit or the operator closes the rest. Limits and automatic halts stay. */
 public final class Drill {
     private static final int CLOSE_SECONDS = 30;
@@ -49,7 +50,12 @@ public final class Drill {
             observer.onViolation(Checker.SETTLED, world.condition());
             return;
         }
-        if (random.nextInt(3) == 0) { console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=1"); console.send(SetLimit.class, "limit=DRAWDOWN_UNITS value=0.05"); world.pass(VirtualTime.SECOND); } settleStops();
+        if (random.nextInt(3) == 0) {
+            console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=1");
+            console.send(SetLimit.class, "limit=DRAWDOWN_UNITS value=0.05");
+            world.pass(VirtualTime.SECOND);
+        }
+        settleStops();
         for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
             if (world.market().instrument(shardId) == shardId) {
                 users.gap(shardId, random.nextInt(TradedWorld.isSpot(shardId) ? 4 : 2) == 0 ? CRASH_PPM : -CRASH_PPM);
@@ -70,7 +76,9 @@ public final class Drill {
         await(EXIT_SECONDS, () -> LedgerComparison.differences(world).isEmpty());
     }
 
-    private boolean isHealed() { return world.cluster().isUpToDate() && world.isCalm() && world.isAnswered(); }
+    private boolean isHealed() {
+        return world.cluster().isUpToDate() && world.isCalm() && world.isAnswered();
+    }
 
     private boolean raise(int level) {
         if (world.engine().levels().current() >= level) {
@@ -83,12 +91,17 @@ public final class Drill {
 
     /** Returns whether no scope is killed. */
     private boolean unkill() {
-        return RiskCommands.resume(world, console, scope -> scope.state() == TradingState.HALTED && (scope.cause() == StateCause.COMMAND || scope.hasEarlierKill()));
+        return RiskCommands.resume(
+                world,
+                console,
+                scope -> scope.state() == TradingState.HALTED
+                        && (scope.cause() == StateCause.COMMAND || scope.hasEarlierKill()));
     }
 
     private void settleStops() throws IOException {
         await(EXIT_SECONDS, () -> stops.unsettled(world.venue().openStops()).isEmpty());
-        stops.unsettled(world.venue().openStops()).forEach(each -> observer.onViolation(each.checker(), "after healing, " + each.what()));
+        stops.unsettled(world.venue().openStops())
+                .forEach(each -> observer.onViolation(each.checker(), "after healing, " + each.what()));
     }
 
     /** Another close is sent only if the position has changed, since other owners may still trade. */
@@ -101,7 +114,8 @@ public final class Drill {
             }
         }
         if (stops.closableLots(shardId) != 0) {
-            observer.onViolation(Checker.CLOSED, "a close left " + stops.closableLots(shardId) + " lots on shard " + shardId);
+            observer.onViolation(
+                    Checker.CLOSED, "a close left " + stops.closableLots(shardId) + " lots on shard " + shardId);
         }
     }
 

@@ -1,22 +1,25 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
+import io.lockstep.commands.AmendOrder;
 import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.CancelOrder;
-import io.lockstep.simulation.stops.UserView;
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
-import io.lockstep.commands.SetStop;
-import io.lockstep.commands.AmendOrder;
-import io.lockstep.commands.PlaceOrder;
 import io.lockstep.commands.CloseTrade;
-import java.util.SplittableRandom;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.simulation.world.World;
-import java.util.Optional;
+import io.lockstep.commands.PlaceOrder;
+import io.lockstep.commands.SetStop;
+import io.lockstep.simulation.stops.UserView;
 import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
 /** The operator's commands on one shard's orders and positions. Most options are left at their defaults. */
 record ManualOrders(World world, Console console, int shardId, SplittableRandom random) {
-    void market() { place(random.nextInt(4) == 0 ? -entrySide() : entrySide(), lots(), ""); }
+    void market() {
+        place(random.nextInt(4) == 0 ? -entrySide() : entrySide(), lots(), "");
+    }
 
     void limit() {
         final int side = random.nextBoolean() ? 1 : -1;
@@ -25,13 +28,20 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
 
     void bracket() {
         final int side = entrySide();
-        place(side, lots(), entryPrice(side) + " bracketTakeProfit=" + away(side) + " bracketStop=" + away(-side) + trigger());
+        place(
+                side,
+                lots(),
+                entryPrice(side) + " bracketTakeProfit=" + away(side) + " bracketStop=" + away(-side) + trigger());
     }
 
     void oto() {
         final int side = entrySide();
         final long stop = awayTicks(-side);
-        place(side, 2 * lots(), entryPrice(side) + " otoStop=" + TradedWorld.price(stop) + oneIn(5, " otoPrice=" + limitOf(-side, stop)) + trigger());
+        place(
+                side,
+                2 * lots(),
+                entryPrice(side) + " otoStop=" + TradedWorld.price(stop) + oneIn(5, " otoPrice=" + limitOf(-side, stop))
+                        + trigger());
     }
 
     void oco() {
@@ -42,10 +52,15 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     void stop(boolean hasLimit) {
         final int side = exitSide();
         final long stop = awayTicks(side);
-        exit(side, " stop=" + TradedWorld.price(stop) + (hasLimit ? " price=" + limitOf(side, stop) : "") + oneIn(12, " expiresAfter=5s"));
+        exit(
+                side,
+                " stop=" + TradedWorld.price(stop) + (hasLimit ? " price=" + limitOf(side, stop) : "")
+                        + oneIn(12, " expiresAfter=5s"));
     }
 
-    void trailingStop() { exit(exitSide(), " trailingDistance=0." + random.nextInt(1, 10) + "%"); }
+    void trailingStop() {
+        exit(exitSide(), " trailingDistance=0." + random.nextInt(1, 10) + "%");
+    }
 
     void takeProfit() {
         final int side = exitSide();
@@ -58,24 +73,37 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     }
 
     void closeTrade() {
-        final List<String> parts = List.of("", " quantity=50%", " quantity=33%", " quantity=" + TradedWorld.quantity(lots()));
+        final List<String> parts =
+                List.of("", " quantity=50%", " quantity=33%", " quantity=" + TradedWorld.quantity(lots()));
         console.send(CloseTrade.class, trade(holder()) + parts.get(random.nextInt(parts.size())) + oneIn(4, " force"));
     }
 
     void assign() {
         final int receiver = random.nextInt(4) == 0 ? SyntheticOrder.NO_STRATEGY : random.nextInt(Traders.COUNT);
-        console.send(AssignPosition.class, "shard=" + shardId + " from=" + name(holder()) + " to=" + name(receiver) + oneIn(3, " quantity=" + TradedWorld.quantity(lots())));
+        console.send(
+                AssignPosition.class,
+                "shard=" + shardId + " from=" + name(holder()) + " to=" + name(receiver)
+                        + oneIn(3, " quantity=" + TradedWorld.quantity(lots())));
     }
 
-    void cancel() { anyOrder().ifPresent(order -> console.send(CancelOrder.class, "order=" + order.orderId())); }
+    void cancel() {
+        anyOrder().ifPresent(order -> console.send(CancelOrder.class, "order=" + order.orderId()));
+    }
 
     void amend() {
-        anyOrder().ifPresent(order -> console.send(AmendOrder.class, "order=" + order.orderId()
-            + (order.terms().type().isStop() && random.nextBoolean() ? " trigger=" + away(order.side().sign()) : " quantity=" + TradedWorld.quantity(lots()))));
+        anyOrder()
+                .ifPresent(order -> console.send(
+                        AmendOrder.class,
+                        "order=" + order.orderId()
+                                + (order.terms().type().isStop() && random.nextBoolean()
+                                        ? " trigger=" + away(order.side().sign())
+                                        : " quantity=" + TradedWorld.quantity(lots()))));
     }
 
     private Optional<SyntheticOrder> anyOrder() {
-        final List<SyntheticOrder> open = Owner.openOrders(world.engine()).stream().filter(order -> order.shard().shardId() == shardId).toList();
+        final List<SyntheticOrder> open = Owner.openOrders(world.engine()).stream()
+                .filter(order -> order.shard().shardId() == shardId)
+                .toList();
         return open.isEmpty() ? Optional.empty() : Optional.of(open.get(random.nextInt(open.size())));
     }
 
@@ -87,10 +115,15 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
     }
 
     private void place(int side, long lots, String options) {
-        console.send(PlaceOrder.class, "shard=" + shardId + " side=" + (side > 0 ? "BUY" : "SELL") + " quantity=" + TradedWorld.quantity(lots) + options);
+        console.send(
+                PlaceOrder.class,
+                "shard=" + shardId + " side=" + (side > 0 ? "BUY" : "SELL") + " quantity=" + TradedWorld.quantity(lots)
+                        + options);
     }
 
-    private int entrySide() { return random.nextBoolean() || TradedWorld.isSpot(shardId) ? 1 : -1; }
+    private int entrySide() {
+        return random.nextBoolean() || TradedWorld.isSpot(shardId) ? 1 : -1;
+    }
 
     private int exitSide() {
         final int any = random.nextInt(6) == 0 ? 1 : -entrySide();
@@ -103,38 +136,67 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         return oneIn(2, " price=" + TradedWorld.price(bid() + side * random.nextLong(-bid() / 10_000, bid() / 10_000)));
     }
 
-    private String trigger() { return oneIn(3, random.nextInt(TradedWorld.isSpot(shardId) ? 30 : 3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE"); }
+    private String trigger() {
+        return oneIn(
+                3, random.nextInt(TradedWorld.isSpot(shardId) ? 30 : 3) == 0 ? " triggerBy=MARK" : " triggerBy=QUOTE");
+    }
 
     /** Sometimes just above the venue's minimum value. */
     long lots() {
-        final long minimum = TradedWorld.MIN_NOTIONAL_UNITS / TradedWorld.valueUnits(bid(), 1) + world.settings().rules().stepLots();
+        final long minimum = TradedWorld.MIN_NOTIONAL_UNITS / TradedWorld.valueUnits(bid(), 1)
+                + world.settings().rules().stepLots();
         final long usual = random.nextLong(50, 400);
         return inSteps(random.nextInt(8) == 0 ? minimum : usual);
     }
 
-    private long inSteps(long lots) { return lots - lots % world.settings().rules().stepLots(); }
+    private long inSteps(long lots) {
+        return lots - lots % world.settings().rules().stepLots();
+    }
 
-    private String limitOf(int side, long stopTicks) { return TradedWorld.price(stopTicks + side * random.nextLong(stopTicks / 2_000)); }
+    private String limitOf(int side, long stopTicks) {
+        return TradedWorld.price(stopTicks + side * random.nextLong(stopTicks / 2_000));
+    }
 
-    private String away(int direction) { return TradedWorld.price(awayTicks(direction)); }
+    private String away(int direction) {
+        return TradedWorld.price(awayTicks(direction));
+    }
 
-    private long awayTicks(int direction) { return bid() + direction * bid() * random.nextLong(1_000, 10_000) / 1_000_000; }
+    private long awayTicks(int direction) {
+        return bid() + direction * bid() * random.nextLong(1_000, 10_000) / 1_000_000;
+    }
 
-    private long bid() { return world.market().bidTicks(shardId); }
+    private long bid() {
+        return world.market().bidTicks(shardId);
+    }
 
-    private String oneIn(int times, String option) { return random.nextInt(times) == 0 ? option : ""; }
+    private String oneIn(int times, String option) {
+        return random.nextInt(times) == 0 ? option : "";
+    }
 
-    private String trade(int owner) { return "shard=" + shardId + (owner == SyntheticOrder.NO_STRATEGY ? "" : " owner=" + owner); }
+    private String trade(int owner) {
+        return "shard=" + shardId + (owner == SyntheticOrder.NO_STRATEGY ? "" : " owner=" + owner);
+    }
 
-    private static String name(int owner) { return owner == SyntheticOrder.NO_STRATEGY ? OwnedPosition.UNASSIGNED : Integer.toString(owner); }
+    private static String name(int owner) {
+        return owner == SyntheticOrder.NO_STRATEGY ? OwnedPosition.UNASSIGNED : Integer.toString(owner);
+    }
 
     private int holder() {
         final List<UserView.Position> open = positions();
         final int index = random.nextInt(open.size() + 1);
-        return index == open.size() ? SyntheticOrder.NO_STRATEGY : open.get(index).owner();
+        return index == open.size()
+                ? SyntheticOrder.NO_STRATEGY
+                : open.get(index).owner();
     }
 
-    private long held(int owner) { return positions().stream().filter(each -> each.owner() == owner).mapToLong(UserView.Position::lots).sum(); }
+    private long held(int owner) {
+        return positions().stream()
+                .filter(each -> each.owner() == owner)
+                .mapToLong(UserView.Position::lots)
+                .sum();
+    }
 
-    private List<UserView.Position> positions() { return new ApiView(world.engine()).positions(shardId); }
+    private List<UserView.Position> positions() {
+        return new ApiView(world.engine()).positions(shardId);
+    }
 }

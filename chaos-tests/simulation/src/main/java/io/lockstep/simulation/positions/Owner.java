@@ -22,10 +22,17 @@ record Owner(int shardId, int strategyId) {
         return open;
     }
 
-    long lots(EngineState state) { return new ApiView(state).positions(shardId).stream().filter(each -> each.owner() == strategyId).mapToLong(UserView.Position::lots).sum(); }
+    long lots(EngineState state) {
+        return new ApiView(state)
+                .positions(shardId).stream()
+                        .filter(each -> each.owner() == strategyId)
+                        .mapToLong(UserView.Position::lots)
+                        .sum();
+    }
 
-@Override
+    @Override
     public String toString() {
-        return (strategyId == SyntheticOrder.NO_STRATEGY ? "the operator" : "strategy " + strategyId) + " on shard " + shardId;
+        return (strategyId == SyntheticOrder.NO_STRATEGY ? "the operator" : "strategy " + strategyId) + " on shard "
+                + shardId;
     }
 }

@@ -1,15 +1,16 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.statemachine.engine.strategy.Quarantine;
-import java.io.IOException;
-import org.agrona.DirectBuffer;
 import io.lockstep.simulation.stops.StopChecker;
-import java.util.SplittableRandom;
-import io.lockstep.simulation.world.World;
+import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.LogEntry;
+import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.statemachine.engine.strategy.Quarantine;
+import java.io.IOException;
+import java.util.SplittableRandom;
+import org.agrona.DirectBuffer;
+
 /** The users of a position world, and the checkers that follow them. */
 public final class PositionTrading {
     private final World world;
@@ -35,7 +36,9 @@ public final class PositionTrading {
         faults = new FaultWatch(observer);
     }
 
-    public void start(SplittableRandom random) throws IOException { users.start(random); }
+    public void start(SplittableRandom random) throws IOException {
+        users.start(random);
+    }
 
     public void poll() throws IOException {
         users.poll();
@@ -44,10 +47,16 @@ public final class PositionTrading {
         }
     }
 
-    public void onOutput(DirectBuffer buffer, int offset, int length) { stops.onOutput(buffer, offset, length); }
+    public void onOutput(DirectBuffer buffer, int offset, int length) {
+        stops.onOutput(buffer, offset, length);
+    }
 
     public void onApplied(LogEntry entry, EngineState state) {
-        final Quarantine quarantine = world.cluster().agreed().quarantines().of(entry); if (quarantine != null) { stops.onQuarantine(); } stops.onApplied(entry, new ApiView(state));
+        final Quarantine quarantine = world.cluster().agreed().quarantines().of(entry);
+        if (quarantine != null) {
+            stops.onQuarantine();
+        }
+        stops.onApplied(entry, new ApiView(state));
         trades.onApplied(state);
         decisions.onApplied(entry, state);
         signals.onApplied(entry, state);
@@ -56,6 +65,7 @@ public final class PositionTrading {
 
     /** To be called when all faults have ended. */
     public void drill(SplittableRandom random) throws IOException {
-        new Drill(world, observer, users, stops).run(random, isLevelFixed ? world.settings().firstLevel() : Levels.NEWEST);
+        new Drill(world, observer, users, stops)
+                .run(random, isLevelFixed ? world.settings().firstLevel() : Levels.NEWEST);
     }
 }

@@ -15,14 +15,14 @@ import java.util.SplittableRandom;
 /** A bot whose decisions are sometimes late, repeated, or sent under its previous lease. Each message has a unique checkpoint. */
 final class RandomBot {
     private final World world;
-    
+
     private final UnsequencedClient client;
     private long position;
     private long messages;
 
     RandomBot(World world) {
         this.world = world;
-        
+
         client = new UnsequencedClient(world.cluster());
     }
 
@@ -31,17 +31,20 @@ final class RandomBot {
     }
 
     /** Returns a description. */
-String act(int shardId, SplittableRandom random) {
+    String act(int shardId, SplittableRandom random) {
         final BotStrategy bot = BotStrategy.of(world.engine().strategies().find(Traders.BOT));
         if (bot == null) {
-            return "the bot is undefined"; }
+            return "the bot is undefined";
+        }
         final BotLease lease = bot.lease();
         if (lease.isOnline()) {
-            return decide(lease, shardId, random); }
-            client.say(client.begin(new BotClaimEncoder())
-                    .strategyId(Traders.BOT)
-                    .writerId(lease.epoch() + 1)
-                    .previousEpoch(lease.epoch())); return "the bot claims its lease";
+            return decide(lease, shardId, random);
+        }
+        client.say(client.begin(new BotClaimEncoder())
+                .strategyId(Traders.BOT)
+                .writerId(lease.epoch() + 1)
+                .previousEpoch(lease.epoch()));
+        return "the bot claims its lease";
     }
 
     private String decide(BotLease lease, int shardId, SplittableRandom random) {
@@ -55,10 +58,12 @@ String act(int shardId, SplittableRandom random) {
                 .eventTimeNs(nowNs - (rarely(random) ? 3_600 * VirtualTime.SECOND : 0))
                 .checkpointBytes(Long.BYTES)
                 .end(rarely(random) ? DecisionEnd.RELEASE : DecisionEnd.COMMIT);
-        
+
         final int side = TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1;
         final long ticks = world.market().bidTicks(shardId);
-        final long lots = side * random.nextLong(100, 600); final long stopTicks = ticks - side * random.nextLong(ticks / 1_000, ticks / 100); final var intents = decision.intentsCount(2);
+        final long lots = side * random.nextLong(100, 600);
+        final long stopTicks = ticks - side * random.nextLong(ticks / 1_000, ticks / 100);
+        final var intents = decision.intentsCount(2);
         intents.next()
                 .kind(IntentKind.TARGET_LOTS)
                 .shardId(shardId)
@@ -73,7 +78,9 @@ String act(int shardId, SplittableRandom random) {
                 .key(0);
         decision.reasonsCount(0);
         decision.checkpointCount(1).next().word(++messages);
-        client.say(decision); return "the bot targets " + TradedWorld.quantity(lots) + " on shard " + shardId + ", stop " + TradedWorld.price(stopTicks);
+        client.say(decision);
+        return "the bot targets " + TradedWorld.quantity(lots) + " on shard " + shardId + ", stop "
+                + TradedWorld.price(stopTicks);
     }
 
     private static boolean rarely(SplittableRandom random) {

@@ -42,19 +42,19 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** The inputs of administration: definitions, margin terms, ledger corrections and queries, with arguments that may be invalid. */
 final class RandomCommands {
-    
 
     private final List<Runnable> commands = new ArrayList<>();
-    
+
     private final World world;
     private final Voice desk;
     private final SplittableRandom random;
 
-    RandomCommands(World world, Traders traders,  SplittableRandom random) {
+    RandomCommands(World world, Traders traders, SplittableRandom random) {
         this.world = world;
         this.random = random;
         desk = world.desk();
-        commands.addAll(List.of(traders::defineTickStrategies, traders::definePortfolios, () -> traders.reseed(random)));
+        commands.addAll(
+                List.of(traders::defineTickStrategies, traders::definePortfolios, () -> traders.reseed(random)));
         addRiskCommands();
         addLedgerCommands();
         addDefinitions();
@@ -67,9 +67,9 @@ final class RandomCommands {
 
     private void addRiskCommands() {
         final RandomLimits limits = new RandomLimits(random);
-        
+
         add(2, new RiskLimitsSetEncoder(), m -> limits.fill(m.shardId(shard())));
-        
+
         add(1, new ChangeDecidedEncoder(), m -> m.changeId(random.nextLong(1, 5)));
         add(
                 1,
@@ -165,7 +165,6 @@ final class RandomCommands {
                 arguments.accept(desk.begin(encoder));
                 desk.say(encoder);
             });
-            
         }
     }
 

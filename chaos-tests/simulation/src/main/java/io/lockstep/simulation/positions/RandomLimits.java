@@ -1,10 +1,10 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.simulation.world.TradedWorld;
-import java.math.BigDecimal;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
+import java.math.BigDecimal;
 import java.util.SplittableRandom;
 
 /** Values of risk limits that a position world reaches. A new limit does not compile until it has a range here. */
@@ -20,7 +20,8 @@ final class RandomLimits {
     long value(RiskLimit limit) {
         return switch (limit) {
             case BACKSTOP_PPM -> random.nextLong(500, 10_000);
-            case BACKSTOP_OWNERS -> random.nextInt(1, 4); case CLOSE_ON_LOSS -> random.nextInt(2);
+            case BACKSTOP_OWNERS -> random.nextInt(1, 4);
+            case CLOSE_ON_LOSS -> random.nextInt(2);
             case MAX_ORDER_LOTS, MAX_POSITION_LOTS -> random.nextLong(200, 2_000);
             case MAX_ORDER_NOTIONAL_UNITS, GROSS_EXPOSURE_UNITS, NET_EXPOSURE_UNITS, FUNDS_UNITS ->
                 random.nextLong(20, 1_000) * USDT;
@@ -35,15 +36,18 @@ final class RandomLimits {
     }
 
     /** A value with its unit, as users write it. */
-String text(RiskLimit limit) { final long value = value(limit);
-return switch (limit.name().substring(limit.name().lastIndexOf('_') + 1)) {
-case "LOTS" -> TradedWorld.quantity(value);
-case "UNITS" -> BigDecimal.valueOf(value, 8).toPlainString();
-case "PPM" -> BigDecimal.valueOf(value, 4).toPlainString() + "%";
-case "NS" -> value / VirtualTime.MS + "ms";
-default -> Long.toString(value); }; }
+    String text(RiskLimit limit) {
+        final long value = value(limit);
+        return switch (limit.name().substring(limit.name().lastIndexOf('_') + 1)) {
+            case "LOTS" -> TradedWorld.quantity(value);
+            case "UNITS" -> BigDecimal.valueOf(value, 8).toPlainString();
+            case "PPM" -> BigDecimal.valueOf(value, 4).toPlainString() + "%";
+            case "NS" -> value / VirtualTime.MS + "ms";
+            default -> Long.toString(value);
+        };
+    }
 
-void fill(RiskLimitsSetEncoder message) {
+    void fill(RiskLimitsSetEncoder message) {
         message.maxOrderLots(value(RiskLimit.MAX_ORDER_LOTS))
                 .maxOrderNotionalUnits(value(RiskLimit.MAX_ORDER_NOTIONAL_UNITS))
                 .priceCollarPpm(value(RiskLimit.PRICE_COLLAR_PPM))

@@ -15,19 +15,19 @@ final class RandomSignals {
     private record Signal(int shardId, long timeNs, long lots, long stopTicks) {}
 
     private final World world;
-    
+
     private final List<Signal> sent = new ArrayList<>();
 
     RandomSignals(World world) {
         this.world = world;
-        
     }
 
     /** Returns a description. */
-String send(int shardId, SplittableRandom random) {
+    String send(int shardId, SplittableRandom random) {
         final boolean isRepeated = !sent.isEmpty() && random.nextInt(3) == 0;
-        final Signal signal =
-                isRepeated ? sent.get(random.nextInt(Math.max(0, sent.size() - RECENT), sent.size())) : next(shardId, random);
+        final Signal signal = isRepeated
+                ? sent.get(random.nextInt(Math.max(0, sent.size() - RECENT), sent.size()))
+                : next(shardId, random);
         sent.add(signal);
         world.desk()
                 .say(world.desk()
@@ -37,11 +37,13 @@ String send(int shardId, SplittableRandom random) {
                         .timeNs(signal.timeNs())
                         .positionLots(signal.lots())
                         .stopTicks(signal.stopTicks())
-                        .takeProfitTicks(0)); return "the hook targets " + TradedWorld.quantity(signal.lots()) + " on shard " + signal.shardId() + ", stop " + TradedWorld.price(signal.stopTicks());
+                        .takeProfitTicks(0));
+        return "the hook targets " + TradedWorld.quantity(signal.lots()) + " on shard " + signal.shardId() + ", stop "
+                + TradedWorld.price(signal.stopTicks());
     }
 
     private Signal next(int shardId, SplittableRandom random) {
-        
+
         final int side = TradedWorld.isSpot(shardId) || random.nextBoolean() ? 1 : -1;
         final long ticks = world.market().bidTicks(shardId);
         final long ageNs = rarely(random) ? random.nextLong(-5, 10) * VirtualTime.SECOND : 0;

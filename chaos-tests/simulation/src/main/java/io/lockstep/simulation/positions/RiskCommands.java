@@ -1,32 +1,43 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
-import java.util.function.Predicate;
-import java.util.Locale;
+import io.lockstep.codecs.log.RiskLimit;
+import io.lockstep.commands.CancelAll;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetTradingState;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.risk.RiskScope;
-import java.util.stream.IntStream;
-import io.lockstep.commands.SetLimit;
-import java.util.SplittableRandom;
-import io.lockstep.simulation.world.World;
-import io.lockstep.commands.CancelAll;
-import java.util.stream.Stream;
-import io.lockstep.simulation.world.TradedWorld;
-import java.math.BigDecimal;
-import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** The operator's commands on a scope: the whole cell, a strategy, or a shard or its account. */
 record RiskCommands(World world, Console console, int shardId, SplittableRandom random) {
-    private static final List<RiskLimit> LIMITS = Stream.of(RiskLimit.values()).filter(each -> each != RiskLimit.NULL_VAL && each != RiskLimit.SBE_UNKNOWN).toList();
+    private static final List<RiskLimit> LIMITS = Stream.of(RiskLimit.values())
+            .filter(each -> each != RiskLimit.NULL_VAL && each != RiskLimit.SBE_UNKNOWN)
+            .toList();
 
-    void cancelAll() { console.send(CancelAll.class, scope() + (random.nextBoolean() ? " keepExits" : "")); }
+    void cancelAll() {
+        console.send(CancelAll.class, scope() + (random.nextBoolean() ? " keepExits" : ""));
+    }
 
-    void restrict() { console.send(SetTradingState.class, "state=" + (random.nextInt(4) == 0 ? "REDUCING" : "HALTED") + scope()); }
+    void restrict() {
+        console.send(SetTradingState.class, "state=" + (random.nextInt(4) == 0 ? "REDUCING" : "HALTED") + scope());
+    }
 
     void limit() {
         final RiskLimit limit = LIMITS.get(random.nextInt(LIMITS.size()));
-        console.send(SetLimit.class, "limit=" + limit + (random.nextInt(8) == 0 ? " remove" : " value=" + new RandomLimits(random).text(limit)) + scope());
+        console.send(
+                SetLimit.class,
+                "limit=" + limit
+                        + (random.nextInt(8) == 0 ? " remove" : " value=" + new RandomLimits(random).text(limit))
+                        + scope());
     }
 
     /** So low that the next fees or gap breach it. */
@@ -35,16 +46,23 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
         if (random.nextBoolean()) {
             console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=1" + scope);
         }
-        console.send(SetLimit.class, "limit=DRAWDOWN_UNITS value=" + BigDecimal.valueOf(1L << random.nextInt(9), 2) + scope);
+        console.send(
+                SetLimit.class, "limit=DRAWDOWN_UNITS value=" + BigDecimal.valueOf(1L << random.nextInt(9), 2) + scope);
     }
 
     /** Resumes the selected scopes that are restricted, and returns whether there were none. */
     static boolean resume(World world, Console console, Predicate<RiskScope> selected) {
         final Slots<RiskScope> scopes = world.engine().scopes().all();
-        final List<RiskScope> restricted = IntStream.range(0, scopes.end()).mapToObj(scopes::get).filter(scope -> scope.state() != TradingState.ACTIVE).filter(selected).toList();
+        final List<RiskScope> restricted = IntStream.range(0, scopes.end())
+                .mapToObj(scopes::get)
+                .filter(scope -> scope.state() != TradingState.ACTIVE)
+                .filter(selected)
+                .toList();
         for (RiskScope scope : restricted) {
             final String kind = scope.kind().name().toLowerCase(Locale.ROOT);
-            console.send(SetTradingState.class, "state=ACTIVE" + (kind.equals("total") ? "" : " " + kind + "=" + scope.id()));
+            console.send(
+                    SetTradingState.class,
+                    "state=ACTIVE" + (kind.equals("total") ? "" : " " + kind + "=" + scope.id()));
         }
         return restricted.isEmpty();
     }

@@ -23,18 +23,22 @@ final class Traders {
     static final int BOT = 4;
     static final int BRACKETS = 5;
     static final int HOOK = 6;
-    static final int COUNT = 7; static final List<Integer> TICK_STRATEGIES = List.of(MOMENTUM, MARKET_MAKER, BRACKETS);
+    static final int COUNT = 7;
+    static final List<Integer> TICK_STRATEGIES = List.of(MOMENTUM, MARKET_MAKER, BRACKETS);
     static final long MAX_SIGNAL_AGE_NS = 5 * VirtualTime.SECOND;
     static final long MAX_SIGNAL_UNITS = 1_000 * RandomLimits.USDT;
 
     private final Voice desk;
     private final int[] tickShards;
 
-/** @param tickShards the shard of each of {@link #TICK_STRATEGIES} */
-Traders(Voice desk, int[] tickShards) { this.desk = desk; this.tickShards = tickShards; }
+    /** @param tickShards the shard of each of {@link #TICK_STRATEGIES} */
+    Traders(Voice desk, int[] tickShards) {
+        this.desk = desk;
+        this.tickShards = tickShards;
+    }
 
-/** Starts only the bot and the hook, which are idle until they get a decision or signal. */
-void define(SplittableRandom random) {
+    /** Starts only the bot and the hook, which are idle until they get a decision or signal. */
+    void define(SplittableRandom random) {
         defineTickStrategies();
         definePortfolios();
         for (int id : List.of(MOMENTUM, MARKET_MAKER)) {
@@ -44,7 +48,9 @@ void define(SplittableRandom random) {
         set(MARKET_MAKER, "requoteIntervalNs", VirtualTime.SECOND);
         set(HOOK, HookStrategy.MAX_POSITION, MAX_SIGNAL_UNITS);
         set(HOOK, "maxSignalAgeNs", MAX_SIGNAL_AGE_NS);
-        reseed(random); command(BOT, StrategyAction.START); command(HOOK, StrategyAction.START);
+        reseed(random);
+        command(BOT, StrategyAction.START);
+        command(HOOK, StrategyAction.START);
     }
 
     void defineTickStrategies() {

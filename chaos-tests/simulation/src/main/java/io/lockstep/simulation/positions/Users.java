@@ -1,21 +1,23 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
-import java.io.IOException;
-import io.lockstep.simulation.world.OutsideAccess;
-import io.lockstep.commands.ControlStrategy;
-import io.lockstep.simulation.world.VirtualTime;
-import java.util.SplittableRandom;
-import io.lockstep.simulation.world.World;
-import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.commands.ClosePosition;
-import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.commands.ControlStrategy;
 import io.lockstep.simulation.stops.Setup;
+import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.OutsideAccess;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.simulation.world.World;
+import java.io.IOException;
+import java.util.List;
+import java.util.SplittableRandom;
+
 /** Performs a script of actions: those of the operator, the bot, the webhook's sender, the account's owner and the market. */
 public final class Users {
     private static final long GAP_PPM = 6_000;
     private static final int SQUEEZED_SHARD = 2;
-    private static final List<String> CONTROLS = List.of("START", "STOP", "PAUSE", "RESUME", "GRACEFUL_EXIT", "FORCE_EXIT");
+    private static final List<String> CONTROLS =
+            List.of("START", "STOP", "PAUSE", "RESUME", "GRACEFUL_EXIT", "FORCE_EXIT");
 
     private final World world;
     private final ClusterObserver observer;
@@ -35,7 +37,11 @@ public final class Users {
         this.observer = observer;
         this.script = script;
         console = new Console(world, observer);
-        traders = new Traders(world.desk(), random.ints(Traders.TICK_STRATEGIES.size(), 0, 3 * TradedWorld.SHARDS).map(id -> id < TradedWorld.SHARDS ? id : busyShard).toArray());
+        traders = new Traders(
+                world.desk(),
+                random.ints(Traders.TICK_STRATEGIES.size(), 0, 3 * TradedWorld.SHARDS)
+                        .map(id -> id < TradedWorld.SHARDS ? id : busyShard)
+                        .toArray());
         bot = new RandomBot(world);
         hook = new RandomSignals(world);
         outside = new OutsideAccess(world);
@@ -43,7 +49,11 @@ public final class Users {
 
     /** What the checker needs to know about a world with these users. */
     public static Setup setup(World world, boolean checksAllLevels) {
-        return new Setup(world.settings().rules(), world.market().isHedged(), Traders.TICK_STRATEGIES, checksAllLevels || !world.settings().isUpgradable());
+        return new Setup(
+                world.settings().rules(),
+                world.market().isHedged(),
+                Traders.TICK_STRATEGIES,
+                checksAllLevels || !world.settings().isUpgradable());
     }
 
     public void start(SplittableRandom random) throws IOException {
@@ -69,8 +79,6 @@ public final class Users {
             world.killGateway(0);
         }
     }
-
-    
 
     /** No strategy makes another decision, and no kill file remains. */
     public void finish() throws IOException {
@@ -116,7 +124,11 @@ public final class Users {
             case OUTSIDE_TRADE -> tradeOutside(shardId, (random.nextInt(3) == 0 ? 1 : -1) * orders.lots());
             case OUTSIDE_CANCEL -> run("outside: cancel all on shard " + shardId, () -> outside.cancelAll(shardId));
             case WITHDRAWAL -> withdraw(shardId, orders.lots());
-            case LIQUIDATION -> run("the venue liquidates shorts", () -> world.venue().squeeze(SQUEEZED_SHARD, world.market().bidTicks(SQUEEZED_SHARD)));
+            case LIQUIDATION ->
+                run(
+                        "the venue liquidates shorts",
+                        () -> world.venue()
+                                .squeeze(SQUEEZED_SHARD, world.market().bidTicks(SQUEEZED_SHARD)));
             case GAP -> gap(shardId, random.nextLong(-GAP_PPM, GAP_PPM));
             case FAILOVER_AT_CANCEL -> failsOverAtCancel = true;
         }
@@ -124,10 +136,13 @@ public final class Users {
 
     void gap(int shardId, long ppm) {
         world.market().jump(shardId, ppm);
-        observer.onAction("the price of shard " + shardId + " gaps to " + TradedWorld.price(world.market().bidTicks(shardId)));
+        observer.onAction("the price of shard " + shardId + " gaps to "
+                + TradedWorld.price(world.market().bidTicks(shardId)));
     }
 
-    private void control(int strategyId, String action) { console.send(ControlStrategy.class, "strategy=" + strategyId + " action=" + action); }
+    private void control(int strategyId, String action) {
+        console.send(ControlStrategy.class, "strategy=" + strategyId + " action=" + action);
+    }
 
     private void quarantine(int strategyId) {
         observer.onAction("quarantine strategy " + strategyId);
@@ -146,7 +161,8 @@ public final class Users {
 
     private void withdraw(int shardId, long lots) {
         if (TradedWorld.isSpot(shardId)) {
-            observer.onAction("outside: withdraw " + TradedWorld.quantity(outside.withdraw(shardId, lots)) + " " + TradedWorld.base(shardId));
+            observer.onAction("outside: withdraw " + TradedWorld.quantity(outside.withdraw(shardId, lots)) + " "
+                    + TradedWorld.base(shardId));
         }
     }
 
@@ -155,5 +171,7 @@ public final class Users {
         action.run();
     }
 
-    private static <T> T oneOf(List<T> values, SplittableRandom random) { return values.get(random.nextInt(values.size())); }
+    private static <T> T oneOf(List<T> values, SplittableRandom random) {
+        return values.get(random.nextInt(values.size()));
+    }
 }

@@ -1,38 +1,38 @@
 package io.lockstep.simulation.recovery;
 
-import io.lockstep.simulation.positions.ApiView;
-import io.lockstep.simulation.positions.Drill;
-import io.lockstep.statemachine.engine.Levels;
-import java.util.EnumSet;
-import io.lockstep.simulation.positions.Action;
-import io.lockstep.simulation.positions.Users;
-import java.util.function.Function;
-import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.stops.StopChecker;
-import io.lockstep.simulation.world.VenueRules;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.positions.ApiView;
+import io.lockstep.simulation.positions.Drill;
+import io.lockstep.simulation.positions.Users;
+import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.DataLoss;
+import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.FailPoint;
 import io.lockstep.simulation.world.LedgerComparison;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.LogPlayer;
 import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.VenueRules;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 
 /** A cell with all kinds of owners and a reader, whose log loses its end or is restored, and whose gateway loses power. */
@@ -41,14 +41,17 @@ public final class RecoverySimulation implements ClusterObserver {
             Set.of(Checker.UNSENT, Checker.PREFIX, Checker.RESTORED, Checker.RECOVERED);
 
     /** A restore can lose a transfer, which is then a ledger difference, and it reuses the positions that quarantines refer to. */
-private static final Set<Action.Kind> EXCLUDED = EnumSet.of(Action.Kind.WITHDRAWAL, Action.Kind.LIQUIDATION, Action.Kind.QUARANTINE, Action.Kind.FAILOVER_AT_CANCEL);
+    private static final Set<Action.Kind> EXCLUDED = EnumSet.of(
+            Action.Kind.WITHDRAWAL, Action.Kind.LIQUIDATION, Action.Kind.QUARANTINE, Action.Kind.FAILOVER_AT_CANCEL);
 
-private static final long SCRIPT_MS = 120_000; private static final int DISASTERS = 4;
+    private static final long SCRIPT_MS = 120_000;
+    private static final int DISASTERS = 4;
     private static final int SNAPSHOT_RESTORES = 20;
     private static final long SECOND = VirtualTime.SECOND;
 
     private final ClusterObserver observer;
-    private final Path directory; private final ClusterObserver narrator;
+    private final Path directory;
+    private final ClusterObserver narrator;
     private final SplittableRandom random;
     private final World world;
     private final DataLoss loss;
@@ -56,13 +59,20 @@ private static final long SCRIPT_MS = 120_000; private static final int DISASTER
     private final SendWatch sends = new SendWatch();
     private final ModelledReader reader;
     private final Users users;
-    private final List<LogEntry> log; private StopChecker stops;
+    private final List<LogEntry> log;
+    private StopChecker stops;
 
     /**
- * @param observer receives the violations and exemptions
- * @param narrators creates the observer of entries, outputs and actions
- */
-    public RecoverySimulation(long seed, Exchange exchange, Path directory, ClusterObserver observer, Function<World, ClusterObserver> narrators) throws IOException {
+     * @param observer receives the violations and exemptions
+     * @param narrators creates the observer of entries, outputs and actions
+     */
+    public RecoverySimulation(
+            long seed,
+            Exchange exchange,
+            Path directory,
+            ClusterObserver observer,
+            Function<World, ClusterObserver> narrators)
+            throws IOException {
         this.observer = observer;
         this.directory = Files.createDirectories(directory);
         random = new SplittableRandom(seed);
@@ -70,11 +80,20 @@ private static final long SCRIPT_MS = 120_000; private static final int DISASTER
         final ClusterSettings cluster =
                 new ClusterSettings(300 * VirtualTime.MS, 2 * SECOND, 1, 256, snapshotEntries, 64, 0, 0);
         world = new World(
-                new WorldSettings(cluster, 0, 1, 0, 0, 0, 0, 0).withPositions(VenueRules.random(random)).at(exchange), seed, directory, this);
-        narrator = narrators.apply(world); log = world.cluster().agreed().entries();
+                new WorldSettings(cluster, 0, 1, 0, 0, 0, 0, 0)
+                        .withPositions(VenueRules.random(random))
+                        .at(exchange),
+                seed,
+                directory,
+                this);
+        narrator = narrators.apply(world);
+        log = world.cluster().agreed().entries();
         loss = new DataLoss(world, random.split());
         reader = new ModelledReader(log, this::onViolation);
-        final int busyShard = random.nextInt(TradedWorld.SHARDS); users = new Users(world, this, Action.script(random.split(), SCRIPT_MS, busyShard, EXCLUDED), busyShard, random.split()); stops = new StopChecker(Users.setup(world, false), recovered);
+        final int busyShard = random.nextInt(TradedWorld.SHARDS);
+        users = new Users(
+                world, this, Action.script(random.split(), SCRIPT_MS, busyShard, EXCLUDED), busyShard, random.split());
+        stops = new StopChecker(Users.setup(world, false), recovered);
     }
 
     public void run() throws IOException {
@@ -83,7 +102,8 @@ private static final long SCRIPT_MS = 120_000; private static final int DISASTER
             users.start(random.split());
             final int oldestBackup = log.size();
             for (int i = 0; i < DISASTERS; i++) {
-                trade(random.nextLong(SECOND, 8 * SECOND), () -> false); switch (random.nextInt(3)) {
+                trade(random.nextLong(SECOND, 8 * SECOND), () -> false);
+                switch (random.nextInt(3)) {
                     case 0 -> restore(Math.max(oldestBackup, log.size() - random.nextInt(100)));
                     case 1 -> restore(random.nextInt(oldestBackup, log.size()));
                     default -> cutGatewayPower();
@@ -92,7 +112,8 @@ private static final long SCRIPT_MS = 120_000; private static final int DISASTER
             trade(3 * SECOND, () -> false);
             restoreWithBackstops();
             new Drill(world, recovered, users, stops).run(random.split(), Levels.NEWEST);
-LedgerComparison.differences(world).forEach(each -> onViolation(Checker.RECOVERED, each)); reader.finish();
+            LedgerComparison.differences(world).forEach(each -> onViolation(Checker.RECOVERED, each));
+            reader.finish();
             sends.check(VenueLedgerFile.read(directory.resolve(VenueLedger.FILE_NAME)), this::onViolation);
             replayWithRestores();
         }
@@ -111,14 +132,25 @@ LedgerComparison.differences(world).forEach(each -> onViolation(Checker.RECOVERE
 
     private void restore(int entries) throws IOException {
         loss.restore(entries, random.nextBoolean());
-        onAction("restore of the first " + log.size() + " entries"); stops = stops.restored(recovered, this::replay);
+        onAction("restore of the first " + log.size() + " entries");
+        stops = stops.restored(recovered, this::replay);
         // Triggers backstops while the cell is down.
         world.market().jump(random.nextInt(TradedWorld.SHARDS), random.nextLong(-20_000, 20_000));
-        for (int ticks = 0; ticks < 60 * SECOND / world.settings().tickNs() && loss.isUnreported(); ticks++) { world.tick(); loss.poll(); } }
+        for (int ticks = 0; ticks < 60 * SECOND / world.settings().tickNs() && loss.isUnreported(); ticks++) {
+            world.tick();
+            loss.poll();
+        }
+    }
 
-private void replay(StopChecker checker) {
-final LogPlayer player = new LogPlayer(world.cluster().agreed().quarantines(), (_, buffer, offset, length) -> checker.onOutput(buffer, offset, length));
-for (final LogEntry entry : log) { player.play(entry); checker.onApplied(entry, new ApiView(player.host().state())); } }
+    private void replay(StopChecker checker) {
+        final LogPlayer player = new LogPlayer(
+                world.cluster().agreed().quarantines(),
+                (_, buffer, offset, length) -> checker.onOutput(buffer, offset, length));
+        for (final LogEntry entry : log) {
+            player.play(entry);
+            checker.onApplied(entry, new ApiView(player.host().state()));
+        }
+    }
 
     /** No operator acts after this restore, so the cell must protect the recovered positions by itself. */
     private void restoreWithBackstops() throws IOException {
@@ -126,10 +158,12 @@ for (final LogEntry entry : log) { player.play(entry); checker.onApplied(entry, 
         trade(60 * SECOND, world::isAnswered);
         final int backup = log.size();
         trade(random.nextLong(5 * SECOND, 12 * SECOND), () -> false);
-        
+
         restore(random.nextInt(backup, (backup + log.size()) / 2 + 1));
         world.pass(2 * SECOND);
-        for (int seconds = 0; seconds < 120 && !(isReconciled() && stops.lostBackstops().isEmpty()); seconds++) {
+        for (int seconds = 0;
+                seconds < 120 && !(isReconciled() && stops.lostBackstops().isEmpty());
+                seconds++) {
             world.pass(SECOND);
         }
         stops.lostBackstops().forEach(each -> onViolation(each.checker(), each.what()));
@@ -141,15 +175,18 @@ for (final LogEntry entry : log) { player.play(entry); checker.onApplied(entry, 
         world.points().arm(FailPoint.AFTER_SEND.ordinal());
         trade(10 * SECOND, () -> !world.points().isArmed());
         world.points().disarm();
-        onAction("the gateway loses power"); loss.cutGatewayPower();
+        onAction("the gateway loses power");
+        loss.cutGatewayPower();
         world.setGatewayClock(0, -random.nextLong(3_600 * SECOND));
         trade(4 * SECOND, () -> false);
         world.setGatewayClock(0, 0);
     }
 
-    private boolean isReconciled() { return world.isCalm() && LedgerComparison.differences(world).isEmpty(); }
+    private boolean isReconciled() {
+        return world.isCalm() && LedgerComparison.differences(world).isEmpty();
+    }
 
-private void replayWithRestores() {
+    private void replayWithRestores() {
         LogPlayer player = new LogPlayer();
         for (final LogEntry entry : log) {
             player.play(entry);
@@ -164,32 +201,56 @@ private void replayWithRestores() {
 
     @Override
     public void onEntry(LogEntry entry) {
-        sends.onEntry(entry); narrator.onEntry(entry);
+        sends.onEntry(entry);
+        narrator.onEntry(entry);
     }
 
     @Override
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
-        stops.onOutput(buffer, offset, length); narrator.onOutput(entry, buffer, offset, length);
+        stops.onOutput(buffer, offset, length);
+        narrator.onOutput(entry, buffer, offset, length);
     }
 
     @Override
     public void onApplied(LogEntry entry, EngineState state) {
-        final boolean wasUnreported = loss.isUnreported(); loss.onApplied(entry); if (wasUnreported && !loss.isUnreported()) { stops.onLossReported(); } stops.onApplied(entry, new ApiView(state)); }
+        final boolean wasUnreported = loss.isUnreported();
+        loss.onApplied(entry);
+        if (wasUnreported && !loss.isUnreported()) {
+            stops.onLossReported();
+        }
+        stops.onApplied(entry, new ApiView(state));
+    }
 
-@Override public void onAction(String description) { narrator.onAction(description); }
+    @Override
+    public void onAction(String description) {
+        narrator.onAction(description);
+    }
 
     @Override
     public void onViolation(Checker checker, String what) {
         observer.onViolation(checker, "in the recovery world, after " + log.size() + " entries: " + what);
     }
 
-/** In this world, a broken rule for stops counts as {@link Checker#RECOVERED}. */
-private final class Recovered implements ClusterObserver {
-@Override public void onViolation(Checker checker, String what) { RecoverySimulation.this.onViolation(Checker.RECOVERED, what); }
+    /** In this world, a broken rule for stops counts as {@link Checker#RECOVERED}. */
+    private final class Recovered implements ClusterObserver {
+        @Override
+        public void onViolation(Checker checker, String what) {
+            RecoverySimulation.this.onViolation(Checker.RECOVERED, what);
+        }
 
-@Override public void onNote(String line) { narrator.onNote(line); }
+        @Override
+        public void onNote(String line) {
+            narrator.onNote(line);
+        }
 
-@Override public void onExemption(Exemption exemption) { observer.onExemption(exemption); }
+        @Override
+        public void onExemption(Exemption exemption) {
+            observer.onExemption(exemption);
+        }
 
-@Override public void onAction(String description) { narrator.onAction(description); } }
+        @Override
+        public void onAction(String description) {
+            narrator.onAction(description);
+        }
+    }
 }

@@ -1,39 +1,52 @@
 package io.lockstep.simulation.stops;
 
-import java.util.List;
-import io.lockstep.codecs.outbox.RiskLimit;
-import java.util.EnumSet;
-import java.util.Set;
-import io.lockstep.simulation.world.VirtualTime;
-import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.world.Checker;
 import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.stops.Verdicts.Duty;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.VirtualTime;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
 /** Checks rule 9: the size and price of an owner's backstop, and the reasons for cancelling it. */
 record BackstopRules(CellRecord cell) {
     private static final long SOON_NS = 3 * VirtualTime.SECOND;
-    private static final Duty COVER = new Duty(Checker.BACKSTOPPED, SOON_NS, "has stops for more than its backstop covers (rule 9)");
-    private static final Duty SHRINK = new Duty(Checker.BACKSTOPPED, SOON_NS, "stays for more than its position (rule 4)");
-    private static final Duty FOLLOW = new Duty(Checker.BACKSTOPPED, 17 * VirtualTime.SECOND, "is too far from its stop (rule 9)");
+    private static final Duty COVER =
+            new Duty(Checker.BACKSTOPPED, SOON_NS, "has stops for more than its backstop covers (rule 9)");
+    private static final Duty SHRINK =
+            new Duty(Checker.BACKSTOPPED, SOON_NS, "stays for more than its position (rule 4)");
+    private static final Duty FOLLOW =
+            new Duty(Checker.BACKSTOPPED, 17 * VirtualTime.SECOND, "is too far from its stop (rule 9)");
 
     /** The price at this distance beyond a stop. */
-    static long ticks(Order stop, long ppm) { return stop.triggerTicks + stop.side * (stop.triggerTicks * ppm / 1_000_000 + 1); }
+    static long ticks(Order stop, long ppm) {
+        return stop.triggerTicks + stop.side * (stop.triggerTicks * ppm / 1_000_000 + 1);
+    }
 
     void review(Holding holding) {
         final long ppm = cell.restrictions.limit(RiskLimit.BACKSTOP_PPM, holding);
         final List<Order> stops = ppm == 0 ? List.of() : stops(holding);
         long coveredLots = 0;
         for (Order order : holding.orders) {
-            if (order.role != Role.BACKSTOP || order.liveLots == 0 || order.isCancelling) { continue; }
+            if (order.role != Role.BACKSTOP || order.liveLots == 0 || order.isCancelling) {
+                continue;
+            }
             coveredLots += order.isAccepted && order.side == holding.exitSide() ? order.liveLots : 0;
             if (order.liveLots > order.maxLots()) {
                 cell.verdicts.owe(order, SHRINK, delays(holding));
-            } else if (!stops.isEmpty() && stops.stream().allMatch(stop -> !stop.isTriggered && stop.side * (order.sentTicks - ticks(stop, ppm + ppm / 3)) > 0)) {
+            } else if (!stops.isEmpty()
+                    && stops.stream()
+                            .allMatch(stop -> !stop.isTriggered
+                                    && stop.side * (order.sentTicks - ticks(stop, ppm + ppm / 3)) > 0)) {
                 cell.verdicts.owe(order, FOLLOW, causes(holding, stops, ppm, 0));
             }
         }
-        if (coveredLots < wantedLots(holding, stops)) { cell.verdicts.owe(holding, COVER, causes(holding, stops, ppm, coveredLots)); }
+        if (coveredLots < wantedLots(holding, stops)) {
+            cell.verdicts.owe(holding, COVER, causes(holding, stops, ppm, coveredLots));
+        }
     }
 
     /** A backstop that fits its stops must stay while none of the shard's due orders can execute. */
@@ -42,59 +55,104 @@ record BackstopRules(CellRecord cell) {
         final ShardRecord shard = holding.shard;
         final List<Order> stops = stops(holding);
         final long ppm = cell.restrictions.limit(RiskLimit.BACKSTOP_PPM, holding);
-        if (stops.size() != 1 || !stops.getFirst().isTriggered || backstop.liveLots != wantedLots(holding, stops) || backstop.liveLots > coverableLots(holding)
-            || Math.abs(backstop.sentTicks - ticks(stops.getFirst(), ppm)) > 1 || holding.sum(backstop.side, each -> each.role == Role.BACKSTOP, _ -> 1) > 1) { return; }
+        if (stops.size() != 1
+                || !stops.getFirst().isTriggered
+                || backstop.liveLots != wantedLots(holding, stops)
+                || backstop.liveLots > coverableLots(holding)
+                || Math.abs(backstop.sentTicks - ticks(stops.getFirst(), ppm)) > 1
+                || holding.sum(backstop.side, each -> each.role == Role.BACKSTOP, _ -> 1) > 1) {
+            return;
+        }
         if (shard.hasKillFile) {
-            cell.verdicts.fail(Checker.BACKSTOPPED, backstop + " is cancelled for an exit that a kill file blocks (rule 9)");
-        } else if (!isPassed(stops.getFirst(), ppm) && shard.orders().filter(each -> each.side == backstop.side && (each.isDue() || !each.isExit())).allMatch(ExitRules::isLimitPassed)) {
-            cell.verdicts.fail(Checker.BACKSTOPPED, backstop + " is cancelled for a limit that the market has passed (rule 9)");
+            cell.verdicts.fail(
+                    Checker.BACKSTOPPED, backstop + " is cancelled for an exit that a kill file blocks (rule 9)");
+        } else if (!isPassed(stops.getFirst(), ppm)
+                && shard.orders()
+                        .filter(each -> each.side == backstop.side && (each.isDue() || !each.isExit()))
+                        .allMatch(ExitRules::isLimitPassed)) {
+            cell.verdicts.fail(
+                    Checker.BACKSTOPPED, backstop + " is cancelled for a limit that the market has passed (rule 9)");
         }
     }
 
     private static List<Order> stops(Holding holding) {
-        return holding.orders.stream().filter(each -> each.role == Role.STOP && each.side == holding.exitSide() && !each.isEnded && each.triggerTicks > 0 && each.owedLots() > 0).toList();
+        return holding.orders.stream()
+                .filter(each -> each.role == Role.STOP
+                        && each.side == holding.exitSide()
+                        && !each.isEnded
+                        && each.triggerTicks > 0
+                        && each.owedLots() > 0)
+                .toList();
     }
 
     private static long wantedLots(Holding holding, List<Order> stops) {
-        return stops.isEmpty() ? 0 : holding.shard.inSteps(Math.min(Math.abs(holding.lots()), stops.stream().mapToLong(Order::owedPositionLots).sum()));
+        return stops.isEmpty()
+                ? 0
+                : holding.shard.inSteps(Math.min(
+                        Math.abs(holding.lots()),
+                        stops.stream().mapToLong(Order::owedPositionLots).sum()));
     }
 
     /** What remains for this owner if the others' backstops and the resting sales come first. */
     private static long coverableLots(Holding holding) {
         final ShardRecord shard = holding.shard;
         final int side = holding.exitSide();
-        final long takenLots = shard.orders().filter(each -> each.side == side).mapToLong(each -> each.role == Role.BACKSTOP ? (each.holding == holding ? 0 : each.liveLots) : offeredLots(each)).sum();
-        return shard.inSteps(Math.min(shard.against(side) - takenLots, holding.against(side) - holding.sum(side, _ -> true, BackstopRules::offeredLots)));
+        final long takenLots = shard.orders()
+                .filter(each -> each.side == side)
+                .mapToLong(each ->
+                        each.role == Role.BACKSTOP ? (each.holding == holding ? 0 : each.liveLots) : offeredLots(each))
+                .sum();
+        return shard.inSteps(Math.min(
+                shard.against(side) - takenLots,
+                holding.against(side) - holding.sum(side, _ -> true, BackstopRules::offeredLots)));
     }
 
-    private static long offeredLots(Order order) { return order.holding.shard.isSpot && order.terms.type() == OrderType.LIMIT && (order.parent == null || order.promisedLots > 0) ? order.leavesLots : 0; }
+    private static long offeredLots(Order order) {
+        return order.holding.shard.isSpot
+                        && order.terms.type() == OrderType.LIMIT
+                        && (order.parent == null || order.promisedLots > 0)
+                ? order.leavesLots
+                : 0;
+    }
 
     private static boolean isPassed(Order stop, long ppm) {
         final ShardRecord shard = stop.holding.shard;
-        return Math.max(stop.side * shard.lastTicks, stop.side * shard.quoteTicks(stop.side)) >= stop.side * ticks(stop, ppm) - 1;
+        return Math.max(stop.side * shard.lastTicks, stop.side * shard.quoteTicks(stop.side))
+                >= stop.side * ticks(stop, ppm) - 1;
     }
 
     private Set<Exemption> delays(Holding holding) {
         final Set<Exemption> causes = EnumSet.noneOf(Exemption.class);
-        if (!holding.shard.hasGateway) { causes.add(Exemption.NO_GATEWAY); }
-        if (holding.shard.isUnconfirmed()) { causes.add(Exemption.UNCONFIRMED); }
-        if (holding.shard.orders().anyMatch(Order::awaitsVenue)) { causes.add(Exemption.AWAITS_VENUE); }
+        if (!holding.shard.hasGateway) {
+            causes.add(Exemption.NO_GATEWAY);
+        }
+        if (holding.shard.isUnconfirmed()) {
+            causes.add(Exemption.UNCONFIRMED);
+        }
+        if (holding.shard.orders().anyMatch(Order::awaitsVenue)) {
+            causes.add(Exemption.AWAITS_VENUE);
+        }
         return causes;
     }
 
     private Set<Exemption> causes(Holding holding, List<Order> stops, long ppm, long coveredLots) {
         final Set<Exemption> causes = delays(holding);
         final int side = holding.exitSide();
-        
+
         final long lots = Math.clamp(coverableLots(holding), 0, wantedLots(holding, stops));
-        cell.verdicts.addIfRecent(causes, holding, Exemption.BACKSTOP_FAILED); cell.verdicts.addIfRecent(causes, holding, Exemption.BACKSTOP_CANCELLED_OUTSIDE);
+        cell.verdicts.addIfRecent(causes, holding, Exemption.BACKSTOP_FAILED);
+        cell.verdicts.addIfRecent(causes, holding, Exemption.BACKSTOP_CANCELLED_OUTSIDE);
         if (coveredLots >= lots) {
             causes.add(Exemption.BACKSTOP_OFFSET);
         } else if (stops.stream().anyMatch(stop -> holding.shard.isBelowMinimum(side, lots, ticks(stop, ppm)))) {
             causes.add(Exemption.BELOW_MINIMUM);
         }
-        if (stops.stream().anyMatch(stop -> isPassed(stop, ppm))) { causes.add(Exemption.BACKSTOP_PASSED); }
-        if (holding.sum(side, each -> each.isDue() && !ExitRules.isLimitPassed(each), each -> each.liveLots) > 0) { causes.add(Exemption.BACKSTOP_REPLACED_BY_EXIT); }
+        if (stops.stream().anyMatch(stop -> isPassed(stop, ppm))) {
+            causes.add(Exemption.BACKSTOP_PASSED);
+        }
+        if (holding.sum(side, each -> each.isDue() && !ExitRules.isLimitPassed(each), each -> each.liveLots) > 0) {
+            causes.add(Exemption.BACKSTOP_REPLACED_BY_EXIT);
+        }
         return causes;
     }
 }

@@ -1,23 +1,30 @@
 package io.lockstep.simulation.stops;
 
-import java.util.List;
-import io.lockstep.codecs.outbox.RiskLimit;
-import java.util.Set;
-import io.lockstep.simulation.world.VirtualTime;
-import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.world.Checker;
 import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.stops.Verdicts.Duty;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.VirtualTime;
+import java.util.List;
+import java.util.Set;
+
 /** Checks that an owner's stops stay, end, execute and raise alerts as rules 6, 7, 8 and 10 state. */
 record ExitRules(CellRecord cell) {
     private static final long SOON_NS = 2 * VirtualTime.SECOND;
-    private static final Duty COVER = new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
-    private static final Duty ALERT = new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
+    private static final Duty COVER =
+            new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
+    private static final Duty ALERT =
+            new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
     private static final Duty EXECUTE = new Duty(Checker.EXITED, SOON_NS, "has triggered, but does not fill (rule 8)");
-    private static final Duty CLOSE = new Duty(Checker.CLOSED, SOON_NS, "is not closed, despite a command"); private static final Duty CLOSE_ON_LOSS = new Duty(Checker.CLOSED, SOON_NS, "is not closed by its loss limit (rule 7)");
-    private static final Duty END = new Duty(Checker.OUTLIVED, SOON_NS, "stays, although its position was flat (rule 6)");
-    private static final Duty SHRINK = new Duty(Checker.EXITED, SOON_NS, "rests at the venue for more than its position (rule 4)");
+    private static final Duty CLOSE = new Duty(Checker.CLOSED, SOON_NS, "is not closed, despite a command");
+    private static final Duty CLOSE_ON_LOSS =
+            new Duty(Checker.CLOSED, SOON_NS, "is not closed by its loss limit (rule 7)");
+    private static final Duty END =
+            new Duty(Checker.OUTLIVED, SOON_NS, "stays, although its position was flat (rule 6)");
+    private static final Duty SHRINK =
+            new Duty(Checker.EXITED, SOON_NS, "rests at the venue for more than its position (rule 4)");
     private static final Duty LEAVE = new Duty(Checker.HALT, SOON_NS, "rests at the venue despite a halt (rule 7)");
 
     void review(Holding holding, List<UserView.Position> listed) {
@@ -26,25 +33,45 @@ record ExitRules(CellRecord cell) {
         boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
         for (Order order : holding.orders) {
             reviewEnd(order);
-            if (order.role == Role.STOP) { needsAlert |= reviewStop(order) && holding.shard.inSteps(order.owedPositionLots()) > 0; }
+            if (order.role == Role.STOP) {
+                needsAlert |= reviewStop(order) && holding.shard.inSteps(order.owedPositionLots()) > 0;
+            }
         }
-        if (holding.wantsStop && holding.sum(side, each -> each.role == Role.STOP && each.terms.type() == OrderType.STOP_MARKET, each -> each.leavesLots) < heldLots) {
+        if (holding.wantsStop
+                && holding.sum(
+                                side,
+                                each -> each.role == Role.STOP && each.terms.type() == OrderType.STOP_MARKET,
+                                each -> each.leavesLots)
+                        < heldLots) {
             cell.verdicts.owe(holding, COVER, causes(holding, side, heldLots));
         }
-        if (holding.shard.inSteps(holding.toCloseLots) > 0) { cell.verdicts.owe(holding, holding.isClosingOnLoss ? CLOSE_ON_LOSS : CLOSE, causes(holding, side, holding.toCloseLots)); }
-        if (needsAlert && heldLots > 0 && listed.stream().noneMatch(each -> each.owner() == holding.owner && each.hasAlert())) {
+        if (holding.shard.inSteps(holding.toCloseLots) > 0) {
+            cell.verdicts.owe(
+                    holding,
+                    holding.isClosingOnLoss ? CLOSE_ON_LOSS : CLOSE,
+                    causes(holding, side, holding.toCloseLots));
+        }
+        if (needsAlert
+                && heldLots > 0
+                && listed.stream().noneMatch(each -> each.owner() == holding.owner && each.hasAlert())) {
             cell.verdicts.owe(holding, ALERT, Set.of());
         }
     }
 
     private void reviewEnd(Order order) {
-        if (order.isEnded || order.role == Role.BACKSTOP || order.awaitsVenue()) { return; }
-        final Set<Exemption> causes = order.holding.shard.hasGateway || order.liveLots == 0 ? Set.of() : Set.of(Exemption.NO_GATEWAY);
+        if (order.isEnded || order.role == Role.BACKSTOP || order.awaitsVenue()) {
+            return;
+        }
+        final Set<Exemption> causes =
+                order.holding.shard.hasGateway || order.liveLots == 0 ? Set.of() : Set.of(Exemption.NO_GATEWAY);
         if (order.isObsolete) {
             cell.verdicts.owe(order, END, causes);
         } else if (order.liveLots > 0 && order.isExit() && order.liveLots > order.maxLots() + order.entryLots) {
             cell.verdicts.owe(order, SHRINK, causes);
-        } else if (order.liveLots > 0 && (order.liveLots <= order.maxLots() ? cell.restrictions.isKilled(order.holding) : cell.restrictions.isHalted(order.holding))) {
+        } else if (order.liveLots > 0
+                && (order.liveLots <= order.maxLots()
+                        ? cell.restrictions.isKilled(order.holding)
+                        : cell.restrictions.isHalted(order.holding))) {
             cell.verdicts.owe(order, LEAVE, causes);
         }
     }
@@ -52,48 +79,81 @@ record ExitRules(CellRecord cell) {
     /** Returns whether it needs an alert. */
     private boolean reviewStop(Order stop) {
         final Holding holding = stop.holding;
-        if (holding.isPortfolio) { stop.promisedLots = stop.leavesLots; } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
+        if (holding.isPortfolio) {
+            stop.promisedLots = stop.leavesLots;
+        } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
             stop.limitTo(stop.leavesLots);
         }
-        checkSize(stop); if (stop.isTriggered) { stop.promisedLots = holding.sum(-stop.side, each -> !each.isExit(), each -> each.leavesLots) > 0 ? stop.promisedLots : stop.owedPositionLots(); // its maximum lasts only until it triggers
- }
-        if (stop.owedLots() == 0 || stop.isReleased) { return false; }
-        if (!stop.isTriggered) { return !cell.obstacles(holding).isEmpty(); }
+        checkSize(stop);
+        if (stop.isTriggered) {
+            stop.promisedLots = holding.sum(-stop.side, each -> !each.isExit(), each -> each.leavesLots) > 0
+                    ? stop.promisedLots
+                    : stop.owedPositionLots(); // its maximum lasts only until it triggers
+        }
+        if (stop.owedLots() == 0 || stop.isReleased) {
+            return false;
+        }
+        if (!stop.isTriggered) {
+            return !cell.obstacles(holding).isEmpty();
+        }
         final Set<Exemption> causes = causes(holding, stop.side, stop.owedLots());
-        if (isLimitPassed(stop) && !isBeyondBackstop(stop)) { causes.add(Exemption.LIMIT_PASSED); }
+        if (isLimitPassed(stop) && !isBeyondBackstop(stop)) {
+            causes.add(Exemption.LIMIT_PASSED);
+        }
         cell.verdicts.owe(stop, EXECUTE, causes);
         return holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
     }
 
     private void checkSize(Order stop) {
         final Holding holding = stop.holding;
-        final long missingLots = (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots()) - stop.leavesLots;
-        if (missingLots <= 0) { return; }
+        final long missingLots =
+                (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots())
+                        - stop.leavesLots;
+        if (missingLots <= 0) {
+            return;
+        }
         if (missingLots <= holding.spareLots) {
             holding.spareLots -= missingLots;
-        } else if (stop.isTriggered && missingLots <= holding.sum(stop.side, each -> each.role == Role.CLOSE, each -> each.leavesLots)) {
-holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); // it continues as a close
-} else {
-            cell.verdicts.fail(Checker.PROTECTED, stop + (stop.isEnded ? " has ended" : " has shrunk") + (cell.restrictions.isHalted(holding) ? " in a halt" : "") + ", and leaves " + missingLots + " lots unprotected (rule 6)"); } stop.limitTo(stop.leavesLots);
+        } else if (stop.isTriggered
+                && missingLots <= holding.sum(stop.side, each -> each.role == Role.CLOSE, each -> each.leavesLots)) {
+            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); // it continues as a close
+        } else {
+            cell.verdicts.fail(
+                    Checker.PROTECTED,
+                    stop + (stop.isEnded ? " has ended" : " has shrunk")
+                            + (cell.restrictions.isHalted(holding) ? " in a halt" : "") + ", and leaves " + missingLots
+                            + " lots unprotected (rule 6)");
+        }
+        stop.limitTo(stop.leavesLots);
     }
 
-    static boolean isLimitPassed(Order stop) { return stop.limitTicks > 0 && stop.side * (stop.holding.shard.quoteTicks(stop.side) - stop.limitTicks) > 0; }
+    static boolean isLimitPassed(Order stop) {
+        return stop.limitTicks > 0 && stop.side * (stop.holding.shard.quoteTicks(stop.side) - stop.limitTicks) > 0;
+    }
 
     private boolean isBeyondBackstop(Order stop) {
         final long ppm = cell.restrictions.limit(RiskLimit.BACKSTOP_PPM, stop.holding);
         final ShardRecord shard = stop.holding.shard;
         final long ticks = BackstopRules.ticks(stop, ppm);
-        return ppm > 0 && stop.side * (shard.lastTicks - ticks) > 0 && stop.side * (shard.quoteTicks(stop.side) - ticks) > 0;
+        return ppm > 0
+                && stop.side * (shard.lastTicks - ticks) > 0
+                && stop.side * (shard.quoteTicks(stop.side) - ticks) > 0;
     }
 
     /** What excuses an exit of this size from filling now. */
     private Set<Exemption> causes(Holding holding, int side, long lots) {
         final ShardRecord shard = holding.shard;
         final Set<Exemption> causes = cell.obstacles(holding);
-        if (shard.isUnconfirmed()) { causes.add(Exemption.UNCONFIRMED); }
-        if (shard.orders().anyMatch(Order::awaitsVenue)) { causes.add(Exemption.AWAITS_VENUE); }
+        if (shard.isUnconfirmed()) {
+            causes.add(Exemption.UNCONFIRMED);
+        }
+        if (shard.orders().anyMatch(Order::awaitsVenue)) {
+            causes.add(Exemption.AWAITS_VENUE);
+        }
         cell.verdicts.addIfRecent(causes, holding, Exemption.FAILED_ATTEMPT);
-        if (shard.isBelowMinimum(side, lots, shard.bidTicks)) { causes.add(Exemption.BELOW_MINIMUM); }
+        if (shard.isBelowMinimum(side, lots, shard.bidTicks)) {
+            causes.add(Exemption.BELOW_MINIMUM);
+        }
         return causes;
     }
 }

@@ -1,22 +1,23 @@
 package io.lockstep.simulation.stops;
 
-import java.util.List;
-import java.util.EnumMap;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.simulation.world.Exemption;
-import java.util.function.Predicate;
 import io.lockstep.simulation.world.TradedWorld;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+
 /** One owner's position on a shard, by the checker's own count, and that owner's open orders. */
 final class Holding {
     static final int OPERATOR = OrderChangedDecoder.strategyIdNullValue();
 
     /** In place of an owner: the whole shard. */
-static final int ALL_OWNERS = OPERATOR - 1;
+    static final int ALL_OWNERS = OPERATOR - 1;
 
-final ShardRecord shard;
+    final ShardRecord shard;
     final int owner;
     final boolean isPortfolio;
     final List<Order> orders = new ArrayList<>();
@@ -24,27 +25,41 @@ final ShardRecord shard;
     long units;
     /** Whether a portfolio has requested a stop for this position. */
     boolean wantsStop;
-/** Whether that stop has been armed. It is not if the portfolio closes the position as soon as it opens. */
- boolean hadStop;
+    /** Whether that stop has been armed. It is not if the portfolio closes the position as soon as it opens. */
+    boolean hadStop;
     /** Whether an operator has cancelled a portfolio's stop, which then may also be missing for the entry in progress. */
     boolean isStopCancelled;
     /** What a command or a loss limit has ordered to be closed. */
-    long toCloseLots; boolean isClosingOnLoss;
+    long toCloseLots;
+
+    boolean isClosingOnLoss;
     /** By how much the owner's stops may shrink, where the rules leave it to the engine which of them does. */
     long spareLots;
     /** When each kind of failure last happened, in the running time of {@link Verdicts}. */
- final Map<Exemption, Long> failuresNs = new EnumMap<>(Exemption.class);
+    final Map<Exemption, Long> failuresNs = new EnumMap<>(Exemption.class);
 
-    Holding(ShardRecord shard, int owner, boolean isPortfolio) { this.shard = shard; this.owner = owner; this.isPortfolio = isPortfolio; }
+    Holding(ShardRecord shard, int owner, boolean isPortfolio) {
+        this.shard = shard;
+        this.owner = owner;
+        this.isPortfolio = isPortfolio;
+    }
 
-    boolean isOperator() { return owner == OPERATOR; }
+    boolean isOperator() {
+        return owner == OPERATOR;
+    }
 
-    long lots() { return units / TradedWorld.UNITS_PER_LOT; }
+    long lots() {
+        return units / TradedWorld.UNITS_PER_LOT;
+    }
 
-    int exitSide() { return units < 0 ? 1 : -1; }
+    int exitSide() {
+        return units < 0 ? 1 : -1;
+    }
 
     /** The quantity that an order of this side would close. */
-    long against(int side) { return Math.max(0, -side * lots()); }
+    long against(int side) {
+        return Math.max(0, -side * lots());
+    }
 
     long sum(int side, Predicate<Order> which, ToLongFunction<Order> lots) {
         long sum = 0;
@@ -54,7 +69,9 @@ final ShardRecord shard;
         return sum;
     }
 
-    long dueLots(int side) { return sum(side, Order::isDue, order -> order.leavesLots); }
+    long dueLots(int side) {
+        return sum(side, Order::isDue, order -> order.leavesLots);
+    }
 
     /** Changes the position, and applies rules 5 and 6 to its exits. */
     void add(long moreUnits) {
@@ -62,21 +79,31 @@ final ShardRecord shard;
         final long before = against(side);
         units += moreUnits;
         toCloseLots = Math.max(0, toCloseLots - Math.max(0, before - against(side)));
-        if (shard.inSteps(before) > 0 && shard.inSteps(against(side)) == 0) { onFlat(side); }
+        if (shard.inSteps(before) > 0 && shard.inSteps(against(side)) == 0) {
+            onFlat(side);
+        }
         for (Order order : orders) {
-            final long absorbed = order.isTriggered ? 0 : Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
+            final long absorbed =
+                    order.isTriggered ? 0 : Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
             order.entryLots -= absorbed;
             order.promisedLots += absorbed;
         }
     }
 
     private void onFlat(int side) {
-        wantsStop = false; hadStop = false; toCloseLots = 0; spareLots = 0;
+        wantsStop = false;
+        hadStop = false;
+        toCloseLots = 0;
+        spareLots = 0;
         for (Order order : orders) {
-            if (order.side != side || !order.isExit() ) { continue; }
+            if (order.side != side || !order.isExit()) {
+                continue;
+            }
             order.promisedLots = 0;
             final boolean awaitsEntry = order.parent != null && !order.parent.isEnded;
-            if (!awaitsEntry && (order.walletLots == 0 || shard.freeLots() == 0) && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
+            if (!awaitsEntry
+                    && (order.walletLots == 0 || shard.freeLots() == 0)
+                    && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
                 order.entryLots = 0;
                 order.isObsolete = true;
             }
@@ -84,5 +111,7 @@ final ShardRecord shard;
     }
 
     @Override
-    public String toString() { return (isOperator() ? "the operator" : "strategy " + owner) + " on shard " + shard.id; }
+    public String toString() {
+        return (isOperator() ? "the operator" : "strategy " + owner) + " on shard " + shard.id;
+    }
 }

@@ -1,34 +1,35 @@
 package io.lockstep.simulation.stops;
 
-import io.lockstep.codecs.log.BalanceReportDecoder;
-import io.lockstep.codecs.outbox.TradingState;
-import io.lockstep.codecs.log.LogLossReportDecoder;
-import io.lockstep.codecs.outbox.StateCause;
-import io.lockstep.codecs.log.HoldingsSampledDecoder;
-import io.lockstep.codecs.outbox.Scope;
-import io.lockstep.codecs.log.CancelOrderDecoder;
-import io.lockstep.codecs.log.TradeStopSetDecoder;
-import java.util.function.Consumer;
-import java.util.Set;
-import java.util.HashMap;
-import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.AmendOrderDecoder;
+import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
-import io.lockstep.codecs.log.TradeDecoder;
-import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
-import java.util.Map;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
-import io.lockstep.simulation.world.Checker;
-import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.codecs.log.CancelOrderDecoder;
+import io.lockstep.codecs.log.HoldingsSampledDecoder;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
-import org.jspecify.annotations.Nullable;
-import java.util.HashSet;
-import io.lockstep.codecs.log.PositionAssignedDecoder;
-import org.agrona.sbe.MessageDecoderFlyweight;
+import io.lockstep.codecs.log.LogLossReportDecoder;
+import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
+import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
+import io.lockstep.codecs.log.TradeDecoder;
+import io.lockstep.codecs.log.TradeStopSetDecoder;
+import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.log.TriggerBy;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.Scope;
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.simulation.stops.Order.Role;
+import io.lockstep.simulation.world.Checker;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+import org.jspecify.annotations.Nullable;
+
 /** Applies the accepted commands, prices and reports to the checker's record. */
 final class Inputs {
     private static final int WHOLE_ACCOUNT = 65_535;
@@ -37,25 +38,48 @@ final class Inputs {
     private final Ownership ownership;
     private final Map<Integer, Long> sequences = new HashMap<>();
 
-    Inputs(CellRecord cell, Ownership ownership) { this.cell = cell; this.ownership = ownership; }
+    Inputs(CellRecord cell, Ownership ownership) {
+        this.cell = cell;
+        this.ownership = ownership;
+    }
 
     /** Returns what remains to be done after the input's outputs. */
     Runnable apply(Message input, UserView view) {
         switch (input.template()) {
-            case BestQuoteDecoder.TEMPLATE_ID -> once(input, new BestQuoteDecoder(), m -> cell.ofInstrument(m.instrumentId()).forEach(shard -> shard.onQuote(m.bidTicks(), m.askTicks(), m.receiveTimeNs())));
-            case TradeDecoder.TEMPLATE_ID -> once(input, new TradeDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.LAST, m.priceTicks()));
-            case MarkPriceDecoder.TEMPLATE_ID -> once(input, new MarkPriceDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.MARK, m.markTicks()));
-            case HoldingsSampledDecoder.TEMPLATE_ID -> once(input, new HoldingsSampledDecoder(), m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())));
-case BalanceReportDecoder.TEMPLATE_ID -> once(input, new BalanceReportDecoder(), this::onBalance);
-case LogLossReportDecoder.TEMPLATE_ID -> { return () -> cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS); }
-case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
-            case TransferReportDecoder.TEMPLATE_ID -> once(input, new TransferReportDecoder(), m -> ownership.onTransfer(m, view));
-            case PositionAssignedDecoder.TEMPLATE_ID -> once(input, new PositionAssignedDecoder(), m -> ownership.onAssign(m, view));
-            case CancelOrderDecoder.TEMPLATE_ID -> once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
+            case BestQuoteDecoder.TEMPLATE_ID ->
+                once(
+                        input,
+                        new BestQuoteDecoder(),
+                        m -> cell.ofInstrument(m.instrumentId())
+                                .forEach(shard -> shard.onQuote(m.bidTicks(), m.askTicks(), m.receiveTimeNs())));
+            case TradeDecoder.TEMPLATE_ID ->
+                once(input, new TradeDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.LAST, m.priceTicks()));
+            case MarkPriceDecoder.TEMPLATE_ID ->
+                once(input, new MarkPriceDecoder(), m -> onPrice(m.instrumentId(), TriggerBy.MARK, m.markTicks()));
+            case HoldingsSampledDecoder.TEMPLATE_ID ->
+                once(
+                        input,
+                        new HoldingsSampledDecoder(),
+                        m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())));
+            case BalanceReportDecoder.TEMPLATE_ID -> once(input, new BalanceReportDecoder(), this::onBalance);
+            case LogLossReportDecoder.TEMPLATE_ID -> {
+                return () ->
+                        cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS);
+            }
+            case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
+            case TransferReportDecoder.TEMPLATE_ID ->
+                once(input, new TransferReportDecoder(), m -> ownership.onTransfer(m, view));
+            case PositionAssignedDecoder.TEMPLATE_ID ->
+                once(input, new PositionAssignedDecoder(), m -> ownership.onAssign(m, view));
+            case CancelOrderDecoder.TEMPLATE_ID ->
+                once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
             case CancelAllDecoder.TEMPLATE_ID -> once(input, new CancelAllDecoder(), this::onCancelAll);
             case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), this::onAmend);
-            case TradeCloseRequestedDecoder.TEMPLATE_ID -> once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
-            case TradeStopSetDecoder.TEMPLATE_ID -> { return () -> once(input, new TradeStopSetDecoder(), this::onSetStop); }
+            case TradeCloseRequestedDecoder.TEMPLATE_ID ->
+                once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
+            case TradeStopSetDecoder.TEMPLATE_ID -> {
+                return () -> once(input, new TradeStopSetDecoder(), this::onSetStop);
+            }
             default -> {}
         }
         return () -> {};
@@ -70,41 +94,70 @@ case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this:
         }
     }
 
-    private void onPrice(int instrumentId, TriggerBy kind, long ticks) { cell.ofInstrument(instrumentId).forEach(shard -> shard.onPrice(kind, ticks, ticks)); }
+    private void onPrice(int instrumentId, TriggerBy kind, long ticks) {
+        cell.ofInstrument(instrumentId).forEach(shard -> shard.onPrice(kind, ticks, ticks));
+    }
 
-    private void onBalance(BalanceReportDecoder report) { if (report.isSettled() != 0 ) { cell.ofAccount(report.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())); } }
+    private void onBalance(BalanceReportDecoder report) {
+        if (report.isSettled() != 0) {
+            cell.ofAccount(report.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs()));
+        }
+    }
 
-private void onKillFiles(LeaseRenewDecoder renewal) {
+    private void onKillFiles(LeaseRenewDecoder renewal) {
         final Set<Integer> blocked = new HashSet<>();
-        if (renewal.limit() < renewal.buffer().capacity()) { renewal.killFiles().forEach(file -> blocked.add(file.shardId())); }
-        cell.ofAccount(renewal.accountId()).forEach(shard -> shard.hasKillFile = blocked.contains(WHOLE_ACCOUNT) || blocked.contains(shard.id));
+        if (renewal.limit() < renewal.buffer().capacity()) {
+            renewal.killFiles().forEach(file -> blocked.add(file.shardId()));
+        }
+        cell.ofAccount(renewal.accountId())
+                .forEach(shard -> shard.hasKillFile = blocked.contains(WHOLE_ACCOUNT) || blocked.contains(shard.id));
     }
 
     private void onCancelAll(CancelAllDecoder request) {
-        cell.holdings().filter(Restrictions.Area.of(request.scopeKind(), request.scopeId())::covers).forEach(holding -> {
-            holding.orders.forEach(Inputs::release);
-            releaseStop(holding);
-            holding.toCloseLots = 0;
-        });
+        cell.holdings()
+                .filter(Restrictions.Area.of(request.scopeKind(), request.scopeId())::covers)
+                .forEach(holding -> {
+                    holding.orders.forEach(Inputs::release);
+                    releaseStop(holding);
+                    holding.toCloseLots = 0;
+                });
     }
 
     private static void release(@Nullable Order order) {
-        if (order == null) { return; }
+        if (order == null) {
+            return;
+        }
         order.isReleased = true;
-        
-        if (order.isDue()) { order.holding.toCloseLots = 0; }
-        if (order.role == Role.STOP) { releaseStop(order.holding); }
+
+        if (order.isDue()) {
+            order.holding.toCloseLots = 0;
+        }
+        if (order.role == Role.STOP) {
+            releaseStop(order.holding);
+        }
     }
 
-    private static void releaseStop(Holding holding) { holding.wantsStop = false; holding.hadStop = false; holding.isStopCancelled = true; }
+    private static void releaseStop(Holding holding) {
+        holding.wantsStop = false;
+        holding.hadStop = false;
+        holding.isStopCancelled = true;
+    }
 
     private void onAmend(AmendOrderDecoder request) {
         final Order order = cell.orders.get(request.orderId());
-        if (order == null || !order.isExit()) { return; }
-        if (request.triggerTicks() > 0 && order.trailingPpm == 0) { order.triggerTicks = request.triggerTicks(); }
-        if (request.quantityLots() > 0 && order.parent != null) { order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots); } else if (request.quantityLots() > 0) {
-            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly() );
-            if (order.role == Role.CLOSE) { order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots); }
+        if (order == null || !order.isExit()) {
+            return;
+        }
+        if (request.triggerTicks() > 0 && order.trailingPpm == 0) {
+            order.triggerTicks = request.triggerTicks();
+        }
+        if (request.quantityLots() > 0 && order.parent != null) {
+            order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots);
+        } else if (request.quantityLots() > 0) {
+            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly());
+            if (order.role == Role.CLOSE) {
+                order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots);
+            }
         }
     }
 
@@ -113,23 +166,36 @@ private void onKillFiles(LeaseRenewDecoder renewal) {
         return owner == Holding.OPERATOR ? shard.defaultHolding() : shard.holding(owner);
     }
 
-    private void onClose(TradeCloseRequestedDecoder request, UserView view) { if (request.strategyId() == Holding.ALL_OWNERS) { ownership.flatten(cell.shards.get(request.shardId()), view); return; }
+    private void onClose(TradeCloseRequestedDecoder request, UserView view) {
+        if (request.strategyId() == Holding.ALL_OWNERS) {
+            ownership.flatten(cell.shards.get(request.shardId()), view);
+            return;
+        }
         final Holding holding = holding(request.shardId(), request.strategyId());
-        holding.isClosingOnLoss = false; holding.toCloseLots = holding.shard.inSteps(request.quantityLots() + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
+        holding.isClosingOnLoss = false;
+        holding.toCloseLots = holding.shard.inSteps(request.quantityLots()
+                + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
     }
 
     private void onSetStop(TradeStopSetDecoder request) {
         final Holding holding = holding(request.shardId(), request.strategyId());
         long coveredLots = 0;
         for (Order order : holding.orders) {
-            if (order.role == Role.STOP && order.side == holding.exitSide() && order.terms.triggerTicks() == request.stopTicks()) {
+            if (order.role == Role.STOP
+                    && order.side == holding.exitSide()
+                    && order.terms.triggerTicks() == request.stopTicks()) {
                 order.triggerTicks = request.stopTicks();
                 coveredLots += order.leavesLots;
-                if (order.parent == null || order.promisedLots > 0) { order.promisedLots = Math.max(order.promisedLots, order.leavesLots - order.entryLots - order.walletLots); }
+                if (order.parent == null || order.promisedLots > 0) {
+                    order.promisedLots =
+                            Math.max(order.promisedLots, order.leavesLots - order.entryLots - order.walletLots);
+                }
             }
         }
         holding.wantsStop = holding.isPortfolio;
-        if (!holding.isPortfolio && coveredLots + holding.dueLots(holding.exitSide()) < holding.shard.inSteps(Math.abs(holding.lots()))) {
+        if (!holding.isPortfolio
+                && coveredLots + holding.dueLots(holding.exitSide())
+                        < holding.shard.inSteps(Math.abs(holding.lots()))) {
             cell.verdicts.fail(Checker.PROTECTED, "set-stop covers only " + coveredLots + " lots of " + holding);
         }
     }

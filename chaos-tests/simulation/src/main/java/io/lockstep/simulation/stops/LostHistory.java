@@ -1,15 +1,16 @@
 package io.lockstep.simulation.stops;
 
-import java.util.Map;
-import java.util.HashMap;
-import io.lockstep.simulation.world.Violation;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import java.util.List;
-import java.util.Set;
 import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** What the venue has seen, but a restored log lacks. Rules 1 and 6 hold for it too. */
 final class LostHistory {
     private record Trade(int shardId, long tradeId) {}
@@ -19,7 +20,7 @@ final class LostHistory {
     /** The orders with an attempt that this log lacks, as the lost history last knew them. */
     private final Map<Long, Order> orders = new HashMap<>();
     /** The confirmed backstops whose protection has not been seen since the restore. */
-private final List<Order> backstops = new ArrayList<>();
+    private final List<Order> backstops = new ArrayList<>();
 
     void onRestore(CellRecord before, CellRecord restored) {
         unbooked.addAll(before.lost.unbooked);
@@ -27,34 +28,56 @@ private final List<Order> backstops = new ArrayList<>();
         unbooked.removeAll(booked);
         before.orders.forEach((id, order) -> {
             final Order kept = restored.orders.get(id);
-            if (order.attempt > (kept == null ? 0 : kept.attempt)) { orders.putIfAbsent(id, order); }
+            if (order.attempt > (kept == null ? 0 : kept.attempt)) {
+                orders.putIfAbsent(id, order);
+            }
         });
-        before.shards.stream().flatMap(ShardRecord::orders).filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling).forEach(backstops::add);
+        before.shards.stream()
+                .flatMap(ShardRecord::orders)
+                .filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling)
+                .forEach(backstops::add);
     }
 
     /** A replay books the fills that earlier restores have recovered. */
-    void inherit(LostHistory before) { orders.putAll(before.orders); }
+    void inherit(LostHistory before) {
+        orders.putAll(before.orders);
+    }
 
     /** Returns the fill's order if it was lost. */
-    @Nullable Order onFill(FillAppliedDecoder fill) {
+    @Nullable
+    Order onFill(FillAppliedDecoder fill) {
         final Trade trade = new Trade(fill.shardId(), fill.tradeId());
         booked.add(trade);
         unbooked.remove(trade);
         return orders.get(fill.orderId());
     }
 
-    boolean hasUnbookedFills(ShardRecord shard) { return unbooked.stream().anyMatch(trade -> trade.shardId == shard.id); }
+    boolean hasUnbookedFills(ShardRecord shard) {
+        return unbooked.stream().anyMatch(trade -> trade.shardId == shard.id);
+    }
 
-    void review(CellRecord cell) { backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell)); }
+    void review(CellRecord cell) {
+        backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell));
+    }
 
-List<Violation> lostBackstops() { return backstops.stream().map(each -> new Violation(Checker.RECOVERED, each + " has no stop at its price or nearer after the restore (rule 6)")).toList(); }
+    List<Violation> lostBackstops() {
+        return backstops.stream()
+                .map(each -> new Violation(
+                        Checker.RECOVERED, each + " has no stop at its price or nearer after the restore (rule 6)"))
+                .toList();
+    }
 
-private static boolean isKept(Order backstop, CellRecord cell) {
-            final int side = backstop.side;
-            final Holding holding = cell.shards.get(backstop.holding.shard.id).holding(backstop.holding.owner);
-            final long closedLots = Math.max(0, backstop.holding.against(side) - holding.against(side));
-            final long lots = holding.shard.inSteps(Math.min(backstop.liveLots - closedLots, holding.against(side)));
-            final long stopLots = holding.sum(side, each -> each.isDue() || (each.role == Order.Role.STOP && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)), each -> each.leavesLots);
-            return stopLots >= lots;
+    private static boolean isKept(Order backstop, CellRecord cell) {
+        final int side = backstop.side;
+        final Holding holding = cell.shards.get(backstop.holding.shard.id).holding(backstop.holding.owner);
+        final long closedLots = Math.max(0, backstop.holding.against(side) - holding.against(side));
+        final long lots = holding.shard.inSteps(Math.min(backstop.liveLots - closedLots, holding.against(side)));
+        final long stopLots = holding.sum(
+                side,
+                each -> each.isDue()
+                        || (each.role == Order.Role.STOP
+                                && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)),
+                each -> each.leavesLots);
+        return stopLots >= lots;
     }
 }

@@ -1,7 +1,8 @@
 package io.lockstep.simulation.stops;
 
-import java.util.List;
 import io.lockstep.simulation.world.VenueRules;
+import java.util.List;
+
 /**
  * What the users know about their cell.
  *

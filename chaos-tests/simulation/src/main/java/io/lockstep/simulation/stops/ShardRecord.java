@@ -1,29 +1,33 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.log.TriggerBy;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import io.lockstep.simulation.world.TradedWorld;
-import java.util.Comparator;
-import java.util.ArrayList;
-import io.lockstep.codecs.log.TriggerBy;
+
 /** A shard's owners, wallet and prices, and whether orders can reach its venue. */
 final class ShardRecord {
     private static final int SAMPLES_TO_CONFIRM = 3;
 
-final int id;
+    final int id;
     final int instrumentId;
     final boolean isSpot;
     final boolean isHedged;
     /** The operator first, then the strategies by id: the order of rule 2. */
     final List<Holding> holdings = new ArrayList<>();
+
     private final Setup setup;
 
     long walletUnits;
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
- long dustUnits; long bidTicks;
+    long dustUnits;
+
+    long bidTicks;
     long askTicks;
     long lastTicks;
     long quotedNs;
@@ -31,13 +35,14 @@ final int id;
     boolean hasGateway;
     boolean hasKillFile;
     /** How many more balance samples the venue's confirmation may take, after a restore or a difference. */
- private int samplesToConfirm;
+    private int samplesToConfirm;
 
- private long sampledNs;
+    private long sampledNs;
     private long lowestTicks = Long.MAX_VALUE;
 
     ShardRecord(int id, Setup setup) {
-        this.id = id; this.setup = setup;
+        this.id = id;
+        this.setup = setup;
         instrumentId = TradedWorld.instrument(id, setup.isHedged());
         isSpot = TradedWorld.isSpot(id);
         isHedged = setup.isHedged() && !isSpot;
@@ -46,9 +51,14 @@ final int id;
 
     Holding holding(int owner) {
         for (Holding holding : holdings) {
-            if (holding.owner == owner) { return holding; }
+            if (holding.owner == owner) {
+                return holding;
+            }
         }
-        holdings.add(new Holding(this, owner, owner != Holding.OPERATOR && !setup.tickStrategies().contains(owner)));
+        holdings.add(new Holding(
+                this,
+                owner,
+                owner != Holding.OPERATOR && !setup.tickStrategies().contains(owner)));
         holdings.sort(Comparator.comparingInt(each -> each.isOperator() ? -1 : each.owner));
         return holding(owner);
     }
@@ -56,48 +66,100 @@ final int id;
     /** The position that a manual exit without an owner applies to (rule 2). */
     Holding defaultHolding() {
         final Holding operator = holding(Holding.OPERATOR);
-        final List<Holding> holders = holdings.stream().filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0).toList();
-        return holders.size() == 1 && operator.orders.stream().allMatch(each -> each.side == holders.getFirst().exitSide() || (each.isExit() && (each.entryLots == 0 || each.liveLots == 0)) || each.terms.isReduceOnly()) ? holders.getFirst() : operator;
+        final List<Holding> holders = holdings.stream()
+                .filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0)
+                .toList();
+        return holders.size() == 1
+                        && operator.orders.stream()
+                                .allMatch(
+                                        each -> each.side == holders.getFirst().exitSide()
+                                                || (each.isExit() && (each.entryLots == 0 || each.liveLots == 0))
+                                                || each.terms.isReduceOnly())
+                ? holders.getFirst()
+                : operator;
     }
 
     /** One sample can consist of several reports. */
-void onSample(long nowNs) { if (nowNs - sampledNs > 5 * VirtualTime.SECOND) { sampledNs = nowNs; samplesToConfirm--; } }
+    void onSample(long nowNs) {
+        if (nowNs - sampledNs > 5 * VirtualTime.SECOND) {
+            sampledNs = nowNs;
+            samplesToConfirm--;
+        }
+    }
 
-boolean isUnconfirmed() { return samplesToConfirm > 0; }
+    boolean isUnconfirmed() {
+        return samplesToConfirm > 0;
+    }
 
- void awaitConfirmation() { samplesToConfirm = SAMPLES_TO_CONFIRM; }
+    void awaitConfirmation() {
+        samplesToConfirm = SAMPLES_TO_CONFIRM;
+    }
 
-Stream<Order> orders() { return holdings.stream().flatMap(holding -> holding.orders.stream()); }
+    Stream<Order> orders() {
+        return holdings.stream().flatMap(holding -> holding.orders.stream());
+    }
 
-    long netUnits() { return holdings.stream().mapToLong(holding -> holding.units).sum(); }
+    long netUnits() {
+        return holdings.stream().mapToLong(holding -> holding.units).sum();
+    }
 
     /** The part of the venue's position that an order of this side would close. */
-    long against(int side) { return Math.max(0, -side * netUnits() / TradedWorld.UNITS_PER_LOT); }
+    long against(int side) {
+        return Math.max(0, -side * netUnits() / TradedWorld.UNITS_PER_LOT);
+    }
 
-    long unownedUnits() { return isSpot ? Math.max(0, walletUnits - holdings.stream().mapToLong(holding -> Math.max(0, holding.units)).sum()) : 0; }
+    long unownedUnits() {
+        return isSpot
+                ? Math.max(
+                        0,
+                        walletUnits
+                                - holdings.stream()
+                                        .mapToLong(holding -> Math.max(0, holding.units))
+                                        .sum())
+                : 0;
+    }
 
-    long unownedLots() { return unownedUnits() / TradedWorld.UNITS_PER_LOT; }
+    long unownedLots() {
+        return unownedUnits() / TradedWorld.UNITS_PER_LOT;
+    }
 
-    long stepUnits() { return setup.rules().stepLots() * TradedWorld.UNITS_PER_LOT; }
+    long stepUnits() {
+        return setup.rules().stepLots() * TradedWorld.UNITS_PER_LOT;
+    }
 
-void poolRemainders() { dustUnits = Math.max(dustUnits, remainderUnits()); }
+    void poolRemainders() {
+        dustUnits = Math.max(dustUnits, remainderUnits());
+    }
 
-private long remainderUnits() { return holdings.stream().mapToLong(holding -> Math.abs(holding.units) % stepUnits()).sum(); }
+    private long remainderUnits() {
+        return holdings.stream()
+                .mapToLong(holding -> Math.abs(holding.units) % stepUnits())
+                .sum();
+    }
 
-/** The unowned coins, and the remainders that count as flat. */
-long freeLots() { return (unownedUnits() + remainderUnits() + dustUnits) / TradedWorld.UNITS_PER_LOT; }
+    /** The unowned coins, and the remainders that count as flat. */
+    long freeLots() {
+        return (unownedUnits() + remainderUnits() + dustUnits) / TradedWorld.UNITS_PER_LOT;
+    }
 
-long inSteps(long lots) { return lots - lots % setup.rules().stepLots(); }
+    long inSteps(long lots) {
+        return lots - lots % setup.rules().stepLots();
+    }
 
-    long quoteTicks(int side) { return side > 0 ? askTicks : bidTicks; }
+    long quoteTicks(int side) {
+        return side > 0 ? askTicks : bidTicks;
+    }
 
     /** The venue values a market order at an average of recent prices, and has no minimum for reducing a derivative position. */
     boolean isBelowMinimum(int side, long lots, long ticks) {
-        return (isSpot || lots > against(side)) && TradedWorld.valueUnits(Math.min(ticks, lowestTicks), inSteps(lots)) < TradedWorld.MIN_NOTIONAL_UNITS;
+        return (isSpot || lots > against(side))
+                && TradedWorld.valueUnits(Math.min(ticks, lowestTicks), inSteps(lots)) < TradedWorld.MIN_NOTIONAL_UNITS;
     }
 
     void onQuote(long bid, long ask, long nowNs) {
-        bidTicks = bid; askTicks = ask; quotedNs = nowNs;
+        bidTicks = bid;
+        askTicks = ask;
+        quotedNs = nowNs;
         lowestTicks = Math.min(lowestTicks, bid);
         onPrice(TriggerBy.QUOTE, bid, ask);
     }
@@ -106,7 +168,9 @@ long inSteps(long lots) { return lots - lots % setup.rules().stepLots(); }
         lastTicks = kind == TriggerBy.LAST ? sellTicks : lastTicks;
         for (Holding holding : holdings) {
             for (Order order : holding.orders) {
-                if (isSynced && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) { order.onPrice(order.side > 0 ? buyTicks : sellTicks); }
+                if (isSynced && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) {
+                    order.onPrice(order.side > 0 ? buyTicks : sellTicks);
+                }
             }
         }
     }

@@ -1,43 +1,44 @@
 package io.lockstep.simulation.stops;
 
-import java.util.function.Consumer;
-import io.lockstep.simulation.world.Exemption;
-import java.util.List;
-import io.lockstep.simulation.world.Violation;
+import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.log.SubmitOrdersDecoder;
+import io.lockstep.codecs.outbox.AttemptChangedDecoder;
+import io.lockstep.codecs.outbox.CancelAttemptDecoder;
+import io.lockstep.codecs.outbox.FeedChangedDecoder;
+import io.lockstep.codecs.outbox.FeedState;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.InputAckDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.LeaseChangedDecoder;
-import io.lockstep.simulation.world.Mark;
-import io.lockstep.simulation.world.LogEntry;
-import io.lockstep.codecs.outbox.FeedState;
-import io.lockstep.codecs.outbox.FeedChangedDecoder;
-import java.util.Objects;
-import io.lockstep.codecs.outbox.OrderChangedDecoder;
-import java.util.Set;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
-import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
-import io.lockstep.codecs.ClientOrderId;
-import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
-import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
-import io.lockstep.codecs.outbox.InputAckDecoder;
-import org.agrona.DirectBuffer;
-import io.lockstep.codecs.outbox.AttemptChangedDecoder;
-import io.lockstep.simulation.world.ClusterObserver;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import org.agrona.concurrent.UnsafeBuffer;
 import io.lockstep.codecs.outbox.LevelChangedDecoder;
-import io.lockstep.simulation.world.Checker;
-import java.util.stream.Stream;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.OrderType;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.simulation.world.TradedWorld;
-import io.lockstep.codecs.outbox.CancelAttemptDecoder;
-import java.util.ArrayList;
-import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
-import java.util.HashSet;
+import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
+import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
 import io.lockstep.simulation.stops.Order.Role;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.LogEntry;
+import io.lockstep.simulation.world.Mark;
+import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.Violation;
+import io.lockstep.simulation.world.VirtualTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
 /** Follows a log entry by entry, and reviews all positions after each change and five times a second. */
 public final class StopChecker {
     /** From this behaviour level on, the rules hold. */
@@ -80,35 +81,60 @@ public final class StopChecker {
     /** To be called after the entry's outputs. */
     public void onApplied(LogEntry entry, UserView view) {
         cell.verdicts.advance(entry.timeNs());
-        if (entry.kind() == LogEntry.Kind.SESSION_CLOSED) { closedSessions.add(entry.session()); }
+        if (entry.kind() == LogEntry.Kind.SESSION_CLOSED) {
+            closedSessions.add(entry.session());
+        }
         final Message input = new Message(entry.bytes());
-        final boolean isAccepted = entry.kind() == LogEntry.Kind.MESSAGE && !closedSessions.contains(entry.session())
-            && outputs(InputRejectedDecoder.TEMPLATE_ID).isEmpty() && outputs(LeaseRefusedDecoder.TEMPLATE_ID).isEmpty();
+        final boolean isAccepted = entry.kind() == LogEntry.Kind.MESSAGE
+                && !closedSessions.contains(entry.session())
+                && outputs(InputRejectedDecoder.TEMPLATE_ID).isEmpty()
+                && outputs(LeaseRefusedDecoder.TEMPLATE_ID).isEmpty();
         final Runnable afterOutputs = isAccepted ? inputs.apply(input, view) : () -> {};
         if (!outputs.isEmpty()) {
             registerOrders(input, view);
             outputs.forEach(output -> apply(output, view));
         }
         afterOutputs.run();
-        
-        if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing() && outputs(LevelChangedDecoder.TEMPLATE_ID).stream().anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
-            cell.verdicts.setEnforcing(true); cell.shards.forEach(shard -> ownership.onLevelRaised(shard, view)); cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
-        } if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) { review(view); }
+
+        if (!cell.setup.checksFromStart()
+                && !cell.verdicts.isEnforcing()
+                && outputs(LevelChangedDecoder.TEMPLATE_ID).stream()
+                        .anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
+            cell.verdicts.setEnforcing(true);
+            cell.shards.forEach(shard -> ownership.onLevelRaised(shard, view));
+            cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
+        }
+        if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) {
+            review(view);
+        }
         outputs.clear();
     }
 
-    private List<Message> outputs(int template) { return outputs.isEmpty() ? List.of() : outputs.stream().filter(each -> each.template() == template).toList(); }
+    private List<Message> outputs(int template) {
+        return outputs.isEmpty()
+                ? List.of()
+                : outputs.stream().filter(each -> each.template() == template).toList();
+    }
 
     /** An attempt can precede its order's first event, and both precede the response. */
     private void registerOrders(Message input, UserView view) {
         for (Message response : outputs(OrdersOpenedDecoder.TEMPLATE_ID)) {
             final long firstId = response.as(new OrdersOpenedDecoder()).firstOrderId();
-            if (input.template() == SubmitOrdersDecoder.TEMPLATE_ID && !cell.orders.containsKey(firstId)) { newOrders.onRequest(input.as(new SubmitOrdersDecoder()), firstId, view); }
+            if (input.template() == SubmitOrdersDecoder.TEMPLATE_ID && !cell.orders.containsKey(firstId)) {
+                newOrders.onRequest(input.as(new SubmitOrdersDecoder()), firstId, view);
+            }
         }
-        final List<OrderChangedDecoder> events = outputs(OrderChangedDecoder.TEMPLATE_ID).stream().map(each -> each.as(new OrderChangedDecoder())).toList();
-        final List<Order> ended = events.stream().filter(each -> Attempts.ENDS.contains(each.state())).flatMap(each -> Stream.ofNullable(cell.orders.get(each.orderId()))).toList();
+        final List<OrderChangedDecoder> events = outputs(OrderChangedDecoder.TEMPLATE_ID).stream()
+                .map(each -> each.as(new OrderChangedDecoder()))
+                .toList();
+        final List<Order> ended = events.stream()
+                .filter(each -> Attempts.ENDS.contains(each.state()))
+                .flatMap(each -> Stream.ofNullable(cell.orders.get(each.orderId())))
+                .toList();
         for (OrderChangedDecoder event : events) {
-            if (!cell.orders.containsKey(event.orderId())) { newOrders.onFirstEvent(event, view, ended); }
+            if (!cell.orders.containsKey(event.orderId())) {
+                newOrders.onFirstEvent(event, view, ended);
+            }
         }
     }
 
@@ -119,12 +145,14 @@ public final class StopChecker {
             case AttemptChangedDecoder.TEMPLATE_ID -> attempts.onChange(output.as(new AttemptChangedDecoder()));
             case CancelAttemptDecoder.TEMPLATE_ID -> onCancel(output.as(new CancelAttemptDecoder()));
             case FillAppliedDecoder.TEMPLATE_ID -> ownership.onFill(output.as(new FillAppliedDecoder()), view);
-            case RiskLimitChangedDecoder.TEMPLATE_ID -> cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
+            case RiskLimitChangedDecoder.TEMPLATE_ID ->
+                cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
             case TradingStateChangedDecoder.TEMPLATE_ID -> onState(output.as(new TradingStateChangedDecoder()));
             case LeaseChangedDecoder.TEMPLATE_ID -> onLease(output.as(new LeaseChangedDecoder()));
             case FeedChangedDecoder.TEMPLATE_ID -> {
                 final FeedChangedDecoder feed = output.as(new FeedChangedDecoder());
-                cell.ofInstrument(feed.instrumentId()).forEach(shard -> shard.isSynced = feed.state() == FeedState.SYNCED);
+                cell.ofInstrument(feed.instrumentId())
+                        .forEach(shard -> shard.isSynced = feed.state() == FeedState.SYNCED);
             }
             default -> {}
         }
@@ -136,12 +164,18 @@ public final class StopChecker {
         order.isEnded = Attempts.ENDS.contains(event.state());
         order.filledLots = event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
-        if (order.role == Role.TARGET) { order.triggerTicks = order.terms.triggerTicks(); // a resting target may move into the engine
- } else if (order.holding.isPortfolio) {
+        if (order.role == Role.TARGET) {
+            order.triggerTicks = order.terms.triggerTicks(); // a resting target may move into the engine
+        } else if (order.holding.isPortfolio) {
             // The trigger of a portfolio's trailing stop is its activation price.
             order.triggerTicks = order.terms.type() == OrderType.TRAILING_STOP ? 0 : order.terms.triggerTicks();
-            if (order.role == Role.STOP && order.triggerTicks > 0 && !order.isEnded && !order.isReleased && order.heldLots() > 0) {
-                order.holding.wantsStop = true; order.holding.hadStop = true;
+            if (order.role == Role.STOP
+                    && order.triggerTicks > 0
+                    && !order.isEnded
+                    && !order.isReleased
+                    && order.heldLots() > 0) {
+                order.holding.wantsStop = true;
+                order.holding.hadStop = true;
                 order.holding.isStopCancelled = false;
             }
         }
@@ -151,17 +185,25 @@ public final class StopChecker {
         final Order order = cell.orders.get(cancel.orderId());
         if (order != null && order.attempt == cancel.attempt() && !order.isCancelling) {
             order.isCancelling = true;
-            if (order.role == Role.BACKSTOP) { cancelledBackstops.add(order); }
+            if (order.role == Role.BACKSTOP) {
+                cancelledBackstops.add(order);
+            }
         }
     }
 
     private void onState(TradingStateChangedDecoder change) {
-        cell.onState(new Restrictions.Area(change.scopeKind(), change.scopeId()), change.state(), change.cause()); }
+        cell.onState(new Restrictions.Area(change.scopeKind(), change.scopeId()), change.state(), change.cause());
+    }
 
- private void onLease(LeaseChangedDecoder lease) {
+    private void onLease(LeaseChangedDecoder lease) {
         final boolean isHeld = lease.gatewayId() != LeaseChangedDecoder.gatewayIdNullValue();
-        cell.ofAccount(lease.accountId()).forEach(shard -> { shard.hasGateway = isHeld; shard.hasKillFile = false; });
-        if (!isHeld && isCancellingBackstop) { cell.verdicts.mark(Mark.FAILOVER_DURING_REPLACEMENT); }
+        cell.ofAccount(lease.accountId()).forEach(shard -> {
+            shard.hasGateway = isHeld;
+            shard.hasKillFile = false;
+        });
+        if (!isHeld && isCancellingBackstop) {
+            cell.verdicts.mark(Mark.FAILOVER_DURING_REPLACEMENT);
+        }
     }
 
     private void review(UserView view) {
@@ -175,35 +217,53 @@ public final class StopChecker {
                     exits.review(holding, listed);
                     holding.orders.removeIf(order -> order.isEnded);
                     backstops.review(holding);
-                    isCancellingBackstop |= holding.sum(holding.exitSide(), each -> each.role == Role.BACKSTOP && each.isCancelling, Order::heldLots) > 0;
+                    isCancellingBackstop |= holding.sum(
+                                    holding.exitSide(),
+                                    each -> each.role == Role.BACKSTOP && each.isCancelling,
+                                    Order::heldLots)
+                            > 0;
                 }
             }
         }
         cancelledBackstops.forEach(backstops::onCancel);
-        cancelledBackstops.clear(); cell.lost.review(cell);
+        cancelledBackstops.clear();
+        cell.lost.review(cell);
         cell.verdicts.endReview();
     }
 
     /**
- * The checker for a restored log.
- *
- * @param replay passes that log to it
- */
-public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay) {
-final StopChecker next = new StopChecker(cell.setup, observer); next.cell.lost.inherit(cell.lost);
-next.cell.verdicts.setEnforcing(false); replay.accept(next); next.cell.lost.onRestore(cell, next.cell); return next; }
+     * The checker for a restored log.
+     *
+     * @param replay passes that log to it
+     */
+    public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay) {
+        final StopChecker next = new StopChecker(cell.setup, observer);
+        next.cell.lost.inherit(cell.lost);
+        next.cell.verdicts.setEnforcing(false);
+        replay.accept(next);
+        next.cell.lost.onRestore(cell, next.cell);
+        return next;
+    }
 
-/** Until the loss is reported, no gateway is admitted, so nothing that the engine sends has an effect. */
-public void onLossReported() { cell.verdicts.setEnforcing(true); }
+    /** Until the loss is reported, no gateway is admitted, so nothing that the engine sends has an effect. */
+    public void onLossReported() {
+        cell.verdicts.setEnforcing(true);
+    }
 
-/** A quarantine is handled like a restore, even during a halt. */
-public void onQuarantine() { cell.shards.forEach(ShardRecord::awaitConfirmation); }
+    /** A quarantine is handled like a restore, even during a halt. */
+    public void onQuarantine() {
+        cell.shards.forEach(ShardRecord::awaitConfirmation);
+    }
 
-/** The backstops from before the last restore whose protection is missing. No user may have acted since. */
-public List<Violation> lostBackstops() { return cell.lost.lostBackstops(); }
+    /** The backstops from before the last restore whose protection is missing. No user may have acted since. */
+    public List<Violation> lostBackstops() {
+        return cell.lost.lostBackstops();
+    }
 
-/** Whether the backstop of an open position is being cancelled. */
-    public boolean isCancellingBackstop() { return isCancellingBackstop; }
+    /** Whether the backstop of an open position is being cancelled. */
+    public boolean isCancellingBackstop() {
+        return isCancellingBackstop;
+    }
 
     /** A shard's net position; 0 if the venue would not accept an order for it. */
     public long closableLots(int shardId) {
@@ -219,9 +279,21 @@ public List<Violation> lostBackstops() { return cell.lost.lostBackstops(); }
      */
     public List<Violation> unsettled(Set<String> venueStops) {
         final List<Violation> open = new ArrayList<>(cell.verdicts.unsettled());
-        final List<Long> atVenue = venueStops.stream().map(name -> ClientOrderId.parse(name).orderId()).sorted().toList();
-        final List<Long> reported = cell.shards.stream().flatMap(ShardRecord::orders).filter(order -> order.role == Role.BACKSTOP).map(order -> order.id).sorted().toList();
-        if (!atVenue.equals(reported)) { open.add(new Violation(Checker.BACKSTOPPED, "the cell reports the backstops " + reported + ", but the venue has " + atVenue)); }
+        final List<Long> atVenue = venueStops.stream()
+                .map(name -> ClientOrderId.parse(name).orderId())
+                .sorted()
+                .toList();
+        final List<Long> reported = cell.shards.stream()
+                .flatMap(ShardRecord::orders)
+                .filter(order -> order.role == Role.BACKSTOP)
+                .map(order -> order.id)
+                .sorted()
+                .toList();
+        if (!atVenue.equals(reported)) {
+            open.add(new Violation(
+                    Checker.BACKSTOPPED,
+                    "the cell reports the backstops " + reported + ", but the venue has " + atVenue));
+        }
         return open;
     }
 }

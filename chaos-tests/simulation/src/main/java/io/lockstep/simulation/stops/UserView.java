@@ -1,17 +1,22 @@
 package io.lockstep.simulation.stops;
 
-import java.util.List;
 import io.lockstep.codecs.outbox.OrderType;
+import java.util.List;
+
 /** What a user can read between two log entries, beyond the engine's outputs. */
 public interface UserView {
     /** The further fields of an order's event. An absent number is 0. The owner is that in the client order id. */
     record Terms(OrderType type, long triggerTicks, boolean isReduceOnly, long parentId, long partnerId, int owner) {
 
+        /** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
+        boolean isForShard() {
+            return owner == Holding.ALL_OWNERS;
+        }
 
-/** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
-boolean isForShard() { return owner == Holding.ALL_OWNERS; }
-
-int holder() { return isForShard() ? Holding.OPERATOR : owner; } }
+        int holder() {
+            return isForShard() ? Holding.OPERATOR : owner;
+        }
+    }
 
     /** @param hasAlert whether the condition of the alert for unprotected positions holds */
     record Position(int owner, long lots, long stopTicks, String state, boolean hasAlert) {}

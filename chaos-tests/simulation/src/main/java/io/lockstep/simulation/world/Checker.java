@@ -44,8 +44,8 @@ public enum Checker {
     /** After log loss no order id repeats, all fills are booked, and new risk waits for the resume and for the right position. */
     RECOVERED,
     /** Each owner's listed position is the sum of its fills, less what an operator or the exchange took. */
- OWNED,
- /** A stop stays until it is removed or its position is flat, and raises an alert while it cannot work. */
+    OWNED,
+    /** A stop stays until it is removed or its position is flat, and raises an alert while it cannot work. */
     PROTECTED,
     /** A triggered stop closes its position, and no exit closes more than its owner holds. */
     EXITED,

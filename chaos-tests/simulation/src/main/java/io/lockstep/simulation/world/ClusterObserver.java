@@ -19,12 +19,12 @@ public interface ClusterObserver {
     /** A situation that counts for coverage has occurred. */
     default void onMark(Mark mark) {}
 
-/** A rule for stops was suspended for a documented cause. */
-default void onExemption(Exemption exemption) {}
+    /** A rule for stops was suspended for a documented cause. */
+    default void onExemption(Exemption exemption) {}
 
-/** A user or the market has acted in a position world. */
-default void onAction(String description) {}
+    /** A user or the market has acted in a position world. */
+    default void onAction(String description) {}
 
-/** A line that helps to understand the next violation. */
-default void onNote(String line) {}
+    /** A line that helps to understand the next violation. */
+    default void onNote(String line) {}
 }

@@ -18,14 +18,21 @@ public enum Exemption {
     BACKSTOP_OFFSET("another owner offsets the position, or a limit order offers its coins", 2),
     OVERTAKEN("an exit was at the venue when something else reduced its position", 0),
     REDUCED_WHILE_CLOSING("a trade was divided among owners while one of them was closing", 0),
-    RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0), DUST("a trade or a level raise divided remainders of less than a step among owners", 0), EARLIER_LEVEL("the behaviour level has not been raised yet", 0);
+    RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0),
+    DUST("a trade or a level raise divided remainders of less than a step among owners", 0),
+    EARLIER_LEVEL("the behaviour level has not been raised yet", 0);
 
     private final String cause;
     private final int deadlineSeconds;
 
-    Exemption(String cause, int deadlineSeconds) { this.cause = cause; this.deadlineSeconds = deadlineSeconds; }
+    Exemption(String cause, int deadlineSeconds) {
+        this.cause = cause;
+        this.deadlineSeconds = deadlineSeconds;
+    }
 
-    public long deadlineNs() { return deadlineSeconds * VirtualTime.SECOND; }
+    public long deadlineNs() {
+        return deadlineSeconds * VirtualTime.SECOND;
+    }
 
     /** Whether the cause can remain after all faults have been healed. */
     public boolean outlastsFaults() {
@@ -35,5 +42,7 @@ public enum Exemption {
         };
     }
 
-    public String text() { return name() + ": " + cause + " (deadline: " + deadlineSeconds + " s later)"; }
+    public String text() {
+        return name() + ": " + cause + " (deadline: " + deadlineSeconds + " s later)";
+    }
 }

@@ -1,7 +1,5 @@
 package io.lockstep.simulation.world;
 
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -15,6 +13,8 @@ import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** The venue's books beside the engine's: wallets, positions and fees, where every order has ended. */
 public final class LedgerComparison {
@@ -28,12 +28,17 @@ public final class LedgerComparison {
     }
 
     /** @return what differs, each with both numbers */
-    public static List<String> differences(EngineState engine, ModelledVenue venue) { return differences(engine, venue, _ -> true); }
+    public static List<String> differences(EngineState engine, ModelledVenue venue) {
+        return differences(engine, venue, _ -> true);
+    }
 
-/** In a position world, unowned coins and fees part a spot position from the sum of its trades. OWNED checks it there. */
-public static List<String> differences(World world) { return differences(world.engine(), world.venue(), id -> !world.settings().hasPositions() || !TradedWorld.isSpot(id)); }
+    /** In a position world, unowned coins and fees part a spot position from the sum of its trades. OWNED checks it there. */
+    public static List<String> differences(World world) {
+        return differences(
+                world.engine(), world.venue(), id -> !world.settings().hasPositions() || !TradedWorld.isSpot(id));
+    }
 
-private static List<String> differences(EngineState engine, ModelledVenue venue, IntPredicate shards) {
+    private static List<String> differences(EngineState engine, ModelledVenue venue, IntPredicate shards) {
         final LedgerComparison comparison = new LedgerComparison(engine, venue);
         comparison.compareWallets();
         IntStream.range(0, TradedWorld.SHARDS).filter(shards).forEach(comparison::compareShard);

@@ -1,9 +1,9 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
+import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
 import java.util.ArrayList;
@@ -23,9 +23,11 @@ public final class LogPlayer {
         this(SimulatedStrategies::create);
     }
 
-    public LogPlayer(StrategyFactory strategies) { this(strategies, (_, _, _, _) -> {}); }
+    public LogPlayer(StrategyFactory strategies) {
+        this(strategies, (_, _, _, _) -> {});
+    }
 
- public LogPlayer(StrategyFactory strategies, OutputSink outputs) {
+    public LogPlayer(StrategyFactory strategies, OutputSink outputs) {
         this.strategies = strategies;
         host = new EngineHost(strategies, outputs, new HashGuard(-1), (_, _, _) -> {});
     }

@@ -1,9 +1,9 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.simulation.world.LogEntry.Kind;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
+import io.lockstep.statemachine.wire.EngineHost;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -102,9 +102,11 @@ public final class ModelledCluster {
     }
 
     /** Of an engine that has applied all that any has that runs. */
-    EngineState engine() { return host().state(); }
+    EngineState engine() {
+        return host().state();
+    }
 
- public EngineHost host() {
+    public EngineHost host() {
         ModelledMember foremost = null;
         for (final ModelledMember member : members()) {
             if (member.isUp() && (foremost == null || member.applied() > foremost.applied())) {
@@ -112,7 +114,9 @@ public final class ModelledCluster {
             }
         }
         if (foremost != null) {
-            host = foremost.host(); } return host;
+            host = foremost.host();
+        }
+        return host;
     }
 
     /** Whether sessions' messages are refused and lost, as the settings say, or all arrive. */

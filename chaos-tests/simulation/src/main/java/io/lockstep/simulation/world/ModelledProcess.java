@@ -146,5 +146,7 @@ final class ModelledProcess {
         }
     }
 
-Path killFile() { return place.directory().resolve("kill"); }
+    Path killFile() {
+        return place.directory().resolve("kill");
+    }
 }

@@ -80,7 +80,9 @@ public final class ModelledVenue implements AutoCloseable {
     }
 
     /** Where the {@link TradedWorld} trades. */
-    static PaperVenue traded(VirtualTime time, long seed, Path directory, WorldSettings world) throws IOException { final VenueRules rules = world.rules(); final long coinUnits = rules.walletLots() * TradedWorld.UNITS_PER_LOT;
+    static PaperVenue traded(VirtualTime time, long seed, Path directory, WorldSettings world) throws IOException {
+        final VenueRules rules = world.rules();
+        final long coinUnits = rules.walletLots() * TradedWorld.UNITS_PER_LOT;
         return PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
@@ -89,7 +91,8 @@ public final class ModelledVenue implements AutoCloseable {
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
                         seed),
-                world.hasPositions() ? Map.of("USDT", SMALL_WALLET_UNITS, "BTC", coinUnits, "ETH", coinUnits)
+                world.hasPositions()
+                        ? Map.of("USDT", SMALL_WALLET_UNITS, "BTC", coinUnits, "ETH", coinUnits)
                         : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
                 directory.resolve(VenueLedger.FILE_NAME));
     }

@@ -1,17 +1,18 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.venue.exchange.account.PaperAccount;
-import java.util.List;
-import java.io.IOException;
-import io.lockstep.venue.exchange.common.Refusal;
-import io.lockstep.venue.exchange.request.Parameters;
-import java.nio.file.Files;
-import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
+import io.lockstep.venue.exchange.request.Parameters;
+import java.io.IOException;
 import java.math.BigDecimal;
-import io.lockstep.venue.exchange.listing.Listing;
+import java.nio.file.Files;
+import java.util.List;
+
 /** What the account's owner can do without the cell: use the exchange's app, and create the gateways' kill files. */
 public record OutsideAccess(World world) {
     /** Sends a market order; a negative quantity sells. The venue may reject it. */
@@ -37,9 +38,14 @@ public record OutsideAccess(World world) {
     public long withdraw(int shardId, long maxLots) {
         final PaperAccount account = venue().account(apiKey(shardId));
         final String coin = TradedWorld.base(shardId);
-        final long lots = Math.clamp((account.balance(Market.SPOT, coin) - account.lockedUnits(coin)) / TradedWorld.UNITS_PER_LOT, 0, maxLots);
+        final long lots = Math.clamp(
+                (account.balance(Market.SPOT, coin) - account.lockedUnits(coin)) / TradedWorld.UNITS_PER_LOT,
+                0,
+                maxLots);
         if (lots > 0) {
-            venue().accounts().transfers().transfer(account.name(), Market.SPOT, coin, new BigDecimal(TradedWorld.quantity(-lots)), true);
+            venue().accounts()
+                    .transfers()
+                    .transfer(account.name(), Market.SPOT, coin, new BigDecimal(TradedWorld.quantity(-lots)), true);
         }
         return lots;
     }
@@ -47,7 +53,8 @@ public record OutsideAccess(World world) {
     /** Cancels all orders and stops of a shard's instrument. */
     public void cancelAll(int shardId) {
         venue().algos().cancelAll(apiKey(shardId), listing(shardId));
-        List.copyOf(venue().account(apiKey(shardId)).holding(listing(shardId)).open()).forEach(venue().unified()::cancel);
+        List.copyOf(venue().account(apiKey(shardId)).holding(listing(shardId)).open())
+                .forEach(venue().unified()::cancel);
         venue().immediateOrders().settle();
     }
 
@@ -61,9 +68,15 @@ public record OutsideAccess(World world) {
         }
     }
 
-    private PaperVenue venue() { return world.venue().exchange(); }
+    private PaperVenue venue() {
+        return world.venue().exchange();
+    }
 
-    private Listing listing(int shardId) { return venue().listings().all().get(world.market().instrument(shardId)); }
+    private Listing listing(int shardId) {
+        return venue().listings().all().get(world.market().instrument(shardId));
+    }
 
-    private String apiKey(int shardId) { return TradedWorld.apiKey(listing(shardId).rules().venue()); }
+    private String apiKey(int shardId) {
+        return TradedWorld.apiKey(listing(shardId).rules().venue());
+    }
 }

@@ -1,11 +1,11 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.gatewayingress.feed.MarketData;
 import java.util.SplittableRandom;
 
@@ -19,24 +19,26 @@ public final class SeededMarket {
     private final SplittableRandom random;
     private final MarketData venue;
     private final Voice log;
-    private final long quoteNs; private final long stepLots;
+    private final long quoteNs;
+    private final long stepLots;
     private final long[] bids = TradedWorld.MIDDLES.clone();
     private final long[] asks = TradedWorld.MIDDLES.clone();
     private final long[] anchors = TradedWorld.MIDDLES.clone();
     private long extraLots;
     private boolean isHedged;
-    private boolean tradesOnJumps; private boolean publishesTrades;
+    private boolean tradesOnJumps;
+    private boolean publishesTrades;
     private long quotedNs;
     private long markedNs;
     private long sequence;
 
-    
     SeededMarket(VirtualTime time, SplittableRandom random, MarketData venue, Voice log, WorldSettings settings) {
         this.time = time;
         this.random = random;
         this.venue = venue;
         this.log = log;
-        quoteNs = settings.quoteNs(); stepLots = settings.rules().stepLots();
+        quoteNs = settings.quoteNs();
+        stepLots = settings.rules().stepLots();
     }
 
     /** The first quotes. */
@@ -71,9 +73,12 @@ public final class SeededMarket {
     }
 
     /** The feed then reports trades too, which trigger stops by default. */
- public void publishTrades() { tradesOnJumps = true; publishesTrades = true; }
+    public void publishTrades() {
+        tradesOnJumps = true;
+        publishesTrades = true;
+    }
 
-void hedge() {
+    void hedge() {
         isHedged = true;
     }
 
@@ -144,11 +149,23 @@ void hedge() {
     private void trade(int id) {
         sequence++;
         final boolean isSale = random.nextBoolean();
-        final Side aggressor = isSale ? Side.SELL : Side.BUY; final long ticks = isSale ? bids[id] : asks[id]; final long lots = inSteps(random.nextLong(1, 1_000));
-venue.trade(time.nowNs(), id, aggressor, sequence, ticks, lots);
-if (publishesTrades) { log.say(log.begin(new TradeEncoder()).instrumentId(id).aggressor(aggressor).receiveTimeNs(time.nowNs()).tradeId(sequence).priceTicks(ticks).quantityLots(lots)); } }
+        final Side aggressor = isSale ? Side.SELL : Side.BUY;
+        final long ticks = isSale ? bids[id] : asks[id];
+        final long lots = inSteps(random.nextLong(1, 1_000));
+        venue.trade(time.nowNs(), id, aggressor, sequence, ticks, lots);
+        if (publishesTrades) {
+            log.say(log.begin(new TradeEncoder())
+                    .instrumentId(id)
+                    .aggressor(aggressor)
+                    .receiveTimeNs(time.nowNs())
+                    .tradeId(sequence)
+                    .priceTicks(ticks)
+                    .quantityLots(lots));
+        }
+    }
 
-private long inSteps(long lots) { return Math.ceilDiv(lots, stepLots) * stepLots;
+    private long inSteps(long lots) {
+        return Math.ceilDiv(lots, stepLots) * stepLots;
     }
 
     private void mark(int id) {

@@ -1,8 +1,8 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -52,7 +52,9 @@ public final class SimulatedStrategies {
             final SplittableRandom random =
                     new SplittableRandom(context.nowNs() + shard.book().bidTicks());
             final long ticks = shard.book().bidTicks();
-            final long step = shard.instrument().quantityStepLots(); final long held = context.holding().lots() / step * step; final long lots = random.nextLong(50, 400) / step * step;
+            final long step = shard.instrument().quantityStepLots();
+            final long held = context.holding().lots() / step * step;
+            final long lots = random.nextLong(50, 400) / step * step;
             final int draw = random.nextInt(300);
             if (draw == 0) {
                 throw new IllegalStateException("a simulated strategy fault");
@@ -60,10 +62,17 @@ public final class SimulatedStrategies {
                 context.submit(shard, held > 0 ? Side.SELL : Side.BUY, Math.min(lots, Math.abs(held)))
                         .market()
                         .reduceOnly(true);
-            } else if (draw < 14 && held != 0) { context.submit(shard, held > 0 ? Side.SELL : Side.BUY, Math.abs(held)).stop(ticks - Long.signum(held) * random.nextLong(ticks / 1_000, ticks / 100)); } else if (draw < 40) {
+            } else if (draw < 14 && held != 0) {
+                context.submit(shard, held > 0 ? Side.SELL : Side.BUY, Math.abs(held))
+                        .stop(ticks - Long.signum(held) * random.nextLong(ticks / 1_000, ticks / 100));
+            } else if (draw < 40) {
                 final Side side = shard.instrument().kind().isSpot() || random.nextBoolean() ? Side.BUY : Side.SELL;
                 final long distance = side.sign() * random.nextLong(ticks / 1_000, ticks / 100);
-                final Proposal entry = context.submit(shard, side, lots).market().stopAt(ticks - distance); if (draw > 20) { entry.takeAt(ticks + distance); }
+                final Proposal entry =
+                        context.submit(shard, side, lots).market().stopAt(ticks - distance);
+                if (draw > 20) {
+                    entry.takeAt(ticks + distance);
+                }
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import java.math.BigDecimal;
 import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
@@ -15,6 +14,7 @@ import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.venue.FrontEnd;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,8 +32,8 @@ public final class TradedWorld {
     /** In position worlds: 2 USDT, which small orders and partial fills do not reach. */
     public static final long MIN_NOTIONAL_UNITS = 200_000_000;
 
-/** A lot is 0.00001 coins, and a unit 0.00000001. */
-public static final long UNITS_PER_LOT = 1_000;
+    /** A lot is 0.00001 coins, and a unit 0.00000001. */
+    public static final long UNITS_PER_LOT = 1_000;
 
     private static final long MUCH = Long.MAX_VALUE / 8;
 
@@ -86,9 +86,11 @@ public static final long UNITS_PER_LOT = 1_000;
         return base(shard) + "USDT";
     }
 
-    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum) { return listed(exchange, hasMinimum, 1); }
+    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum) {
+        return listed(exchange, hasMinimum, 1);
+    }
 
- static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum, long stepLots) {
+    static List<FeedInstrument> listed(Exchange exchange, boolean hasMinimum, long stepLots) {
         final List<FeedInstrument> listed = new ArrayList<>();
         for (int id = 0; id < SHARDS; id++) {
             listed.add(new FeedInstrument(
@@ -99,7 +101,10 @@ public static final long UNITS_PER_LOT = 1_000;
                     base(id),
                     "USDT",
                     -2,
-                    -5, 1, stepLots, stepLots,
+                    -5,
+                    1,
+                    stepLots,
+                    stepLots,
                     1_000_000_000,
                     hasMinimum ? MIN_NOTIONAL_UNITS : 0,
                     isSpot(id) ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT")));
@@ -113,7 +118,9 @@ public static final long UNITS_PER_LOT = 1_000;
             final InstrumentDefinedEncoder instrument = PlainInstrument.encode(
                             feed.begin(new InstrumentDefinedEncoder()), id, base(id), 1_000_000_000)
                     .venue(markets(exchange).get(account(id)))
-                    .symbol(symbol(exchange, id)).quantityStepLots(stepLots).minQuantityLots(stepLots)
+                    .symbol(symbol(exchange, id))
+                    .quantityStepLots(stepLots)
+                    .minQuantityLots(stepLots)
                     .minNotionalUnits(hasMinimum ? MIN_NOTIONAL_UNITS : 0);
             if (!isSpot(id)) {
                 instrument.kind(InstrumentKind.LINEAR_PERPETUAL).fundingIntervalNs(FeedTerms.EIGHT_HOURS_NS);
@@ -144,11 +151,17 @@ public static final long UNITS_PER_LOT = 1_000;
         }
     }
 
-/** A quantity as users write it. */
-public static String quantity(long lots) { return BigDecimal.valueOf(lots, 5).toPlainString(); }
+    /** A quantity as users write it. */
+    public static String quantity(long lots) {
+        return BigDecimal.valueOf(lots, 5).toPlainString();
+    }
 
-public static String price(long ticks) { return BigDecimal.valueOf(ticks, 2).toPlainString(); }
+    public static String price(long ticks) {
+        return BigDecimal.valueOf(ticks, 2).toPlainString();
+    }
 
-/** In 10^-8 USDT. */
-public static long valueUnits(long ticks, long lots) { return 10 * ticks * lots; }
+    /** In 10^-8 USDT. */
+    public static long valueUnits(long ticks, long lots) {
+        return 10 * ticks * lots;
+    }
 }

@@ -1,6 +1,7 @@
 package io.lockstep.simulation.world;
 
 import java.util.SplittableRandom;
+
 /**
  * The properties of the venue and its accounts that vary between position worlds.
  *
@@ -12,6 +13,7 @@ public record VenueRules(long stepLots, boolean isBuyFeeInBase, long walletLots)
     public static final VenueRules PLAIN = new VenueRules(1, false, 0);
 
     public static VenueRules random(SplittableRandom random) {
-        return new VenueRules(random.nextInt(3) == 0 ? 10 : 1, random.nextInt(3) == 0, random.nextInt(3) == 0 ? 500 : 0);
+        return new VenueRules(
+                random.nextInt(3) == 0 ? 10 : 1, random.nextInt(3) == 0, random.nextInt(3) == 0 ? 500 : 0);
     }
 }

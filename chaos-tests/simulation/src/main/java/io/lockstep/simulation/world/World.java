@@ -131,7 +131,11 @@ public final class World implements AutoCloseable {
         while (!feed.writer().isStarted() || !desk.writer().isStarted()) {
             tickBefore(untilNs);
         }
-        TradedWorld.list(settings.exchange(), feed, settings.hasPositions(), settings.rules().stepLots());
+        TradedWorld.list(
+                settings.exchange(),
+                feed,
+                settings.hasPositions(),
+                settings.rules().stepLots());
         awaitTaken(feed, untilNs);
         TradedWorld.define(desk, market.isHedged());
         awaitTaken(desk, untilNs);
@@ -212,9 +216,11 @@ public final class World implements AutoCloseable {
         }
     }
 
-    public WorldSettings settings() { return settings; }
+    public WorldSettings settings() {
+        return settings;
+    }
 
-public VirtualTime time() {
+    public VirtualTime time() {
         return time;
     }
 

@@ -25,7 +25,8 @@ public record WorldSettings(
         int ordersPerTenSeconds,
         int firstLevel,
         boolean hasPositions,
-        Exchange exchange, VenueRules rules) {
+        Exchange exchange,
+        VenueRules rules) {
     /** A world of plain orders. */
     public WorldSettings(
             ClusterSettings cluster,
@@ -46,13 +47,16 @@ public record WorldSettings(
                 ordersPerTenSeconds,
                 firstLevel,
                 false,
-                VenueRegistry.DEFAULT, VenueRules.PLAIN);
+                VenueRegistry.DEFAULT,
+                VenueRules.PLAIN);
     }
 
     /** The same cluster and gateways as a position world. */
-    public WorldSettings withPositions() { return withPositions(VenueRules.PLAIN); }
+    public WorldSettings withPositions() {
+        return withPositions(VenueRules.PLAIN);
+    }
 
- public WorldSettings withPositions(VenueRules newRules) {
+    public WorldSettings withPositions(VenueRules newRules) {
         return new WorldSettings(
                 cluster,
                 10 * VirtualTime.MS,
@@ -62,7 +66,9 @@ public record WorldSettings(
                 6_000,
                 100,
                 Levels.NEWEST,
-                true, exchange, newRules);
+                true,
+                exchange,
+                newRules);
     }
 
     /** The same world with another exchange's sessions and protocol. */
@@ -76,9 +82,25 @@ public record WorldSettings(
                 weightPerMinute,
                 ordersPerTenSeconds,
                 firstLevel,
-                hasPositions, other, rules); }
+                hasPositions,
+                other,
+                rules);
+    }
 
-public WorldSettings withFirstLevel(int level) { return new WorldSettings(cluster, tickNs, gateways, actsPerSecond, quoteNs, weightPerMinute, ordersPerTenSeconds, level, hasPositions, exchange, rules); }
+    public WorldSettings withFirstLevel(int level) {
+        return new WorldSettings(
+                cluster,
+                tickNs,
+                gateways,
+                actsPerSecond,
+                quoteNs,
+                weightPerMinute,
+                ordersPerTenSeconds,
+                level,
+                hasPositions,
+                exchange,
+                rules);
+    }
 
     /** Whether there is a newer build than the one it begins with. */
     public boolean isUpgradable() {

@@ -1,10 +1,5 @@
 package io.lockstep.simulation.positions;
 
-import java.util.List;
-import java.util.Collections;
-import java.util.stream.IntStream;
-import io.lockstep.simulation.world.TradedWorld;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -13,6 +8,7 @@ import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.LogEntry;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
@@ -21,10 +17,14 @@ import io.lockstep.statemachine.wire.InputFamily;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,10 +44,16 @@ final class RandomCommandsTest implements ClusterObserver {
             world.start();
             final SplittableRandom random = new SplittableRandom(1);
             final List<Action.Kind> kinds = new ArrayList<>(List.of(Action.Kind.values()));
-kinds.addAll(Collections.nCopies(15, Action.Kind.LIMIT)); kinds.addAll(Collections.nCopies(10, Action.Kind.ADMINISTRATION));
-final List<Action> script = IntStream.range(0, 2_000).mapToObj(i -> new Action(10L * i, kinds.get(i % kinds.size()), random.nextInt(TradedWorld.SHARDS), random.nextInt())).toList();
-final Users users = new Users(world, this, script, 0, random); users.start(random);
-for (int i = 0; i < script.size(); i++) { users.poll();
+            kinds.addAll(Collections.nCopies(15, Action.Kind.LIMIT));
+            kinds.addAll(Collections.nCopies(10, Action.Kind.ADMINISTRATION));
+            final List<Action> script = IntStream.range(0, 2_000)
+                    .mapToObj(i -> new Action(
+                            10L * i, kinds.get(i % kinds.size()), random.nextInt(TradedWorld.SHARDS), random.nextInt()))
+                    .toList();
+            final Users users = new Users(world, this, script, 0, random);
+            users.start(random);
+            for (int i = 0; i < script.size(); i++) {
+                users.poll();
                 world.tick();
             }
         }

@@ -131,9 +131,14 @@ final class ConformanceTest {
             return certify(plan(PositionSide.NET), WireJournal.NONE);
         }
 
-        void fall() { final long ticks = PRICE_TICKS - 100 * ++tradeId; final int id = listing.instrumentId(); exchange.marketData().bestQuote(time.nowNs(), id, tradeId, ticks, 1_000_000, ticks + 1, 1_000_000); exchange.marketData().trade(time.nowNs(), id, Side.SELL, tradeId, ticks, 1); }
+        void fall() {
+            final long ticks = PRICE_TICKS - 100 * ++tradeId;
+            final int id = listing.instrumentId();
+            exchange.marketData().bestQuote(time.nowNs(), id, tradeId, ticks, 1_000_000, ticks + 1, 1_000_000);
+            exchange.marketData().trade(time.nowNs(), id, Side.SELL, tradeId, ticks, 1);
+        }
 
-void buyByHand(String price) throws Refusal {
+        void buyByHand(String price) throws Refusal {
             final Parameters order = new Parameters();
             for (final Map.Entry<String, String> each : Map.of(
                             "symbol",
@@ -366,11 +371,14 @@ void buyByHand(String price) throws Refusal {
     @MethodSource("perpetuals")
     void shouldNotBlameTheMarketForRejectedStops(Venue market) throws Exception {
         final Run run = new Run(market);
-        run.isPriceMoving = false; run.exchange.listen(_ -> run.exchange.later(1, run::fall));
+        run.isPriceMoving = false;
+        run.exchange.listen(_ -> run.exchange.later(1, run::fall));
 
-final Findings findings = run.certify();
+        final Findings findings = run.certify();
 
-        assertThat(findings.isComplete()).as("%s", findings.assumptions().get(Assumption.BACKSTOP_FILL.ordinal())).isFalse();
+        assertThat(findings.isComplete())
+                .as("%s", findings.assumptions().get(Assumption.BACKSTOP_FILL.ordinal()))
+                .isFalse();
         assertThat(findings.assumptions()
                         .get(Assumption.BACKSTOP_FILL.ordinal())
                         .detail())

@@ -1,9 +1,7 @@
 package io.lockstep.backtest.data;
 
-import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.TickCandle;
-
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedFilters;
@@ -12,6 +10,7 @@ import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.gatewayingress.feed.file.RecordingRules;
 import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.events.Candle;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
@@ -47,7 +46,8 @@ final class TableMarket implements PastMarket {
     private final List<Function<MarketData, @Nullable TableInstrument>> makers = new ArrayList<>();
 
     private final List<FeedInstrument> instruments = new ArrayList<>();
-    private final Map<Integer, FeedInstrument> byPlace = new HashMap<>(); private final List<String> notes = new ArrayList<>();
+    private final Map<Integer, FeedInstrument> byPlace = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
     private long pauseNs = LEAST_PAUSE_NS;
     private long fromNs = Long.MIN_VALUE;
     private long toNs = Long.MAX_VALUE;
@@ -146,15 +146,27 @@ final class TableMarket implements PastMarket {
                             .add(forBarsOnly(candle, all.get(place), instrument));
                 }
             }
-        } 
+        }
         longerCandles.addAll(byLength.values());
     }
 
-private static TickCandle forBarsOnly(Candle candle, SourceInstrument source, FeedInstrument instrument) {
-final double ticks = Math.pow(10, source.priceExponent() - instrument.priceExponent());
-final double lots = Math.pow(10, source.quantityExponent() - instrument.quantityExponent());
-return new TickCandle(instrument.instrumentId(), 0, candle.openTimeNs(), candle.closeTimeNs(), Math.round(candle.open() * ticks), Math.round(candle.high() * ticks), Math.round(candle.low() * ticks), Math.round(candle.close() * ticks), Math.round(candle.volume() * lots), 0, false, null);
-}
+    private static TickCandle forBarsOnly(Candle candle, SourceInstrument source, FeedInstrument instrument) {
+        final double ticks = Math.pow(10, source.priceExponent() - instrument.priceExponent());
+        final double lots = Math.pow(10, source.quantityExponent() - instrument.quantityExponent());
+        return new TickCandle(
+                instrument.instrumentId(),
+                0,
+                candle.openTimeNs(),
+                candle.closeTimeNs(),
+                Math.round(candle.open() * ticks),
+                Math.round(candle.high() * ticks),
+                Math.round(candle.low() * ticks),
+                Math.round(candle.close() * ticks),
+                Math.round(candle.volume() * lots),
+                0,
+                false,
+                null);
+    }
 
     @Override
     public List<List<TickCandle>> longerCandles() {
@@ -226,7 +238,8 @@ return new TickCandle(instrument.instrumentId(), 0, candle.openTimeNs(), candle.
         final FeedInstrument instrument = listed == null
                 ? TableRules.of(number, source, sample, venue)
                 : listed.instrument().withFilters(FeedFilters.NONE);
-        instruments.add(instrument); byPlace.put(makers.size(), instrument);
+        instruments.add(instrument);
+        byPlace.put(makers.size(), instrument);
         final List<MarketFile> ownMarks = marks.stream()
                 .filter(file ->
                         !isSpot && file.instruments().getFirst().symbol().equals(source.symbol()))

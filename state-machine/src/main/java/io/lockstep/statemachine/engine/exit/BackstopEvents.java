@@ -113,10 +113,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         }
     }
 
-    @Override
-    public void onExitSuspended(Shard shard) {
-        parts.desk().backstopAgenda().add(shard);
-    }
+    
 
     @Override
     public boolean isOutOfDate(SyntheticOrder deferred) {

@@ -62,6 +62,12 @@ final class RoleClassifier implements ExitPolicy.Classifier {
         return order.ownerId() == Owner.ANY || order.attempt().quantityLots() <= Claims.reduceOnlyLots(order);
     }
 
+        /** A portfolio places its exits when its entry fills, which can be after the kill. */
+    @Override
+    public boolean armsInKill(Shard shard, int strategyId) {
+        return shard.owners().find(strategyId) != null;
+    }
+
     @Override
     public boolean isOffsetExit(SyntheticOrder order) {
         return order.role().reduces()

@@ -293,8 +293,8 @@ final class ExitOrders {
 
     private void place(PortfolioLeg leg, ExitKind kind) {
         final Exits exits = leg.exits();
-        if (isSuspended(leg)) {
-            desk.policy().backstops().onExitSuspended(leg.shard());
+                if (isSuspended(leg) && !risk.exitRules().classifier().armsInKill(leg.shard(), leg.portfolio().strategyId())) {
+
             exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
             return;
         }
