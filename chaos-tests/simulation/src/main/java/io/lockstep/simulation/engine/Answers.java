@@ -5,6 +5,7 @@ import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.LedgerChangeProposedDecoder;
+import io.lockstep.codecs.outbox.LedgerKind;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.PostedDecoder;
@@ -21,7 +22,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;import io.lockstep.codecs.outbox.LedgerKind;
+import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,9 @@ final class Answers implements OutputSink {
     private final Map<Long, OrderState> orders = new HashMap<>();
     private final Map<Integer, Map<Integer, BigInteger>> deductionsByShard = new TreeMap<>();
     /** What the latest posting group moved to capital accounts, by asset. */
-private final Map<Integer, Long> capital = new TreeMap<>();
-private final PostedDecoder posted = new PostedDecoder();
+    private final Map<Integer, Long> capital = new TreeMap<>();
+
+    private final PostedDecoder posted = new PostedDecoder();
     private final Map<Long, Fill> corrections = new TreeMap<>();
     private final Map<Integer, BigInteger> lotsByShard = new TreeMap<>();
 
@@ -158,13 +160,18 @@ private final PostedDecoder posted = new PostedDecoder();
 
     /** A correction of a position counts as a trade. */
     private void onPosted(PostedDecoder message) {
-capital.clear();
-int shard = -1;
-for (PostedDecoder.PostingsDecoder posting : message.postings()) {
- if (posting.kind() == LedgerKind.CAPITAL) { capital.put(posting.assetId(), posting.amountUnits()); }
- else if (posting.kind() == LedgerKind.EXCHANGE) { shard = posting.ownerId(); }
-}
-if (message.reason() == PostingReason.ADJUSTMENT && shard >= 0) { countCapital(shard); }
+        capital.clear();
+        int shard = -1;
+        for (PostedDecoder.PostingsDecoder posting : message.postings()) {
+            if (posting.kind() == LedgerKind.CAPITAL) {
+                capital.put(posting.assetId(), posting.amountUnits());
+            } else if (posting.kind() == LedgerKind.EXCHANGE) {
+                shard = posting.ownerId();
+            }
+        }
+        if (message.reason() == PostingReason.ADJUSTMENT && shard >= 0) {
+            countCapital(shard);
+        }
         final Fill correction =
                 message.reason() == PostingReason.ADJUSTMENT ? corrections.remove(message.reference()) : null;
         if (correction != null) {
@@ -173,10 +180,13 @@ if (message.reason() == PostingReason.ADJUSTMENT && shard >= 0) { countCapital(s
     }
 
     private void countCapital(int shard) {
- capital.forEach((asset, units) -> deductionsByShard.computeIfAbsent(shard, _ -> new TreeMap<>()).merge(asset, BigInteger.valueOf(units).negate(), BigInteger::add));
-}
+        capital.forEach((asset, units) -> deductionsByShard
+                .computeIfAbsent(shard, _ -> new TreeMap<>())
+                .merge(asset, BigInteger.valueOf(units).negate(), BigInteger::add));
+    }
 
-private void onFill(FillAppliedDecoder message) {countCapital(message.shardId());
+    private void onFill(FillAppliedDecoder message) {
+        countCapital(message.shardId());
         final long signed = message.side() == Side.BUY ? message.quantityLots() : -message.quantityLots();
         fill = new Fill(message.shardId(), message.feeAssetId(), signed, message.feeUnits());
         lotsByShard.merge(message.shardId(), BigInteger.valueOf(signed), BigInteger::add);

@@ -2,8 +2,9 @@ package io.lockstep.simulation.engine;
 
 import io.lockstep.simulation.model.Event;
 import io.lockstep.simulation.model.Input;
-import io.lockstep.simulation.model.Model;import io.lockstep.simulation.model.ModelDomain;
+import io.lockstep.simulation.model.Model;
 import io.lockstep.simulation.model.ModelAccount;
+import io.lockstep.simulation.model.ModelDomain;
 import io.lockstep.simulation.model.ModelInstrument;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
@@ -27,7 +28,7 @@ final class Generator {
     private final Chance chance;
     private final Model model;
     private final ModelDomain domain;
-private final OrderMaker orders;
+    private final OrderMaker orders;
     private final ReportMaker reports;
     private final ChangeMaker changes;
     private final LedgerMaker ledger;
@@ -45,7 +46,8 @@ private final OrderMaker orders;
     Generator(long seed, Model model, boolean isLong) {
         longOrder = isLong ? new LongOrder(model) : null;
         chance = new Chance(seed);
-        this.model = model;domain = new ModelDomain(model.world(), SmallWorld.STRATEGY_SHARD);
+        this.model = model;
+        domain = new ModelDomain(model.world(), SmallWorld.STRATEGY_SHARD);
         orders = new OrderMaker(chance, model);
         reports = new ReportMaker(chance, model);
         ledger = new LedgerMaker(chance, model);
@@ -95,11 +97,14 @@ private final OrderMaker orders;
     }
 
     private Input input() {
-Input input = anyInput();
-while (!domain.includes(input)) { input = anyInput(); }
-return input; }
+        Input input = anyInput();
+        while (!domain.includes(input)) {
+            input = anyInput();
+        }
+        return input;
+    }
 
-private Input anyInput() {
+    private Input anyInput() {
         return switch (chance.weighted(200, 330, 350, 40, 12, 40, 30, 6, 60, 30, 90, 15)) {
             case 0 -> market();
             case 1 -> orders.submit();

@@ -66,7 +66,8 @@ final class StateComparison {
             if (slot == null) {
                 differences.say(named + " is not defined in the engine");
             } else {
-                differences.equal("state", named, slot.state(), expected.state);differences.equal("position", named, slot.context().holding().lots(), expected.heldLots);
+                differences.equal("state", named, slot.state(), expected.state);
+                differences.equal("position", named, slot.context().holding().lots(), expected.heldLots);
                 differences.equal(
                         "lots", named, slot.context().parameters().get(0).get(), expected.lots);
                 differences.equal(

@@ -12,7 +12,8 @@ final class Exit {
 
     final boolean isStop;
     final List<Long> orderIds = new ArrayList<>();
-    boolean hasTarget;boolean isStrategyClose;
+    boolean hasTarget;
+    boolean isStrategyClose;
     long minLots;
     long maxLots;
     /** The quantity beyond the position: an entry, or on spot the wallet's unowned coins. */
@@ -24,8 +25,8 @@ final class Exit {
 
     boolean isTriggered;
     boolean isTargetReached;
-/** A resting target shrinks with its position, and does not grow again. */
-boolean isTargetReduced;
+    /** A resting target shrinks with its position, and does not grow again. */
+    boolean isTargetReduced;
 
     private Exit(int direction, boolean isStop, long lots) {
         this.direction = direction;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The result of an exploration: counts, and the shortest sequences for each kind of violation. */
 final class Findings {
-    private static final int EXAMPLES = 10;
+    private static final int EXAMPLES = 6;
 
     /** The sequences of one setup that violate one rule. */
     private static final class Failures {

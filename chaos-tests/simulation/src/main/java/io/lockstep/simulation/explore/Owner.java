@@ -55,15 +55,19 @@ final class Owner {
         }
         for (Exit exit : exits) {
             exit.dueLots = Math.min(exit.dueLots, held(exit.direction));
-if (signedLots * exit.direction < 0 && held(exit.direction) < exit.minLots) {
- exit.isTargetReduced = true;
- exit.minLots = exit.isTriggered ? held(exit.direction) : exit.minLots;
-}
+            if (signedLots * exit.direction < 0 && held(exit.direction) < exit.minLots) {
+                exit.isTargetReduced = true;
+                exit.minLots = exit.isTriggered ? held(exit.direction) : exit.minLots;
+            }
             if (!isSpot && signedLots * exit.direction > 0) {
                 final long absorbed = Math.clamp(held(exit.direction) - exit.maxLots, 0, exit.excessLots);
-                if (exit.isTriggered) { exit.maxLots += absorbed; // its entry may have been sent already
- exit.isExcessOptional = true; } else { exit.excessLots -= absorbed;
-                exit.grow(absorbed); }
+                if (exit.isTriggered) {
+                    exit.maxLots += absorbed; // its entry may have been sent already
+                    exit.isExcessOptional = true;
+                } else {
+                    exit.excessLots -= absorbed;
+                    exit.grow(absorbed);
+                }
             }
         }
     }
@@ -73,27 +77,25 @@ if (signedLots * exit.direction < 0 && held(exit.direction) < exit.minLots) {
         exits.removeIf(exit -> exit.direction == direction && (exit.excessLots == 0 || !(isSpot || exit.isTriggered)));
         for (Exit exit : exits) {
             if (exit.direction == direction) {
-                exit.minLots = 0; exit.maxLots = isSpot ? 0 : exit.maxLots;
+                exit.minLots = 0;
+                exit.maxLots = isSpot ? 0 : exit.maxLots;
             }
         }
     }
 
     /** Deducts a fill from the exits that may have caused it, first from that of its order. Returns what none of them explains. */
     long deduct(VenueOrder order, long filledLots) {
-        long rest = deduct(order, filledLots, exit -> exit.orderIds.contains(order.id) );
+        long rest = deduct(order, filledLots, exit -> exit.orderIds.contains(order.id));
 
-        rest = deduct(
-                order, rest, exit -> exit.isStop == (order.type != VenueOrder.Type.MARKET) );
+        rest = deduct(order, rest, exit -> exit.isStop == (order.type != VenueOrder.Type.MARKET));
         return deduct(order, rest, _ -> true);
     }
-
 
     private long deduct(VenueOrder order, long filledLots, Predicate<Exit> filter) {
         long rest = filledLots;
         for (Exit exit : exits) {
             if (exit.mayFill() && exit.direction == -order.sign && filter.test(exit)) {
                 rest = exit.deduct(rest);
-                
             }
         }
         return rest;
@@ -105,22 +107,26 @@ if (signedLots * exit.direction < 0 && held(exit.direction) < exit.minLots) {
         for (Exit exit : exits) {
             final long taken = exit.isTriggered ? Math.min(rest, exit.excessLots) : 0;
             exit.excessLots -= taken;
-            
+
             rest -= taken;
         }
         return rest;
     }
 
     /** A strategy's own close need not be repeated after a halt or a rejection, or after another order has reduced its position. */
-void waiveStrategyCloses() { exits.stream().filter(exit -> exit.isStrategyClose).forEach(exit -> exit.dueLots = 0); }
+    void waiveStrategyCloses() {
+        exits.stream().filter(exit -> exit.isStrategyClose).forEach(exit -> exit.dueLots = 0);
+    }
 
-/** An open entry keeps a triggered stop at its quantity. It may also get the stop's entry part rejected as a self-trade. */
-void onPrice(long priceTicks, boolean hasOpenEntry, boolean hasKillFile) {
+    /** An open entry keeps a triggered stop at its quantity. It may also get the stop's entry part rejected as a self-trade. */
+    void onPrice(long priceTicks, boolean hasOpenEntry, boolean hasKillFile) {
         for (Exit exit : exits) {
             if (!exit.isTriggered
                     && (exit.direction > 0 ? priceTicks <= Prices.STOP : priceTicks >= Prices.SHORT_STOP)) {
-                exit.isTriggered = true;exit.isExcessOptional |= (hasOpenEntry || hasKillFile) && !isSpot;
-                exit.dueLots = Math.min(exit.minLots, held(exit.direction));exit.minLots = hasOpenEntry ? exit.minLots : exit.dueLots;
+                exit.isTriggered = true;
+                exit.isExcessOptional |= (hasOpenEntry || hasKillFile) && !isSpot;
+                exit.dueLots = Math.min(exit.minLots, held(exit.direction));
+                exit.minLots = hasOpenEntry ? exit.minLots : exit.dueLots;
             }
         }
     }
@@ -130,7 +136,10 @@ void onPrice(long priceTicks, boolean hasOpenEntry, boolean hasKillFile) {
         for (Exit exit : exits) {
             if (exit.hasTarget && exit.direction > 0) {
                 exit.isTargetReached = true;
-                if (mustFill && exit.minLots > 0 && !(exit.isTargetReduced && lots > exit.minLots) && count(each -> each.hasTarget) == 1) {
+                if (mustFill
+                        && exit.minLots > 0
+                        && !(exit.isTargetReduced && lots > exit.minLots)
+                        && count(each -> each.hasTarget) == 1) {
                     exit.dueLots = Math.max(exit.dueLots, 1);
                 }
             }
@@ -138,7 +147,9 @@ void onPrice(long priceTicks, boolean hasOpenEntry, boolean hasKillFile) {
     }
 
     /** Everything that was due has been executed. */
-    void onSettled(boolean hasOpenEntry) { exits.removeIf(exit -> (exit.isTriggered && !(hasOpenEntry && lots <= 0)) || exit.maxLots + exit.excessLots == 0);
+    void onSettled(boolean hasOpenEntry) {
+        exits.removeIf(
+                exit -> (exit.isTriggered && !(hasOpenEntry && lots <= 0)) || exit.maxLots + exit.excessLots == 0);
         exits.forEach(exit -> exit.isTargetReached = false);
     }
 }

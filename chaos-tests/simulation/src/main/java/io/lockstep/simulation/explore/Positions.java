@@ -22,7 +22,8 @@ final class Positions {
 
         long openLots;
         boolean hasProtectedFills;
-        long filledLots;boolean hasMetKillFile;
+        long filledLots;
+        boolean hasMetKillFile;
         /** Whether it is an OTO whose stop becomes a stop entry if no fill opens a position. */
         boolean mayLeaveStopEntry;
 
@@ -135,8 +136,9 @@ final class Positions {
         }
         stop.excessLots = lots - stop.maxLots;
         if (setup.isSpot()) {
-            
-            stop.excessLots = Math.min(stop.excessLots, unownedLots()); stop.grow(lots - stop.excessLots - stop.maxLots);
+
+            stop.excessLots = Math.min(stop.excessLots, unownedLots());
+            stop.grow(lots - stop.excessLots - stop.maxLots);
         }
         link(owner, stop, orderId);
         owner.exits.add(stop);
@@ -174,20 +176,30 @@ final class Positions {
         if (status.isEnded()) {
             final Entry entry = entry(status.orderId());
             if (entry != null && entry.openLots > 0 && owner == strategy && setup.hasPortfolio()) {
-entry.orderId = 0; // a target is retried under a new id
-} else { entries.remove(entry); }
+                entry.orderId = 0; // a target is retried under a new id
+            } else {
+                entries.remove(entry);
+            }
             if (entry != null && entry.mayLeaveStopEntry && !entry.hasProtectedFills && entry.filledLots > 0) {
-                entry.stop.grow(Math.min(entry.filledLots, operator.held(1))); entry.stop.excessLots = entry.filledLots - entry.stop.maxLots;
+                entry.stop.grow(Math.min(entry.filledLots, operator.held(1)));
+                entry.stop.excessLots = entry.filledLots - entry.stop.maxLots;
                 entry.stop.isExcessOptional = isPortfolioAgainstEntries();
-                link(operator, entry.stop, entry.orderId + 1);operator.exits.add(entry.stop);
+                link(operator, entry.stop, entry.orderId + 1);
+                operator.exits.add(entry.stop);
             }
             plainOrders.remove(status.orderId());
         }
     }
 
     /** Rule 7: in a halt, stops lose their entry parts. A stop entry ends, unless it may have to protect the fills of an open entry. */
-    void onRestriction(Restriction restriction) {entries.forEach(entry -> entry.hasMetKillFile = restriction == Restriction.KILL_FILE);isShardCloseDue &= restriction != Restriction.KILL_FILE;strategy.waiveStrategyCloses(); operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
- if (setup.isSpot() || restriction == Restriction.KILL_FILE) { return; }
+    void onRestriction(Restriction restriction) {
+        entries.forEach(entry -> entry.hasMetKillFile = restriction == Restriction.KILL_FILE);
+        isShardCloseDue &= restriction != Restriction.KILL_FILE;
+        strategy.waiveStrategyCloses();
+        operator.exits.forEach(exit -> exit.isExcessOptional = !setup.isSpot());
+        if (setup.isSpot() || restriction == Restriction.KILL_FILE) {
+            return;
+        }
         operator.exits.removeIf(exit -> exit.maxLots == 0 && !exit.isTriggered && enteringLots(operator) == 0);
         for (Exit exit : operator.exits) {
             if (!exit.isTriggered) {
@@ -203,7 +215,9 @@ entry.orderId = 0; // a target is retried under a new id
     }
 
     void onSettled() {
-        entries.removeIf(entry -> entry.orderId == 0 && !entry.hasMetKillFile); operator.onSettled(enteringLots(operator) > 0); strategy.onSettled(false);
+        entries.removeIf(entry -> entry.orderId == 0 && !entry.hasMetKillFile);
+        operator.onSettled(enteringLots(operator) > 0);
+        strategy.onSettled(false);
     }
 
     /** @param listed the positions after the fill; used only where the manual permits several results */
@@ -276,7 +290,10 @@ entry.orderId = 0; // a target is retried under a new id
         if (hasExit(Exit::mayFill) || plainOrders.keySet().stream().anyMatch(id -> id != order.id)) {
             fromStrategy = Math.clamp(order.sign * (reportedStrategyLots - strategy.lots()), fromStrategy, max);
         }
-        strategy.trade(order.sign * fromStrategy);if (fromStrategy > 0) { strategy.waiveStrategyCloses(); }
+        strategy.trade(order.sign * fromStrategy);
+        if (fromStrategy > 0) {
+            strategy.waiveStrategyCloses();
+        }
         operator.trade(order.sign * (lots - fromStrategy));
         if (netLots() == 0 && !plainOrders.containsKey(order.id)) {
             operator.trade(-operator.lots());
@@ -285,16 +302,23 @@ entry.orderId = 0; // a target is retried under a new id
     }
 
     /** Rules 4 and 5. If stops for a position and for unowned coins are both due, either may be filled first. */
-private void fillExit(VenueOrder order, long lots, long reportedOperatorLots) {
- final Owner owner = orderOwners.getOrDefault(order.id, operator);
- final long closable = Math.min(lots, owner.held(-order.sign));
- final boolean sellsWallet = setup.isSpot() && order.sign < 0 && owner.has(exit -> exit.isTriggered && exit.excessLots > 0);
- final long closed = sellsWallet ? Math.clamp(owner.lots() - reportedOperatorLots, 0, closable) : closable;
- final long beyond = lots - closed + owner.deduct(order, closed);
- if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0 || (sellsWallet && beyond > unownedLots())) {
-  if (order.isOvertaken) { throw Verdict.exemption("an outside trade overtook an exit that filled before the venue answered again"); }
-  throw Verdict.violation(closed < lots ? "rule 4: an exit closed more than its owner held" : "rule 6: a position was closed by an exit that had ended or was not due");
- }
- owner.trade(order.sign * (setup.isSpot() ? lots - beyond : lots));
-}
+    private void fillExit(VenueOrder order, long lots, long reportedOperatorLots) {
+        final Owner owner = orderOwners.getOrDefault(order.id, operator);
+        final long closable = Math.min(lots, owner.held(-order.sign));
+        final boolean sellsWallet =
+                setup.isSpot() && order.sign < 0 && owner.has(exit -> exit.isTriggered && exit.excessLots > 0);
+        final long closed = sellsWallet ? Math.clamp(owner.lots() - reportedOperatorLots, 0, closable) : closable;
+        final long beyond = lots - closed + owner.deduct(order, closed);
+        if ((order.sign < 0 ? owner.deductExcess(beyond) : beyond) > 0 || (sellsWallet && beyond > unownedLots())) {
+            if (order.isOvertaken) {
+                throw Verdict.exemption(
+                        "an outside trade overtook an exit that filled before the venue answered again");
+            }
+            throw Verdict.violation(
+                    closed < lots
+                            ? "rule 4: an exit closed more than its owner held"
+                            : "rule 6: a position was closed by an exit that had ended or was not due");
+        }
+        owner.trade(order.sign * (setup.isSpot() ? lots - beyond : lots));
+    }
 }

@@ -31,7 +31,7 @@ final class Responses implements OutputSink {
 
     private static final int MAX_OUTPUTS = 100;
 
-final Queue<Output> outputs = new ArrayDeque<>();
+    final Queue<Output> outputs = new ArrayDeque<>();
     final List<OwnedPosition> positions = new ArrayList<>();
     boolean isRejected;
     long changeId;
@@ -50,8 +50,10 @@ final Queue<Output> outputs = new ArrayDeque<>();
 
     @Override
     public void onOutput(long sessionId, DirectBuffer buffer, int offset, int length) {
-        if (outputs.size() > MAX_OUTPUTS) { throw new IllegalStateException("the engine does not finish an input"); }
-switch (header.wrap(buffer, offset).templateId()) {
+        if (outputs.size() > MAX_OUTPUTS) {
+            throw new IllegalStateException("the engine does not finish an input");
+        }
+        switch (header.wrap(buffer, offset).templateId()) {
             case InputRejectedDecoder.TEMPLATE_ID -> {
                 isRejected = true;
                 changeId = new InputRejectedDecoder()

@@ -17,8 +17,10 @@ final class Rules {
     }
 
     void checkSent(VenueOrder order, Restriction restriction) {
-        final boolean mayEnter = !setup.isSpot() && positions.hasExit(exit -> exit.isTriggered && exit.excessLots > 0 && exit.orderIds.contains(order.id));
-if (mayEnter || !positions.isExit(order)) {
+        final boolean mayEnter = !setup.isSpot()
+                && positions.hasExit(
+                        exit -> exit.isTriggered && exit.excessLots > 0 && exit.orderIds.contains(order.id));
+        if (mayEnter || !positions.isExit(order)) {
             Verdict.require(restriction != Restriction.KILL, "rule 7: an entry was sent during a kill");
             return;
         }
@@ -29,12 +31,7 @@ if (mayEnter || !positions.isExit(order)) {
                 "rule 7: an exit was sent during a kill or under a kill file");
         final boolean mayBeOffset =
                 positions.sum(owner -> owner.held(order.sign)) > 0 || positions.enteringLots(positions.strategy) > 0;
-        Verdict.require(
-                setup.isSpot()
-                        || order.isReduceOnly
-                        || mayBeOffset
-                        ,
-                "rule 4: an exit is not reduce-only");
+        Verdict.require(setup.isSpot() || order.isReduceOnly || mayBeOffset, "rule 4: an exit is not reduce-only");
     }
 
     static long listedLots(List<OwnedPosition> listed, boolean isOfStrategy) {
@@ -96,11 +93,11 @@ if (mayEnter || !positions.isExit(order)) {
 
     private @Nullable String outstandingBackstop(int direction) {
         final long lots = venue.restingLots(VenueOrder.Type.BACKSTOP, -direction);
-        
+
         if (lots < positions.sum(owner -> owner.covered(direction, exit -> exit.minLots) - owner.held(-direction))) {
             return "rule 9: a stop has no backstop";
         }
-        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots)) 
+        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots))
                 ? "rule 4: a backstop exceeds its stop or position"
                 : null;
     }

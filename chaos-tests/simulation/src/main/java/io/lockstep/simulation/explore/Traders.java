@@ -105,7 +105,8 @@ final class Traders {
                 stop.maxLots = manual.lots();
                 positions.onTradeCommand(stop, cell.responses.outputs);
             }
-            case CLOSE_PART -> positions.onTradeCommand(Exit.close(Long.signum(manual.lots()), 1), cell.responses.outputs);
+            case CLOSE_PART ->
+                positions.onTradeCommand(Exit.close(Long.signum(manual.lots()), 1), cell.responses.outputs);
             case CLOSE_SHARD -> positions.onShardClose(orderId);
             default -> throw new IllegalArgumentException(request + " is not a command");
         }
@@ -120,7 +121,8 @@ final class Traders {
 
     private boolean closeByStrategy() {
         cell.strategy.closeOneLot();
-        positions.strategy.exits.add(Exit.close(Long.signum(positions.strategy.lots()), 1));positions.strategy.exits.getLast().isStrategyClose = true;
+        positions.strategy.exits.add(Exit.close(Long.signum(positions.strategy.lots()), 1));
+        positions.strategy.exits.getLast().isStrategyClose = true;
         return cell.quote(Prices.START);
     }
 }

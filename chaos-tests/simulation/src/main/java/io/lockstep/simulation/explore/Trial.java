@@ -157,7 +157,9 @@ final class Trial implements TinyVenue.Reports {
     }
 
     private void triggerStops() {
-        for (Owner owner : List.of(positions.operator, positions.strategy)) { owner.onPrice(venue.priceTicks(), positions.enteringLots(owner) > 0, restriction == Restriction.KILL_FILE); }
+        for (Owner owner : List.of(positions.operator, positions.strategy)) {
+            owner.onPrice(venue.priceTicks(), positions.enteringLots(owner) > 0, restriction == Restriction.KILL_FILE);
+        }
     }
 
     /** Unless the venue delays its responses, lets at least a second pass, and waits until every promise is fulfilled. */
@@ -219,8 +221,10 @@ final class Trial implements TinyVenue.Reports {
 
     @Override
     public void onStatus(VenueOrder order, ExecutionKind kind) {
-        if (kind == ExecutionKind.REJECTED && order.type == VenueOrder.Type.MARKET && !setup.hasPortfolio()) { positions.strategy.waiveStrategyCloses(); }
-cell.report(order, kind, kind == ExecutionKind.REJECTED ? REJECTION_CODE : 0);
+        if (kind == ExecutionKind.REJECTED && order.type == VenueOrder.Type.MARKET && !setup.hasPortfolio()) {
+            positions.strategy.waiveStrategyCloses();
+        }
+        cell.report(order, kind, kind == ExecutionKind.REJECTED ? REJECTION_CODE : 0);
         relay();
     }
 

@@ -79,14 +79,17 @@ public final class Model {
         }
         answeredChange = 0;
         final RejectReason reason = carryOut(event);
-        strategies.carryOutAll();world.trades.writeOffMissingCoins(); worker.trimReductions();
+        strategies.carryOutAll();
+        world.trades.writeOffMissingCoins();
+        worker.trimReductions();
         return reason;
     }
 
     private void moveTimeTo(long timeNs) {
         world.nowNs = Math.max(world.nowNs, timeNs);
         while (!world.schedule.isEmpty() && world.schedule.first().atNs() <= world.nowNs) {
-            ring(world.schedule.removeFirst());worker.trimReductions();
+            ring(world.schedule.removeFirst());
+            worker.trimReductions();
         }
     }
 

@@ -1,38 +1,54 @@
 package io.lockstep.simulation.model;
 
-import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import static io.lockstep.simulation.model.Amounts.whole;
+
+import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import java.math.BigInteger;
-import io.lockstep.simulation.model.ModelLedger.LedgerKey;
 
 /** Which of a spot wallet's coins belong to a position, and how much of a position is in the suspense account. Amounts are signed units. */
 final class ModelCoins {
     private final ModelWorld world;
 
-    ModelCoins(ModelWorld world) { this.world = world; }
+    ModelCoins(ModelWorld world) {
+        this.world = world;
+    }
 
-    private BigInteger owned(ModelShard shard) { return world.position(shard).max(BigInteger.ZERO); }
+    private BigInteger owned(ModelShard shard) {
+        return world.position(shard).max(BigInteger.ZERO);
+    }
 
     /** Negative if the wallet has fewer coins than its positions. */
     private BigInteger unowned(ModelShard shard) {
         final String coin = shard.instrument.quantityAsset();
         return world.shards.values().stream()
-                .filter(each -> each.account == shard.account && each.instrument.isSpot() && each.instrument.quantityAsset().equals(coin))
+                .filter(each -> each.account == shard.account
+                        && each.instrument.isSpot()
+                        && each.instrument.quantityAsset().equals(coin))
                 .map(this::owned)
-                .reduce(world.ledger.balance(LedgerKind.WALLET, shard.account.id, coin).max(BigInteger.ZERO), BigInteger::subtract);
+                .reduce(
+                        world.ledger
+                                .balance(LedgerKind.WALLET, shard.account.id, coin)
+                                .max(BigInteger.ZERO),
+                        BigInteger::subtract);
     }
 
     /** The part of a sale that exceeds the position. */
-    BigInteger beyondPosition(ModelShard shard, BigInteger sold) { return sold.subtract(owned(shard)).max(BigInteger.ZERO); }
+    BigInteger beyondPosition(ModelShard shard, BigInteger sold) {
+        return sold.subtract(owned(shard)).max(BigInteger.ZERO);
+    }
 
     /** The part of an outside sale that reduces no position. */
     BigInteger soldFromWallet(ModelShard shard, BigInteger sold) {
-        return sold.subtract(shard.suspense.max(BigInteger.ZERO)).min(unowned(shard)).max(beyondPosition(shard, sold));
+        return sold.subtract(shard.suspense.max(BigInteger.ZERO))
+                .min(unowned(shard))
+                .max(beyondPosition(shard, sold));
     }
 
     /** What must leave the position because the wallet lacks it. */
     BigInteger missing(ModelShard shard) {
-        return world.ledger.isOpened(shard.account.id, shard.instrument.quantityAsset()) ? unowned(shard).negate().max(BigInteger.ZERO).min(owned(shard)) : BigInteger.ZERO;
+        return world.ledger.isOpened(shard.account.id, shard.instrument.quantityAsset())
+                ? unowned(shard).negate().max(BigInteger.ZERO).min(owned(shard))
+                : BigInteger.ZERO;
     }
 
     /**
@@ -50,6 +66,8 @@ final class ModelCoins {
     }
 
     private static BigInteger closing(BigInteger change, BigInteger held) {
-        return change.signum() == held.signum() ? BigInteger.ZERO : change.abs().min(held.abs()).multiply(whole(change.signum()));
+        return change.signum() == held.signum()
+                ? BigInteger.ZERO
+                : change.abs().min(held.abs()).multiply(whole(change.signum()));
     }
 }

@@ -13,13 +13,13 @@ final class ModelCorrections {
 
     private final ModelWorld world;
     private final ModelChanges changes;
-    
+
     private final ModelReconciliation reconciliation;
 
-    ModelCorrections(ModelWorld world, ModelChanges changes,  ModelReconciliation reconciliation) {
+    ModelCorrections(ModelWorld world, ModelChanges changes, ModelReconciliation reconciliation) {
         this.world = world;
         this.changes = changes;
-        
+
         this.reconciliation = reconciliation;
     }
 

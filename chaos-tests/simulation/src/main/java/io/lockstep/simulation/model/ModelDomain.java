@@ -1,12 +1,9 @@
 package io.lockstep.simulation.model;
 
-import static io.lockstep.simulation.model.Amounts.whole;
-
 import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
-import java.math.BigInteger;
 import java.util.stream.Stream;
 
 /**
@@ -83,7 +80,7 @@ public final class ModelDomain {
             final boolean isOfLostAttempt = named != null && named.shard == shard && named.leg.side() == side;
             return !isOfLostAttempt
                     && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);
-        
+
         } else if (order.isReduction && fill.lots() > world.closable(shard, order.strategy, side)) {
             return shard.instrument.isSpot();
         } else if (order.strategy == ModelWorld.OPERATORS) {
@@ -93,7 +90,6 @@ public final class ModelDomain {
         return against(shard, side).allMatch(ModelOrder::isAtMarket)
                 && (shard.suspense.signum() == 0 || !shard.isLate(fill));
     }
-
 
     private static boolean isConditional(ListKind kind, Input.Leg leg) {
         return kind == ListKind.OCO || ModelOrder.waitsForPrice(leg.type());

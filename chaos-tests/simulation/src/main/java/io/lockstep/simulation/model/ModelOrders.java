@@ -1,6 +1,5 @@
 package io.lockstep.simulation.model;
 
-import java.util.function.Predicate;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ListKind;
@@ -12,6 +11,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What operators want of orders: to open, amend and cancel them; and the prices and times that orders wait for. */
@@ -30,7 +30,6 @@ final class ModelOrders {
         this.worker = worker;
     }
 
-
     RejectReason submit(Input.Submit submit) {
         final List<Input.Leg> legs = submit.legs();
         if (legs.size() != submit.kind().legs()) {
@@ -48,27 +47,31 @@ final class ModelOrders {
 
     /** Opens a list of orders, all or none; the shards are there. */
     RejectReason open(int strategy, ListKind kind, List<Input.Leg> legs, List<Long> ids) {
-        
+
         if (!canHang(kind, legs)) {
             return RejectReason.INVALID_LIST;
         }
-        
+
         for (int i = 0; i < legs.size(); i++) {
             final RejectReason reason = check(strategy, shard(legs.get(i)), legs.get(i), isHeld(kind, i));
-            
+
             if (reason != RejectReason.NONE) {
                 return reason;
             }
         }
         final Input.Leg first = legs.getFirst();
-        if (ModelReductions.mustReduce(shard(first), first) && !worker.reductions.isReduction(shard(first), strategy, first)) {
-return first.reduceOnly() ? RejectReason.REDUCE_ONLY : RejectReason.POSITION_SIDE; }
+        if (ModelReductions.mustReduce(shard(first), first)
+                && !worker.reductions.isReduction(shard(first), strategy, first)) {
+            return first.reduceOnly() ? RejectReason.REDUCE_ONLY : RejectReason.POSITION_SIDE;
+        }
         final List<ModelOrder> orders = new ArrayList<>();
         for (int i = 0; i < legs.size(); i++) {
             final Input.Leg leg = legs.get(i);
-final ModelOrder order = add(ids.get(i), shard(leg), strategy, leg);
-order.isReduction = isHeld(kind, i) ? ModelReductions.mustReduce(order.shard, leg) : worker.reductions.isReduction(order.shard, strategy, leg);
-orders.add(order);
+            final ModelOrder order = add(ids.get(i), shard(leg), strategy, leg);
+            order.isReduction = isHeld(kind, i)
+                    ? ModelReductions.mustReduce(order.shard, leg)
+                    : worker.reductions.isReduction(order.shard, strategy, leg);
+            orders.add(order);
         }
         link(kind, orders);
         for (int i = 0; i < orders.size(); i++) {
@@ -123,7 +126,7 @@ orders.add(order);
         } else if (kind == ListKind.OTO) {
             orders.get(0).child = orders.get(1);
             orders.get(1).parent = orders.get(0);
-        } 
+        }
     }
 
     private static void pair(ModelOrder one, ModelOrder other) {
@@ -139,8 +142,8 @@ orders.add(order);
         if (!held && !ModelOrder.waitsForPrice(leg.type())) {
             return risk.checkNew(shard, strategy, leg, leg.quantity());
         }
-        
-        if (world.narrowest(shard, strategy) == TradingState.HALTED ) {
+
+        if (world.narrowest(shard, strategy) == TradingState.HALTED) {
             return RejectReason.HALTED;
         }
         final long price = shard.instrument.price(leg.triggerBy(), leg.side());
@@ -270,15 +273,23 @@ orders.add(order);
         return RejectReason.NONE;
     }
 
-    void cancelAll(ModelScope scope) { cancelExcept(scope, _ -> false); }
+    void cancelAll(ModelScope scope) {
+        cancelExcept(scope, _ -> false);
+    }
 
-/** A market order that closes survives an automatic halt, and an operator's close also a kill. */
-void halt(ModelScope scope) {
- cancelExcept(scope, order -> order.isReduction && !order.held && order.aim != ModelOrder.Aim.END && ModelReductions.isUrgent(order.leg) && (!scope.isKilled || ModelReductions.isClose(order.strategy, order.leg)));
-}
+    /** A market order that closes survives an automatic halt, and an operator's close also a kill. */
+    void halt(ModelScope scope) {
+        cancelExcept(
+                scope,
+                order -> order.isReduction
+                        && !order.held
+                        && order.aim != ModelOrder.Aim.END
+                        && ModelReductions.isUrgent(order.leg)
+                        && (!scope.isKilled || ModelReductions.isClose(order.strategy, order.leg)));
+    }
 
-/** Nothing may come to life by it, so those that others would release go first. */
-private void cancelExcept(ModelScope scope, Predicate<ModelOrder> isKept) {
+    /** Nothing may come to life by it, so those that others would release go first. */
+    private void cancelExcept(ModelScope scope, Predicate<ModelOrder> isKept) {
         final List<ModelOrder> within = world.open.values().stream()
                 .filter(order -> world.isWithin(order, scope) && !isKept.test(order))
                 .toList();

@@ -17,8 +17,8 @@ public final class ModelProber {
     final ModelShard shard;
     public StrategyState state = StrategyState.STOPPED;
     public long lots = 1;
-/** Its position. */
-public long heldLots;
+    /** Its position. */
+    public long heldLots;
     /** The order that its quotes are about; 0 after it was stopped. */
     public long latest;
 

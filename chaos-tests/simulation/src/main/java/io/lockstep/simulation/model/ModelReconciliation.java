@@ -34,7 +34,7 @@ final class ModelReconciliation {
     private final Map<LedgerKey, BigInteger> recentAllowance = new TreeMap<>();
     private final Map<LedgerKey, BigInteger> carriedAllowance = new TreeMap<>();
     private final Map<LedgerKey, Integer> failures = new TreeMap<>();
-    
+
     private final Map<Integer, BigInteger> costUncertainty = new TreeMap<>();
     final Map<LedgerKey, Long> tolerances = new TreeMap<>();
 
@@ -54,7 +54,7 @@ final class ModelReconciliation {
     void onFill(ModelShard shard, Side side, Input.Report fill) {
         final BigInteger bought = shard.instrument.units(whole(fill.lots())).multiply(whole(side.sign()));
         shard.greatestTradeRank = Math.max(shard.greatestTradeRank, shard.rank(fill));
-if (shard.isLate(fill)) {
+        if (shard.isLate(fill)) {
             costUncertainty.merge(
                     shard.id, shard.instrument.value(fill.price(), bought).abs().shiftLeft(1), BigInteger::add);
         } else if (world.position(shard).signum()

@@ -13,7 +13,6 @@ import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
-import java.math.BigInteger;
 import java.util.Iterator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +99,7 @@ final class ModelReports {
         final Side side = order == null ? fill.side() : order.leg.side();
         final String feeAsset = fill.feeAsset().isEmpty() ? shard.instrument.settleAsset() : fill.feeAsset();
         world.values.assets.add(feeAsset);
-        
+
         final boolean isCountable =
                 order == null || Amounts.fits(whole(order.filled()).add(whole(fill.lots())));
         if (!isCountable || !world.trades.book(shard, order, side, fill, feeAsset)) {
@@ -108,7 +107,7 @@ final class ModelReports {
             return RejectReason.CAPACITY;
         }
         rememberTrade(shard, fill.trade());
-        
+
         reconciliation.onFill(shard, side, fill);
         if (order != null) {
             countExecution(order);
@@ -117,7 +116,7 @@ final class ModelReports {
         if (fill.origin() == FillOrigin.LIQUIDATION || fill.origin() == FillOrigin.DELEVERAGING) {
             changes.halt(shard);
         }
-        
+
         if (order == null
                 && found != null
                 && found.id <= world.lostOrderIds
@@ -129,14 +128,19 @@ final class ModelReports {
         return RejectReason.NONE;
     }
 
-
     /** Null if the fill is of no attempt that the log knows. */
-static @Nullable ModelOrder orderOf(ModelWorld world, ModelShard shard, Input.Report fill) {
- final ModelOrder found = world.order(fill.order());
- return found != null && found.shard == shard && fill.attempt() > 0 && fill.attempt() <= found.attempt && (found.id > world.lostOrderIds || found.leg.side() == fill.side()) ? found : null;
-}
+    static @Nullable ModelOrder orderOf(ModelWorld world, ModelShard shard, Input.Report fill) {
+        final ModelOrder found = world.order(fill.order());
+        return found != null
+                        && found.shard == shard
+                        && fill.attempt() > 0
+                        && fill.attempt() <= found.attempt
+                        && (found.id > world.lostOrderIds || found.leg.side() == fill.side())
+                ? found
+                : null;
+    }
 
-private void countExecution(ModelOrder order) {
+    private void countExecution(ModelOrder order) {
         final RiskLimit rate = RiskLimit.EXECUTIONS_PER_WINDOW;
         for (ModelScope scope : world.scopesOf(order.shard, order.strategy)) {
             if (!scope.permits(rate, world.nowNs) && scope.state != TradingState.HALTED) {

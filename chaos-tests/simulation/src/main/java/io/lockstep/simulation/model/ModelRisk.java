@@ -13,7 +13,6 @@ import io.lockstep.statemachine.engine.market.Venue;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -108,8 +107,9 @@ final class ModelRisk {
         final boolean closesAtMarket = reductions.closesAtMarket(asked);
         final Wish wish = closesAtMarket ? reductions.part(asked) : asked;
         final long part = closesAtMarket ? wish.lots : firstPart;
-        RejectReason reason =
-                closesAtMarket && part == 0 ? RejectReason.REDUCE_ONLY : quantity(wish.shard, wish.leg, wish.lots, part);
+        RejectReason reason = closesAtMarket && part == 0
+                ? RejectReason.REDUCE_ONLY
+                : quantity(wish.shard, wish.leg, wish.lots, part);
         reason = reason == RejectReason.NONE ? attempt(wish, part) : reason;
         return reason == RejectReason.NONE && addsRisk ? position(wish) : reason;
     }
@@ -169,7 +169,7 @@ final class ModelRisk {
                 && !reduces) {
             return RejectReason.PRICES_NOT_LIVE;
         }
-        
+
         final boolean mayOpen = wish.lots() > world.closable(shard, wish.strategy, wish.side())
                 || (shard.account.mayLackFills && !ModelReductions.isUrgent(wish.leg()));
         if ((shard.isUnowned || shard.account.mayLackFills)
@@ -268,7 +268,9 @@ final class ModelRisk {
                 .add(whole(world.working(shard, wish.side())))
                 .add(whole(wish.additional()));
         final int direction = reached.multiply(sign).signum();
-        if (!reductions.reducesOwner(wish) && ((shard.side == PositionSide.LONG && direction < 0) || (shard.side == PositionSide.SHORT && direction > 0))) {
+        if (!reductions.reducesOwner(wish)
+                && ((shard.side == PositionSide.LONG && direction < 0)
+                        || (shard.side == PositionSide.SHORT && direction > 0))) {
             return RejectReason.POSITION_SIDE;
         }
         if (reductions.closesAtMarket(wish)) {

@@ -4,10 +4,11 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.MarginMode;
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
-import java.util.Set;import java.math.BigInteger;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One account on one instrument. */
@@ -34,11 +35,11 @@ public final class ModelShard {
     boolean isUnowned;
 
     /** The part of the position that trades outside Lockstep opened. */
-BigInteger suspense = BigInteger.ZERO;
+    BigInteger suspense = BigInteger.ZERO;
 
-long greatestTradeRank;
+    long greatestTradeRank;
 
-final Set<Long> trades = new LinkedHashSet<>();
+    final Set<Long> trades = new LinkedHashSet<>();
     final Deque<Opened> recent = new ArrayDeque<>();
 
     ModelShard(int id, ModelAccount account, ModelInstrument instrument, PositionSide side, ModelScope scope) {
@@ -49,8 +50,12 @@ final Set<Long> trades = new LinkedHashSet<>();
         this.scope = scope;
     }
 
-/** Text ids have no order. */
-long rank(Input.Report fill) { return instrument.rules.venue().hasTextIds() ? fill.venueNs() : fill.trade(); }
+    /** Text ids have no order. */
+    long rank(Input.Report fill) {
+        return instrument.rules.venue().hasTextIds() ? fill.venueNs() : fill.trade();
+    }
 
-boolean isLate(Input.Report fill) { return rank(fill) < greatestTradeRank; }
+    boolean isLate(Input.Report fill) {
+        return rank(fill) < greatestTradeRank;
+    }
 }

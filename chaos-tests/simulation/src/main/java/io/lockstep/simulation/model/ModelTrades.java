@@ -153,7 +153,8 @@ final class ModelTrades {
             return false;
         }
         reviewOwner(shard);
-        world.ledger.lastPosted().forEach(world.differences::corrected); coins.divide(shard, before.units, true, false);
+        world.ledger.lastPosted().forEach(world.differences::corrected);
+        coins.divide(shard, before.units, true, false);
         return true;
     }
 

@@ -107,9 +107,10 @@ final class ModelWorker {
             if (order.isReduction && order.reserved() > 0 && order.aim != ModelOrder.Aim.END) {
                 final List<Object> position =
                         List.of(order.shard, order.strategy, order.leg.side(), order.reducesAnyOwner());
-                final long free = world.closable(order.shard, order.strategy, order.leg.side()) - claimed.getOrDefault(position, 0L);
+                final long free = world.closable(order.shard, order.strategy, order.leg.side())
+                        - claimed.getOrDefault(position, 0L);
                 final long rounded = order.isAtMarket() ? free - free % ModelReductions.step(order.shard) : free;
-final long kept = rounded - rounded % order.shard.instrument.rules.quantityStepLots();
+                final long kept = rounded - rounded % order.shard.instrument.rules.quantityStepLots();
                 if (order.wantedLeft() > Math.max(0, free) && kept <= 0) {
                     end(order, RejectReason.REDUCE_ONLY);
                     continue;

@@ -53,7 +53,7 @@ public final class ModelWorld {
     public final ModelLedger ledger = new ModelLedger();
     final ModelDifferences differences = new ModelDifferences();
     final ModelTrades trades = new ModelTrades(this);
-final Values values = new Values(this);
+    final Values values = new Values(this);
     public final ModelMargins margins = new ModelMargins(this);
 
     /** The log's time. */
@@ -193,12 +193,12 @@ final Values values = new Values(this);
     }
 
     /** What a sender's orders of a side can close; negative if they add to the position. */
-long closable(ModelShard shard, int strategy, Side side) {
- final ModelProber owner = strategies.get(strategy);
- return -side.sign() * (owner == null ? positionLots(shard).longValueExact() : owner.heldLots);
-}
+    long closable(ModelShard shard, int strategy, Side side) {
+        final ModelProber owner = strategies.get(strategy);
+        return -side.sign() * (owner == null ? positionLots(shard).longValueExact() : owner.heldLots);
+    }
 
-public BigInteger cost(ModelShard shard) {
+    public BigInteger cost(ModelShard shard) {
         return ledger.balance(LedgerKind.EXCHANGE, shard.id, shard.instrument.settleAsset());
     }
 }

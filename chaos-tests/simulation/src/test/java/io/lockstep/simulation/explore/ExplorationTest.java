@@ -1,29 +1,29 @@
 package io.lockstep.simulation.explore;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.statemachine.engine.Levels;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExplorationTest {
     @Test
-void shouldKeepEveryRuleInFourActions() {
- final Findings findings = Exploration.run(Levels.NEWEST, 4, 1, 1);
+    void shouldKeepEveryRuleInFourActions() {
+        final Findings findings = Exploration.run(Levels.NEWEST, 4, 1, 1);
 
- assertThat(findings.violations()).as(findings::report).isZero();
- assertThat(findings.passedActions()).containsExactly(Action.values());
-}
+        assertThat(findings.violations()).as(findings::report).isZero();
+        assertThat(findings.passedActions()).containsExactly(Action.values());
+    }
 
-@Test
-@Tag("long")
-void shouldKeepEveryRuleInFiveActions() {
- final Findings findings = Exploration.run(Levels.NEWEST, 5, 1, 1);
+    @Test
+    @Tag("long")
+    void shouldKeepEveryRuleInFiveActions() {
+        final Findings findings = Exploration.run(Levels.NEWEST, 5, 1, 1);
 
- assertThat(findings.violations()).as(findings::report).isZero();
-}
+        assertThat(findings.violations()).as(findings::report).isZero();
+    }
 
-@Test
+    @Test
     void shouldFindTheFaultsOfLevel8() {
         assertThat(Exploration.run(8, 3, 1, 1).report())
                 .as(
