@@ -15,6 +15,7 @@ import com.github.victools.jsonschema.generator.SchemaBuilder;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
+import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.lockstep.connect.SampleEvents;
@@ -60,7 +61,10 @@ final class KafkaSchemasTest {
             types.forEach(type -> choices.add(builder.createSchemaReference(type)));
         });
         definitions.setAll(builder.collectDefinitions("$defs"));
-        topics().values().forEach(types -> types.forEach(type -> addEnvelope(definitions, type.getSimpleName())));
+        topics().values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(type -> addEnvelope(definitions, type.getSimpleName()));
         return root;
     }
 
@@ -134,5 +138,13 @@ final class KafkaSchemasTest {
             assertThat(schema.validate(record)).as("%s", record).isEmpty();
             assertThat(schema.validate(record.without("position"))).isNotEmpty();
         }
+    }
+
+    @Test
+    void shouldBeAValidJsonSchema() {
+        final var metaSchema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(SchemaLocation.of(SchemaVersion.DRAFT_2020_12.getIdentifier()));
+
+        assertThat(metaSchema.validate(generate())).isEmpty();
     }
 }

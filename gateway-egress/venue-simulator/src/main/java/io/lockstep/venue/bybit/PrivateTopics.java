@@ -17,11 +17,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An account's events. An order's status is sent before its execution, which Bybit permits and clients must cope with. */
 final class PrivateTopics implements Execution.Listener, FundingPayments.Listener {
+    private static final long REJECTION_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private record Subscription(Connection connection, String account, String topic) {}
 
     private final PaperVenue venue;
@@ -80,6 +83,27 @@ final class PrivateTopics implements Execution.Listener, FundingPayments.Listene
         final Listing listing = Objects.requireNonNull(income.listing());
         publish("execution", account, listing, null, () -> List.of(OrderRows.funding(income)));
         publish("wallet", account, listing, null, () -> List.of(accounts.wallet(account)));
+    }
+
+    /** Returns the receipt of an order whose rejection follows as an event. */
+    Row rejectLater(Call call, Listing listing) {
+        final String name = call.args().text("orderLinkId");
+        final String id = OrderRows.orderId(listing, venue.time().epochNs());
+        final Row event = new Row()
+                .put("orderId", id)
+                .put("orderLinkId", name)
+                .put("symbol", listing.symbol())
+                .number(
+                        "positionIdx",
+                        Integer.parseInt("0" + (call.isSpot() ? "" : call.args().text("positionIdx"))))
+                .put("orderStatus", "Rejected")
+                .put("rejectReason", "EC_Others")
+                .put("cumExecQty", "0")
+                .put("updatedTime", venue.time().epochMs());
+        venue.later(
+                REJECTION_DELAY_NS,
+                () -> publish("order", venue.account(call.apiKey()), listing, null, () -> List.of(event)));
+        return new Row().put("orderId", id).put("orderLinkId", name);
     }
 
     /** The event follows the response to the request that caused it. */

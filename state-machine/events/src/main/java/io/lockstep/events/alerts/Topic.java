@@ -25,6 +25,9 @@ public enum Topic {
     BOT_DOWN,
     CONNECTOR_DOWN,
     BACKSTOP,
+    SIGNAL_REJECTED,
+    DELISTING,
+    ACCOUNT,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 
