@@ -34,13 +34,17 @@ final class ModelTrades {
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, feeAsset);
         final LedgerKey fees = new LedgerKey(LedgerKind.FEES, shard.id, feeAsset);
         final boolean isFeeInBase = instrument.isSpot() && feeAsset.equals(instrument.quantityAsset());
-        if (!Amounts.fits(traded) || !Amounts.fits(instrument.value(fill.price(), unowned))) {
+        if (!Amounts.fits(traded) || !Amounts.fits(instrument.value(fill.price(), traded))) {
             return false;
         }
         final Holding before = new Holding(world.position(shard), world.cost(shard));
         final Holding after = exchange(shard, before, bought, fill.price(), null);
         if (unowned.signum() > 0) {
-            exchangeCapital(shard, unowned.negate(), fill.price());
+            final BigInteger ofSale = instrument.value(fill.price(), traded.negate());
+            exchangeCapital(
+                    shard,
+                    unowned.negate(),
+                    instrument.value(fill.price(), bought).subtract(ofSale));
         }
         if (bought.signum() == 0) {
             world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), fee);
@@ -115,7 +119,7 @@ final class ModelTrades {
         final long middle = shard.instrument.twiceMiddle().shiftRight(1).longValueExact();
         final long price = middle > 0 ? middle : entryPrice(shard.instrument, before);
         exchange(shard, before, units.negate(), price, null);
-        exchangeCapital(shard, units, price);
+        exchangeCapital(shard, units, shard.instrument.value(price, units.negate()));
         if (world.ledger.post()) {
             coins.divide(shard, before.units, true, true);
             reviewOwner(shard);
@@ -129,12 +133,9 @@ final class ModelTrades {
                 : Math.max(1, scaledCost.divide(held.units).abs().longValue());
     }
 
-    private void exchangeCapital(ModelShard shard, BigInteger bought, long price) {
+    private void exchangeCapital(ModelShard shard, BigInteger bought, BigInteger proceeds) {
         deposit(shard, shard.instrument.quantityAsset(), bought);
-        deposit(
-                shard,
-                shard.instrument.settleAsset(),
-                shard.instrument.value(price, bought).negate());
+        deposit(shard, shard.instrument.settleAsset(), proceeds);
     }
 
     private void deposit(ModelShard shard, String asset, BigInteger amount) {
