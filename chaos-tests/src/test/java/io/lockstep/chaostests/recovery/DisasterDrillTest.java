@@ -178,14 +178,12 @@ final class DisasterDrillTest {
     private void restore() throws Exception {
         cell.run(new RestoreMain(), "").succeeded();
         cell.up();
-        cell.awaitShown("LOG_LOSS", "UNOWNED", "account 1 .*holdings compared");
+        cell.awaitShown("LOG_LOSS", "0\\.03 .*hold", "account 1 .*holdings compared");
         cell.run(new ProcessMain(), "STOP " + cell.first(ProcessKind.CONNECT).name())
                 .succeeded();
         cell.start("connect", List.of(), "connect", "--config=" + cell.file(), "--reset-order-cursor");
         bot(startRunner(), "start keeper --wait");
         cell.command("set hold size 0.03");
-        awaitOwners("hold 0.01", "keeper 0.04", "unassigned 0.02");
-        cell.command("assign --shard 0 --to hold");
         awaitOwners("hold 0.03", "keeper 0.04");
         cell.resume();
     }
