@@ -47,7 +47,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** An engine with one spot shard, a leased account and a market of 99 to 101. A tick and a lot are 1. */
-final class TestEngine {
+public final class TestEngine {
     static final long UNIT = 100_000_000;
     static final long SECOND_NS = 1_000_000_000;
 
@@ -62,7 +62,7 @@ final class TestEngine {
     private long timeNs = SECOND_NS;
     private long position;
 
-    TestEngine(OutputSink sink) {
+    public TestEngine(OutputSink sink) {
         host = new EngineHost((_, _) -> new Faulty(), sink, new HashGuard(-1), (_, _, _) -> {});
         host.onNewTerm(0, Levels.NEWEST);
         open(FEED, "FEED:feed");
@@ -108,7 +108,7 @@ final class TestEngine {
         }
     }
 
-    EngineState state() {
+    public EngineState state() {
         return host.state();
     }
 

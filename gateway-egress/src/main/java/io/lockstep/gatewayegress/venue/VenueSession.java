@@ -84,7 +84,10 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
         return true;
     }
 
-    default boolean hasTransferHistory() {
+    /** Stops wait for a takeover, so its queries may use more of the rate limit than routine ones. */
+default void setTakingOver(boolean isTakingOver) {}
+
+default boolean hasTransferHistory() {
         return false;
     }
 

@@ -41,19 +41,19 @@ public final class RequestBudget {
     /** Of a limit, in percent: queries leave room for cancels and orders, and all leave some for what we cannot count. */
     private static final int QUERY_SHARE = 70;
 
-    private static final int SHARE = 90;
+    private static final int TAKEOVER_SHARE = 85; private static final int SHARE = 90;
 
     private static final int MOST_LIMITS = 16;
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long LONGEST_WAIT_NS = TimeUnit.DAYS.toNanos(3);
 
-    private static final long UNTOLD = -1;
+    private static final long IN_FLIGHT_NS = TimeUnit.SECONDS.toNanos(2); private static final long UNTOLD = -1;
 
     private final AddressLimits address;
     private final List<Limit> orders = new ArrayList<>();
     private long unansweredOrders;
     private long ordersStoppedUntilNs;
-    private long stops;
+    private int queryShare = QUERY_SHARE; private long spentNs = -MINUTE_NS; private long spentInEarlierMinuteNs = -MINUTE_NS; private long stops;
     private long refusedOrders;
 
     /** Of this account nothing is spent yet. */
@@ -94,12 +94,14 @@ public final class RequestBudget {
                 : Verdict.OVER_BUDGET;
     }
 
-    private static boolean hasRoom(List<Limit> limits, long venueNs, Use use, int weight) {
+    void setTakingOver(boolean isTakingOver) { queryShare = isTakingOver ? TAKEOVER_SHARE : QUERY_SHARE; }
+
+private boolean hasRoom(List<Limit> limits, long venueNs, Use use, int weight) {
         for (int i = 0; i < limits.size(); i++) {
             final Limit limit = limits.get(i);
             limit.at(venueNs);
             final long more = cost(limit, use, weight);
-            final long share = use == Use.QUERY ? QUERY_SHARE : SHARE;
+            final long share = use == Use.QUERY ? queryShare : SHARE;
             if (more > 0 && (limit.count + more) * 100 > limit.most * share) {
                 return false;
             }
@@ -107,7 +109,12 @@ public final class RequestBudget {
         return true;
     }
 
-    public void spend(long venueNs, Use use, int weight) {
+    private long lastSpentBeforeThisMinuteNs(long venueNs) { return spentNs / MINUTE_NS < venueNs / MINUTE_NS ? spentNs : spentInEarlierMinuteNs; }
+
+/** A slow response can carry the previous minute's count, which would use up the new minute too. */
+private boolean mayBeOfEarlierMinute(long venueNs) { return venueNs - lastSpentBeforeThisMinuteNs(venueNs) < IN_FLIGHT_NS; }
+
+public void spend(long venueNs, Use use, int weight) { spentInEarlierMinuteNs = lastSpentBeforeThisMinuteNs(venueNs); spentNs = venueNs;
         spend(address.limits, venueNs, use, weight);
         spend(orders, venueNs, use, weight);
         unansweredOrders += use == Use.PLACE ? 1 : 0;
@@ -146,7 +153,7 @@ public final class RequestBudget {
     /** The venue counted so much weight in this minute. */
     public void onUsedWeight(long venueNs, long used) {
         final Limit weight = find(Counted.WEIGHT, MINUTE_NS);
-        if (weight != null) {
+        if (weight != null && !mayBeOfEarlierMinute(venueNs)) {
             weight.at(venueNs);
             weight.count = Math.max(weight.count, used);
         }
@@ -171,8 +178,7 @@ public final class RequestBudget {
         known.at(venueNs);
         if (counted == Counted.ORDERS && used != UNTOLD) {
             known.count = used + unansweredOrders;
-        } else {
-            known.count = Math.max(known.count, used);
+        } else if (!mayBeOfEarlierMinute(venueNs)) { known.count = Math.max(known.count, used);
         }
     }
 
