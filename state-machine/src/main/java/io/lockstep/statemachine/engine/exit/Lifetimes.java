@@ -13,8 +13,10 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 final class Lifetimes {
     private final OrderWorker worker;
     private final Links links;
+    private final NewExits exits;
 
-    Lifetimes(OrderWorker worker, Links links) {
+    Lifetimes(OrderWorker worker, Links links, NewExits exits) {
+        this.exits = exits;
         this.worker = worker;
         this.links = links;
     }
@@ -60,7 +62,10 @@ final class Lifetimes {
     private void onFlat(SyntheticOrder exit) {
         final Purpose purpose = exit.purpose();
         if (Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
-            if (purpose.hasPosition() || hasFired(exit) || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
+                        if (!purpose.hasPosition() && exit.isStop() && exit.isTriggered() && Claims.awaitsEntry(exit)) {
+                exits.splitOffForEntry(exit);
+            } else if (purpose.hasPosition() || hasFired(exit) || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
+
                 limitToExtra(exit);
             }
         } else if (Holdings.openingLots(exit) > 0 && hasFired(exit)) {

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
@@ -73,6 +74,17 @@ final class NewExits {
             exit.shard().lostStops().remember(exit);
         }
         worker.resize(exit, exit.filledLots() + exit.purpose().extraLots());
+    }
+
+        /** The part of a triggered stop that covers an open purchase waits under a new id, while the unowned coins are sold. */
+    void splitOffForEntry(SyntheticOrder stop) {
+        final SyntheticOrder part = orders.add(orders.newOrderId());
+        part.begin(stop.shard(), Owner.OPERATOR, stop.terms());
+        part.purpose().set(stop.role(), stop.ownerId(), 0);
+        OrderEdits.setQuantityLots(part, Protection.coveredLots(stop));
+        OrderEdits.restoreWaiting(part, false, true, false, stop.extremeTicks(), stop.slicesLeft());
+        worker.begin(part, false);
+        worker.resize(stop, stop.filledLots() + stop.purpose().extraLots());
     }
 
     /** Continues a due exit under a new id. A portfolio does that itself. */

@@ -16,7 +16,7 @@ public final class OwnerExits {
         final LostFills lost = new LostFills(state);
         final NewExits exits = new NewExits(parts);
         final Links links = new Links(parts, exits);
-        final Lifetimes lifetimes = new Lifetimes(worker, links);
+        final Lifetimes lifetimes = new Lifetimes(worker, links, exits);
         final Room room = new Room(state.orders(), worker);
         final ExitSender sender = new ExitSender(parts, links, room, exits);
         final Reconciler reconciler = new Reconciler(
