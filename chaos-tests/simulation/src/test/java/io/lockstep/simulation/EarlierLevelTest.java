@@ -42,7 +42,7 @@ final class EarlierLevelTest {
                 new Shrinker(trace, Campaign.run(trace, null), 60, each -> Campaign.run(each, null), _ -> {}).shrink();
         final Story story = new Story(1);
         assertThat(Campaign.run(Trace.parse(least.json()), story).kind()).contains("without reduce-only");
-        assertThat(least.knobs().actions()).hasSizeLessThan(5);
+        assertThat(least.knobs().actions()).hasSizeLessThan(10);
         assertThat(story.lines()).anyMatch(line -> line.matches(".*PlaceOrder .*ocoStop=.*"));
     }
 

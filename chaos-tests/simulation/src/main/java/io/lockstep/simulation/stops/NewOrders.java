@@ -106,6 +106,9 @@ record NewOrders(CellRecord cell) {
             order.succeed(before.get());
             return;
         }
+        if (role == Role.STOP && terms.parentId() == 0 && takesOverPart(order, event.quantityLots())) {
+            return;
+        }
         order.follow(cell.orders.get(terms.parentId()));
         if (order.parent == null) {
             promise(order, event.quantityLots(), terms.isReduceOnly());
@@ -114,6 +117,21 @@ record NewOrders(CellRecord cell) {
         if (partner != null) {
             pair(order, partner);
         }
+    }
+
+    /** The position's part of a triggered stop for the wallet may continue under a new id (rule 8). */
+    private static boolean takesOverPart(Order next, long lots) {
+        for (Order stop : next.holding.orders) {
+            final boolean isDivided = stop.isTriggered && stop.walletLots > 0 && stop.promisedLots >= lots;
+            if (isDivided && stop.side == next.side && stop.terms.triggerTicks() == next.terms.triggerTicks()) {
+                stop.promisedLots -= lots;
+                next.promisedLots = lots;
+                next.limitTicks = stop.limitTicks;
+                next.isTriggered = true;
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Role role(OrderType type, boolean isLinked) {

@@ -3,7 +3,6 @@ package io.lockstep.simulation.positions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.MessageHeaderDecoder;
-import io.lockstep.codecs.log.RiskLimitSetDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.ClusterSettings;
@@ -73,12 +72,14 @@ final class RandomCommandsTest implements ClusterObserver {
         if (entry.kind() == LogEntry.Kind.MESSAGE) {
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(entry.bytes(), 0);
             inputs.add(header.templateId());
-            if (header.templateId() == RiskLimitSetDecoder.TEMPLATE_ID) {
-                limits.add(new RiskLimitSetDecoder()
-                        .wrapAndApplyHeader(entry.bytes(), 0, header)
-                        .limitKind()
-                        .name());
-            }
+        }
+    }
+
+    /** The command layer sends a shard's mandatory limits in one input, so the limits are counted by command. */
+    @Override
+    public void onAction(String description) {
+        if (description.startsWith("SetLimit") && !description.contains("not sent")) {
+            limits.add(description.split("[ =]", -1)[2]);
         }
     }
 
