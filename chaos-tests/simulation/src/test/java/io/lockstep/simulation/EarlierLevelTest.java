@@ -19,14 +19,14 @@ final class EarlierLevelTest {
     @CsvSource(delimiter = '|', textBlock = """
             a stop oversells after a partial close      |   42 | EXITED      | stop .* but may trade only
             a halt deletes a stop after a partial close |   75 | PROTECTED   | stop .* has ended in a halt
-            a stop outlives a close in parts            |  116 | OUTLIVED    | stop .* its position was flat
+            a stop outlives its position                |  216 | OUTLIVED    | stop .* its position was flat
             a halt deletes a stop for the wallet        |    3 | PROTECTED   | wallet stop .* has ended in a halt
-            a halt deletes the stop of an OTO           |  596 | PROTECTED   | OTO stop .* has ended in a halt
+            a halt deletes the stop of an OTO           |  828 | PROTECTED   | OTO stop .* has ended in a halt
             the target of an OCO can open a position    |   41 | EXITED      | OCO target .* without reduce-only
             a stop-limit displaces the backstop         | 1311 | BACKSTOPPED | .* more than its backstop covers
             a blocked exit displaces the backstop       |  431 | BACKSTOPPED | .* that a kill file blocks
             a waiting stop disables the close on loss   | 1718 | CLOSED      | the operator .* not closed by its loss limit
-            the owners of a closed shard stay open      | 1946 | CLOSED      | .* its owners keep positions
+            the owners of a closed shard stay open      | 1716 | CLOSED      | .* its owners keep positions
             a stop that cannot trigger is accepted      |   66 | PROTECTED   | .* can never trigger
             """)
     void shouldFindTheDefect(String defect, long seed, Checker checker, String message) {
