@@ -94,6 +94,11 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     }
 
     @Override
+    public boolean reconsidersCancel(Shard shard) {
+        return shard.account().hasKillFile(shard.shardId());
+    }
+
+    @Override
     public void onPlaced(SyntheticOrder backstop) {
         backstop.shard()
                 .owners()

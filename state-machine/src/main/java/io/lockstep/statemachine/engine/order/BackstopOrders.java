@@ -90,6 +90,10 @@ public final class BackstopOrders {
             countOutcome(backstop);
             orders.moveToEnded(backstop);
         } else if (hasChanged) {
+            final boolean isUnsent = backstop.attempt.cancelRequest == RequestState.NONE;
+            if (isUnsent && desk.policy().backstops().reconsidersCancel(backstop.shard())) {
+                backstop.goal = SyntheticOrder.Goal.FILL; // the review cancels it if it is still obsolete
+            }
             worker.requestCancel(backstop);
         }
     }

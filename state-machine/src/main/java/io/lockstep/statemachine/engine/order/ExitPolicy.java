@@ -161,6 +161,11 @@ public record ExitPolicy(
 
         default void onPlaced(SyntheticOrder backstop) {}
 
+        /** Whether a cancellation that has waited for the backstop's confirmation must be decided again. */
+        default boolean reconsidersCancel(Shard shard) {
+            return false;
+        }
+
         default void onCancelledOutside(SyntheticOrder backstop) {}
 
         
