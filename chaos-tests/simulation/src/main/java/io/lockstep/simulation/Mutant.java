@@ -237,14 +237,14 @@ enum Mutant {
             "a reader continues at its position in a restored log",
             Checker.PREFIX,
             gateway("observer.HistoryCheck", "isLastEntry", new Change.SaysYes())),
-    UNOWNED_NOT_IN_SNAPSHOT(
-            "snapshots lack the unowned positions",
+    RECOVERY_NOT_IN_SNAPSHOT(
+            "snapshots lack the progress of a recovery",
             Checker.RESTORED,
-            wire("RecoveryTables", "read", new Change.LeavesOut("set"))),
+            wire("RecoveryTables", "read", new Change.LeavesOut("setFindings"))),
     BOUGHT_TWICE(
-            "a recovered position does not block its strategy",
+            "a recovered fill is not booked to its strategy",
             Checker.RECOVERED,
-            engine("portfolio.UnownedPosition", "add", new Change.DoesNothing())),
+            engine("exit.LostFills", "isOwner", new Change.DoesNothing())),
     LOST_BACKSTOP_CANCELLED(
             "a restore cancels a lost backstop without replacing it",
             Checker.RECOVERED,

@@ -34,7 +34,7 @@ final class RecoveryWorldsTest {
             names = {
                 "REBOOT_IGNORED",
                 "HISTORY_NOT_CHECKED",
-                "UNOWNED_NOT_IN_SNAPSHOT",
+                "RECOVERY_NOT_IN_SNAPSHOT",
                 "BOUGHT_TWICE",
                 "LOST_BACKSTOP_CANCELLED",
                 "ORDER_IDS_REUSED"

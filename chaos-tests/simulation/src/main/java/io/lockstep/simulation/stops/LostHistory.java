@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.simulation.world.Exemption;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Violation;
@@ -16,6 +17,7 @@ final class LostHistory {
     private record Trade(int shardId, long tradeId) {}
 
     private final Set<Trade> booked = new HashSet<>();
+    private final Set<Long> filledIds = new HashSet<>();
     private final Set<Trade> unbooked = new HashSet<>();
     /** The orders with an attempt that this log lacks, as the lost history last knew them. */
     private final Map<Long, Order> orders = new HashMap<>();
@@ -48,6 +50,7 @@ final class LostHistory {
     Order onFill(FillAppliedDecoder fill) {
         final Trade trade = new Trade(fill.shardId(), fill.tradeId());
         booked.add(trade);
+        filledIds.add(fill.orderId());
         unbooked.remove(trade);
         return orders.get(fill.orderId());
     }
@@ -56,8 +59,16 @@ final class LostHistory {
         return unbooked.stream().anyMatch(trade -> trade.shardId == shard.id);
     }
 
-    void review(CellRecord cell) {
+    void review(CellRecord cell, UserView view) {
         backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell));
+        if (backstops.removeIf(backstop -> filledIds.contains(backstop.id) && hasAlert(backstop.holding, view))) {
+            cell.verdicts.exempt(Exemption.LOST_BACKSTOP_FIRED);
+        }
+    }
+
+    private static boolean hasAlert(Holding holding, UserView view) {
+        final List<UserView.Position> listed = view.positions(holding.shard.id);
+        return listed.stream().anyMatch(each -> each.owner() == holding.owner && each.hasAlert());
     }
 
     List<Violation> lostBackstops() {

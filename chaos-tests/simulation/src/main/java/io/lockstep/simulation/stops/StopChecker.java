@@ -227,7 +227,7 @@ public final class StopChecker {
         }
         cancelledBackstops.forEach(backstops::onCancel);
         cancelledBackstops.clear();
-        cell.lost.review(cell);
+        cell.lost.review(cell, view);
         cell.verdicts.endReview();
     }
 

@@ -19,6 +19,7 @@ public enum Exemption {
     OVERTAKEN("an exit was at the venue when something else reduced its position", 0),
     REDUCED_WHILE_CLOSING("a trade was divided among owners while one of them was closing", 0),
     RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0),
+    LOST_BACKSTOP_FIRED("a lost backstop filled in part during a restore, and the rest has an alert", 0),
     DUST("a trade or a level raise divided remainders of less than a step among owners", 0),
     EARLIER_LEVEL("the behaviour level has not been raised yet", 0);
 
