@@ -294,7 +294,8 @@ enum Mutant {
             Checker.BACKSTOPPED,
             engine("order.BackstopAgenda", "defers", new Change.DoesNothing())),
     BACKSTOP_FILL_FOREIGN(
-            "the fill of a triggered backstop is booked without its owner", Checker.OWNED,
+            "the fill of a triggered backstop is booked without its owner",
+            Checker.OWNED,
             gateway("account.TriggeredStops", "find", new Change.DoesNothing())),
     KILL_BLOCKS_CLOSE(
             "the kill switch rejects an operator's close",

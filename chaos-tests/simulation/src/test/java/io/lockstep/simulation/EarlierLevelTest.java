@@ -1,17 +1,19 @@
 package io.lockstep.simulation;
 
-import java.util.Set;
-import io.lockstep.simulation.world.Checker;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.simulation.world.Checker;
+import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 /** Level 8 breaks the rules for stops in known ways, which random worlds must find. A changed generator needs a new search for seeds. */
-@Tag("slow") @Timeout(300)
+@Tag("slow")
+@Timeout(300)
 final class EarlierLevelTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -28,13 +30,16 @@ final class EarlierLevelTest {
             a stop that cannot trigger is accepted      |   66 | PROTECTED   | .* can never trigger
             """)
     void shouldFindTheDefect(String defect, long seed, Checker checker, String message) {
-        assertThat(Campaign.run(atLevel8(seed), Set.of(checker), null).violations()).as(defect).anyMatch(each -> each.what().matches(message + ".*"));
+        assertThat(Campaign.run(atLevel8(seed), Set.of(checker), null).violations())
+                .as(defect)
+                .anyMatch(each -> each.what().matches(message + ".*"));
     }
 
     @Test
     void shouldShrinkAFailureToAFewCommands() throws IOException {
         final Trace trace = atLevel8(41);
-        final Trace least = new Shrinker(trace, Campaign.run(trace, null), 60, each -> Campaign.run(each, null), _ -> {}).shrink();
+        final Trace least =
+                new Shrinker(trace, Campaign.run(trace, null), 60, each -> Campaign.run(each, null), _ -> {}).shrink();
         final Story story = new Story(1);
         assertThat(Campaign.run(Trace.parse(least.json()), story).kind()).contains("without reduce-only");
         assertThat(least.knobs().actions()).hasSizeLessThan(5);
@@ -44,8 +49,11 @@ final class EarlierLevelTest {
     @ParameterizedTest
     @CsvSource({"--level 3, 0", "--level 0, 2", "--level 99, 2", "--level 7 --positions, 2"})
     void shouldRunOnlyLevelsThatExist(String options, int exitCode) {
-        assertThat(SimulateMain.commandLine().execute(("--seed 3 --json " + options).split(" ", -1))).isEqualTo(exitCode);
+        assertThat(SimulateMain.commandLine().execute(("--seed 3 --json " + options).split(" ", -1)))
+                .isEqualTo(exitCode);
     }
 
-    private static Trace atLevel8(long seed) { return new Trace(seed, Knobs.of(seed, true).atLevel(8).atExchangeOf(seed)); }
+    private static Trace atLevel8(long seed) {
+        return new Trace(seed, Knobs.of(seed, true).atLevel(8).atExchangeOf(seed));
+    }
 }

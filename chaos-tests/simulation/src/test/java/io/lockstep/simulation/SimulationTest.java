@@ -122,7 +122,10 @@ final class SimulationTest {
 
     @Test
     void shouldRefuseWhatIsNoTrace() {
-        assertThatThrownBy(() -> Trace.parse("{\"actions\":[\"1 GAP 9 1\"]}")).isInstanceOf(IOException.class).hasMessageContaining("unknown shard 9"); assertThatThrownBy(() -> Trace.parse("[]"))
+        assertThatThrownBy(() -> Trace.parse("{\"actions\":[\"1 GAP 9 1\"]}"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("unknown shard 9");
+        assertThatThrownBy(() -> Trace.parse("[]"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("JSON object");
         assertThatThrownBy(() -> Trace.parse("{\"sed\":1}"))
@@ -256,7 +259,8 @@ final class SimulationTest {
                         "\"violations\":[]",
                         "\"positionWorlds\":2",
                         "\"coverage\":{\"LEADER_CHANGED\":",
-                        "\"faults\":{", "\"exemptions\":{\"KILL\":");
+                        "\"faults\":{",
+                        "\"exemptions\":{\"KILL\":");
     }
 
     @Test

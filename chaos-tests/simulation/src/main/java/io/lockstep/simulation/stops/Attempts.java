@@ -1,31 +1,47 @@
 package io.lockstep.simulation.stops;
 
-import io.lockstep.simulation.world.Checker;
-import java.util.EnumSet;
-import java.util.Set;
-import io.lockstep.codecs.outbox.PlaceOrderDecoder;
-import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
-import io.lockstep.simulation.world.Exemption;
 import io.lockstep.codecs.outbox.OrderState;
+import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.simulation.stops.Order.Role;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Exemption;
+import java.util.EnumSet;
+import java.util.Set;
+
 /** Follows what is sent to the venue, and checks each new attempt against rules 1, 4, 5 and 7. */
 record Attempts(CellRecord cell) {
-    static final Set<OrderState> ENDS = EnumSet.of(OrderState.FILLED, OrderState.CANCELLED, OrderState.REJECTED, OrderState.EXPIRED, OrderState.NOT_SENT);
+    static final Set<OrderState> ENDS = EnumSet.of(
+            OrderState.FILLED, OrderState.CANCELLED, OrderState.REJECTED, OrderState.EXPIRED, OrderState.NOT_SENT);
 
     void onPlace(PlaceOrderDecoder place) {
         final Order order = cell.orders.get(place.orderId());
-        if (order == null || place.attempt() <= order.attempt) { return; }
+        if (order == null || place.attempt() <= order.attempt) {
+            return;
+        }
         order.attempt = place.attempt();
         order.liveLots = place.quantityLots();
         order.sentTicks = place.priceTicks();
-        order.isAccepted = false; order.isCancelling = false; order.isOvertaken = false;
+        order.isAccepted = false;
+        order.isCancelling = false;
+        order.isOvertaken = false;
         order.isTriggered |= order.isExit() && order.role != Role.BACKSTOP && order.terms.type() != OrderType.LIMIT;
-        order.sellsWallet = order.walletLots > 0 && order.liveLots > order.owedPositionLots(); if (order.isExit()) { checkExit(order, place.flags().reduceOnly()); }
-        order.wasReducing = order.liveLots <= order.maxLots(); order.wasForWallet |= order.walletLots > 0; checkRestrictions(order);
+        order.sellsWallet = order.walletLots > 0 && order.liveLots > order.owedPositionLots();
+        if (order.isExit()) {
+            checkExit(order, place.flags().reduceOnly());
+        }
+        order.wasReducing = order.liveLots <= order.maxLots();
+        order.wasForWallet |= order.walletLots > 0;
+        checkRestrictions(order);
         final Holding holding = order.holding;
-        if (holding.shard.isSpot && order.side < 0 && !holding.isOperator() && holding.shard.holdings.stream().anyMatch(each -> each != holding && holding.shard.inSteps(each.lots()) > 0) && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
+        if (holding.shard.isSpot
+                && order.side < 0
+                && !holding.isOperator()
+                && holding.shard.holdings.stream()
+                        .anyMatch(each -> each != holding && holding.shard.inSteps(each.lots()) > 0)
+                && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
             cell.verdicts.fail(Checker.OWNED, order + " offers another owner's coins (rule 1)");
         }
     }
@@ -34,13 +50,26 @@ record Attempts(CellRecord cell) {
         final Holding holding = order.holding;
         final ShardRecord shard = holding.shard;
         final boolean isBackstop = order.role == Role.BACKSTOP;
-        
-        final long closingLots = isBackstop ? 0 : holding.sum(order.side, each -> each != order && each.isExit() && each.role != Role.BACKSTOP && !each.isOvertaken, each -> each.sellsWallet ? 0 : Math.max(0, each.liveLots - each.entryLots));
-        final long allowedLots = order.sellsWallet ? Math.min(order.walletLots + order.promisedLots, shard.freeLots()) : Math.max(0, order.maxLots() - closingLots) + order.entryLots;
+
+        final long closingLots = isBackstop
+                ? 0
+                : holding.sum(
+                        order.side,
+                        each -> each != order && each.isExit() && each.role != Role.BACKSTOP && !each.isOvertaken,
+                        each -> each.sellsWallet ? 0 : Math.max(0, each.liveLots - each.entryLots));
+        final long allowedLots = order.sellsWallet
+                ? Math.min(order.walletLots + order.promisedLots, shard.freeLots())
+                : Math.max(0, order.maxLots() - closingLots) + order.entryLots;
         if (order.liveLots > allowedLots) {
-            cell.verdicts.fail(isBackstop ? Checker.BACKSTOPPED : Checker.EXITED, order + " is sent for " + order.liveLots + " lots, but may trade only " + allowedLots + " (rule 4)");
+            cell.verdicts.fail(
+                    isBackstop ? Checker.BACKSTOPPED : Checker.EXITED,
+                    order + " is sent for " + order.liveLots + " lots, but may trade only " + allowedLots
+                            + " (rule 4)");
         }
-        final boolean isOffset = shard.holdings.stream().anyMatch(each -> each != holding && (each.against(-order.side) > 0 || each.sum(order.side, other -> !other.isExit(), other -> other.liveLots) > 0));
+        final boolean isOffset = shard.holdings.stream()
+                .anyMatch(each -> each != holding
+                        && (each.against(-order.side) > 0
+                                || each.sum(order.side, other -> !other.isExit(), other -> other.liveLots) > 0));
         if (!isReduceOnly && !shard.isSpot && !shard.isHedged && order.entryLots == 0 && !isOffset) {
             cell.verdicts.fail(Checker.EXITED, order + " is sent without reduce-only (rule 4)");
         }
@@ -51,27 +80,42 @@ record Attempts(CellRecord cell) {
         final Holding holding = order.holding;
         final boolean reduces = order.liveLots <= order.maxLots();
         final boolean reducesShard = order.liveLots <= holding.shard.against(order.side);
-        final boolean isClose = order.isShardClose() || (holding.isOperator() && order.terms.type() == OrderType.MARKET && reducesShard) || (order.role == Role.CLOSE && reduces);
-        if (order.role == Role.BACKSTOP || isClose) { return; }
+        final boolean isClose = order.isShardClose()
+                || (holding.isOperator() && order.terms.type() == OrderType.MARKET && reducesShard)
+                || (order.role == Role.CLOSE && reduces);
+        if (order.role == Role.BACKSTOP || isClose) {
+            return;
+        }
         if (cell.restrictions.isKilled(holding)) {
             cell.verdicts.fail(Checker.HALT, order + " is sent during a kill (rule 7)");
         } else if (!reduces && cell.restrictions.isHalted(holding)) {
             cell.verdicts.fail(Checker.HALT, order + " is sent as an entry during a halt (rule 7)");
-        } else if (!reduces && !holding.isOperator() && cell.lost.hasUnbookedFills(holding.shard)) { cell.verdicts.fail(Checker.RECOVERED, order + " takes new risk before the lost fills are booked");
-} else if (!reduces && !reducesShard && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
+        } else if (!reduces && !holding.isOperator() && cell.lost.hasUnbookedFills(holding.shard)) {
+            cell.verdicts.fail(Checker.RECOVERED, order + " takes new risk before the lost fills are booked");
+        } else if (!reduces && !reducesShard && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
             cell.verdicts.fail(Checker.BUDGET, order + " adds risk without a budget");
         }
     }
 
     void onChange(AttemptChangedDecoder change) {
         final Order order = cell.orders.get(change.orderId());
-        if (order == null || change.attempt() != order.attempt) { return; }
+        if (order == null || change.attempt() != order.attempt) {
+            return;
+        }
         order.isAccepted = change.state() == OrderState.WORKING || change.state() == OrderState.PARTIALLY_FILLED;
-        if (!ENDS.contains(change.state())) { return; }
+        if (!ENDS.contains(change.state())) {
+            return;
+        }
         order.liveLots = 0;
-        
-        if (change.state() == OrderState.FILLED || (order.isCancelling && change.state() == OrderState.CANCELLED)) { return; }
-        final Exemption failure = order.role != Role.BACKSTOP ? Exemption.FAILED_ATTEMPT : change.state() == OrderState.CANCELLED && order.holding.shard.isSpot ? Exemption.BACKSTOP_CANCELLED_OUTSIDE : Exemption.BACKSTOP_FAILED;
-order.holding.failuresNs.put(failure, cell.verdicts.runningNs());
+
+        if (change.state() == OrderState.FILLED || (order.isCancelling && change.state() == OrderState.CANCELLED)) {
+            return;
+        }
+        final Exemption failure = order.role != Role.BACKSTOP
+                ? Exemption.FAILED_ATTEMPT
+                : change.state() == OrderState.CANCELLED && order.holding.shard.isSpot
+                        ? Exemption.BACKSTOP_CANCELLED_OUTSIDE
+                        : Exemption.BACKSTOP_FAILED;
+        order.holding.failuresNs.put(failure, cell.verdicts.runningNs());
     }
 }

@@ -1,17 +1,18 @@
 package io.lockstep.simulation.stops;
 
-import io.lockstep.codecs.outbox.OrderState;
-import java.util.List;
-import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.ClientOrderId;
-import io.lockstep.codecs.log.SubmitOrdersDecoder;
-import io.lockstep.simulation.world.Checker;
-import io.lockstep.codecs.outbox.OrderType;
-import java.util.Optional;
-import java.util.ArrayList;
 import io.lockstep.codecs.log.ListKind;
+import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.log.TriggerBy;
+import io.lockstep.codecs.outbox.OrderChangedDecoder;
+import io.lockstep.codecs.outbox.OrderState;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.simulation.stops.Order.Role;
+import io.lockstep.simulation.world.Checker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /** Gives each new order its owner, role and promise (rules 2 and 5): an operator's from the request, and any other from its first event. */
 record NewOrders(CellRecord cell) {
     void onRequest(SubmitOrdersDecoder request, long firstId, UserView view) {
@@ -25,8 +26,11 @@ record NewOrders(CellRecord cell) {
             final ShardRecord shard = cell.shards.get(leg.shardId());
             final int side = CellRecord.sign(leg.side());
             final Holding other = shard.defaultHolding();
-            final boolean isForOther = role != Role.PLAIN && !hasEntry && other.against(side) >= (leg.flags().reduceOnly() || shard.isHedged ? 1 : leg.quantityLots());
-            final Order order = new Order(id, side, role, isForOther ? other : shard.holding(Holding.OPERATOR), view.order(id));
+            final boolean isForOther = role != Role.PLAIN
+                    && !hasEntry
+                    && other.against(side) >= (leg.flags().reduceOnly() || shard.isHedged ? 1 : leg.quantityLots());
+            final Order order =
+                    new Order(id, side, role, isForOther ? other : shard.holding(Holding.OPERATOR), view.order(id));
             if (leg.orderType() != io.lockstep.codecs.log.OrderType.LIMIT) {
                 order.triggerBy = leg.triggerBy();
                 order.triggerTicks = leg.triggerTicks();
@@ -35,13 +39,20 @@ record NewOrders(CellRecord cell) {
             order.trailingPpm = leg.trailingPpm();
             order.expiresNs = leg.expiresNs();
             order.follow(isChild ? list.getFirst() : null);
-            if (order.isExit() && !isChild) { promise(order, leg.quantityLots(), leg.flags().reduceOnly() || isForOther); }
+            if (order.isExit() && !isChild) {
+                promise(order, leg.quantityLots(), leg.flags().reduceOnly() || isForOther);
+            }
             if (role == Role.STOP && shard.isSpot && order.triggerBy == TriggerBy.MARK) {
                 cell.verdicts.fail(Checker.PROTECTED, order + " was accepted, but can never trigger (rule 10)");
             }
-            if (order.terms.holder() != order.holding.owner) { cell.verdicts.fail(Checker.OWNED, order + " was given to another owner (rule 2)"); } list.add(cell.add(order));
+            if (order.terms.holder() != order.holding.owner) {
+                cell.verdicts.fail(Checker.OWNED, order + " was given to another owner (rule 2)");
+            }
+            list.add(cell.add(order));
         }
-        if (kind == ListKind.BRACKET || kind == ListKind.OCO) { pair(list.get(list.size() - 2), list.getLast()); }
+        if (kind == ListKind.BRACKET || kind == ListKind.OCO) {
+            pair(list.get(list.size() - 2), list.getLast());
+        }
     }
 
     /** Divides an exit's quantity into the parts of rule 5. */
@@ -52,37 +63,60 @@ record NewOrders(CellRecord cell) {
         if (holding.shard.isSpot && order.side < 0) {
             final long rest = beyond - holding.sum(1, each -> !each.isExit(), each -> each.leavesLots);
             order.walletLots = rest > lots / 100 ? Math.min(rest, holding.shard.unownedLots()) : 0;
-        } else if (holding.shard.holdings.stream().noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {
+        } else if (holding.shard.holdings.stream()
+                .noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {
             order.entryLots = beyond;
         }
         order.promisedLots = lots - order.entryLots - order.walletLots;
     }
 
     /** @param ended the orders that end in the same log entry, of which it may continue one */
-    void onFirstEvent(OrderChangedDecoder event, UserView view, List<Order> ended) { final UserView.Terms terms = view.order(event.orderId());
-        final Holding holding = cell.shards.get(event.shardId()).holding(event.strategyId() == Holding.OPERATOR || !cell.verdicts.isEnforcing() ? terms.holder() : event.strategyId());
+    void onFirstEvent(OrderChangedDecoder event, UserView view, List<Order> ended) {
+        final UserView.Terms terms = view.order(event.orderId());
+        final Holding holding = cell.shards
+                .get(event.shardId())
+                .holding(
+                        event.strategyId() == Holding.OPERATOR || !cell.verdicts.isEnforcing()
+                                ? terms.holder()
+                                : event.strategyId());
         final int side = CellRecord.sign(event.side());
-         final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT ? Role.BACKSTOP
-            : terms.type() == OrderType.MARKET && terms.isReduceOnly() && !terms.isForShard() ? Role.CLOSE
-            : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
+        final Role role = event.attempt() == ClientOrderId.STOP_ATTEMPT
+                ? Role.BACKSTOP
+                : terms.type() == OrderType.MARKET && terms.isReduceOnly() && !terms.isForShard()
+                        ? Role.CLOSE
+                        : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
         if (role == Role.BACKSTOP && event.state() == OrderState.IN_DOUBT) { // adopted after a restore
-order.attempt = event.attempt(); order.liveLots = event.quantityLots(); order.sentTicks = terms.triggerTicks(); order.isOvertaken = true; } final Optional<Order> before = ended.stream().filter(each -> each.successor == null).filter(each -> each.holding == holding && each.side == side 
-            && each.role == role && terms.triggerTicks() == view.order(each.id).triggerTicks()).findFirst();
-        if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) { return; }
+            order.attempt = event.attempt();
+            order.liveLots = event.quantityLots();
+            order.sentTicks = terms.triggerTicks();
+            order.isOvertaken = true;
+        }
+        final Optional<Order> before = ended.stream()
+                .filter(each -> each.successor == null)
+                .filter(each -> each.holding == holding
+                        && each.side == side
+                        && each.role == role
+                        && terms.triggerTicks() == view.order(each.id).triggerTicks())
+                .findFirst();
+        if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) {
+            return;
+        }
         if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
             return;
         }
         order.follow(cell.orders.get(terms.parentId()));
-        if (order.parent == null) { promise(order, event.quantityLots(), terms.isReduceOnly()); }
+        if (order.parent == null) {
+            promise(order, event.quantityLots(), terms.isReduceOnly());
+        }
         final Order partner = cell.orders.get(terms.partnerId());
-        if (partner != null) { pair(order, partner); }
+        if (partner != null) {
+            pair(order, partner);
+        }
     }
 
-    
-
-private static Role role(OrderType type, boolean isLinked) {
+    private static Role role(OrderType type, boolean isLinked) {
         return switch (type) {
             case STOP_MARKET, STOP_LIMIT, TRAILING_STOP -> Role.STOP;
             case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> Role.TARGET;
@@ -90,5 +124,8 @@ private static Role role(OrderType type, boolean isLinked) {
         };
     }
 
-    private static void pair(Order one, Order other) { one.partner = other; other.partner = one; }
+    private static void pair(Order one, Order other) {
+        one.partner = other;
+        other.partner = one;
+    }
 }

@@ -113,8 +113,6 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         }
     }
 
-    
-
     @Override
     public boolean isOutOfDate(SyntheticOrder deferred) {
         final Shard shard = deferred.shard();

@@ -62,7 +62,7 @@ final class Lifetimes {
     private void onFlat(SyntheticOrder exit) {
         final Purpose purpose = exit.purpose();
         if (Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
-                        if (!purpose.hasPosition() && exit.isStop() && exit.isTriggered() && Claims.awaitsEntry(exit)) {
+            if (!purpose.hasPosition() && exit.isStop() && exit.isTriggered() && Claims.awaitsEntry(exit)) {
                 exits.splitOffForEntry(exit);
             } else if (purpose.hasPosition() || hasFired(exit) || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
 

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
@@ -15,6 +14,7 @@ import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.Protection;
 
 /** Opens the exits that commands and the engine itself need. They pass no check, and no capacity prevents them. */
 final class NewExits {
@@ -76,7 +76,7 @@ final class NewExits {
         worker.resize(exit, exit.filledLots() + exit.purpose().extraLots());
     }
 
-        /** The part of a triggered stop that covers an open purchase waits under a new id, while the unowned coins are sold. */
+    /** The part of a triggered stop that covers an open purchase waits under a new id, while the unowned coins are sold. */
     void splitOffForEntry(SyntheticOrder stop) {
         final SyntheticOrder part = orders.add(orders.newOrderId());
         part.begin(stop.shard(), Owner.OPERATOR, stop.terms());

@@ -62,7 +62,7 @@ final class RoleClassifier implements ExitPolicy.Classifier {
         return order.ownerId() == Owner.ANY || order.attempt().quantityLots() <= Claims.reduceOnlyLots(order);
     }
 
-        /** A portfolio places its exits when its entry fills, which can be after the kill. */
+    /** A portfolio places its exits when its entry fills, which can be after the kill. */
     @Override
     public boolean armsInKill(Shard shard, int strategyId) {
         return shard.owners().find(strategyId) != null;

@@ -81,13 +81,12 @@ public record ExitPolicy(
         boolean isReduceOnly(SyntheticOrder order);
 
         /** Whether an attempt that is not reduce-only closes its owner's part of a derivative position. */
-                boolean isOffsetExit(SyntheticOrder order);
+        boolean isOffsetExit(SyntheticOrder order);
 
         /** Whether a strategy's new exit is accepted during a kill. It can then trigger, and is sent afterwards. */
         default boolean armsInKill(Shard shard, int strategyId) {
             return false;
         }
-
     }
 
     /** Changes of positions. An order is null if the log does not have it. */
@@ -162,8 +161,6 @@ public record ExitPolicy(
         default void onPlaced(SyntheticOrder backstop) {}
 
         default void onCancelledOutside(SyntheticOrder backstop) {}
-
-        
 
         /** The gateway has found an order that the log does not have. */
         void onUnknownOrder(Shard shard, ExecutionReport report);

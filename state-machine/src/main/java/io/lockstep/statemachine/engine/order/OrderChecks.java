@@ -81,7 +81,8 @@ final class OrderChecks {
     private boolean protectsInHalt(Proposal stop) {
         final Shard shard = stop.shard();
         return ExitRules.isUrgent(stop.terms())
-                && (!risk.exitRules().areSuspended(shard, stop.strategyId()) || risk.exitRules().classifier().armsInKill(shard, stop.strategyId()))
+                && (!risk.exitRules().areSuspended(shard, stop.strategyId())
+                        || risk.exitRules().classifier().armsInKill(shard, stop.strategyId()))
                 && stop.quantityLots()
                         <= risk.exitRules().classifier().closableLots(shard, stop.strategyId(), stop.terms());
     }

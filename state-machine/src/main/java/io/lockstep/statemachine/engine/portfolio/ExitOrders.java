@@ -293,7 +293,10 @@ final class ExitOrders {
 
     private void place(PortfolioLeg leg, ExitKind kind) {
         final Exits exits = leg.exits();
-                if (isSuspended(leg) && !risk.exitRules().classifier().armsInKill(leg.shard(), leg.portfolio().strategyId())) {
+        if (isSuspended(leg)
+                && !risk.exitRules()
+                        .classifier()
+                        .armsInKill(leg.shard(), leg.portfolio().strategyId())) {
 
             exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
             return;
