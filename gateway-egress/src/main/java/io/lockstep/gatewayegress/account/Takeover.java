@@ -97,7 +97,8 @@ final class Takeover {
 
     private void beginRound() {
         stop();
-        isUnderWay = true; session.setTakingOver(true);
+        isUnderWay = true;
+        session.setTakingOver(true);
         wasRateLimited = false;
         sinceNs = nowNs;
         final int ofRound = round;
@@ -112,7 +113,8 @@ final class Takeover {
 
     /** Responses to the current round are ignored from now on. */
     void stop() {
-        isUnderWay = false; session.setTakingOver(false);
+        isUnderWay = false;
+        session.setTakingOver(false);
         round++;
         openSteps = 0;
         bookingsDeadlineNs = NEVER;

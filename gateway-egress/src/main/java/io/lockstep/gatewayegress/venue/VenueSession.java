@@ -85,9 +85,9 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     }
 
     /** Stops wait for a takeover, so its queries may use more of the rate limit than routine ones. */
-default void setTakingOver(boolean isTakingOver) {}
+    default void setTakingOver(boolean isTakingOver) {}
 
-default boolean hasTransferHistory() {
+    default boolean hasTransferHistory() {
         return false;
     }
 

@@ -192,7 +192,10 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         return !line.isEmpty();
     }
 
-@Override public final void setTakingOver(boolean isTakingOver) { budget.setTakingOver(isTakingOver); }
+    @Override
+    public final void setTakingOver(boolean isTakingOver) {
+        budget.setTakingOver(isTakingOver);
+    }
 
     /** What the venue sent that is not in its documents. */
     public final Anomalies anomalies() {

@@ -41,19 +41,24 @@ public final class RequestBudget {
     /** Of a limit, in percent: queries leave room for cancels and orders, and all leave some for what we cannot count. */
     private static final int QUERY_SHARE = 70;
 
-    private static final int TAKEOVER_SHARE = 85; private static final int SHARE = 90;
+    private static final int TAKEOVER_SHARE = 85;
+    private static final int SHARE = 90;
 
     private static final int MOST_LIMITS = 16;
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long LONGEST_WAIT_NS = TimeUnit.DAYS.toNanos(3);
 
-    private static final long IN_FLIGHT_NS = TimeUnit.SECONDS.toNanos(2); private static final long UNTOLD = -1;
+    private static final long IN_FLIGHT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long UNTOLD = -1;
 
     private final AddressLimits address;
     private final List<Limit> orders = new ArrayList<>();
     private long unansweredOrders;
     private long ordersStoppedUntilNs;
-    private int queryShare = QUERY_SHARE; private long spentNs = -MINUTE_NS; private long spentInEarlierMinuteNs = -MINUTE_NS; private long stops;
+    private int queryShare = QUERY_SHARE;
+    private long spentNs = -MINUTE_NS;
+    private long spentInEarlierMinuteNs = -MINUTE_NS;
+    private long stops;
     private long refusedOrders;
 
     /** Of this account nothing is spent yet. */
@@ -94,9 +99,11 @@ public final class RequestBudget {
                 : Verdict.OVER_BUDGET;
     }
 
-    void setTakingOver(boolean isTakingOver) { queryShare = isTakingOver ? TAKEOVER_SHARE : QUERY_SHARE; }
+    void setTakingOver(boolean isTakingOver) {
+        queryShare = isTakingOver ? TAKEOVER_SHARE : QUERY_SHARE;
+    }
 
-private boolean hasRoom(List<Limit> limits, long venueNs, Use use, int weight) {
+    private boolean hasRoom(List<Limit> limits, long venueNs, Use use, int weight) {
         for (int i = 0; i < limits.size(); i++) {
             final Limit limit = limits.get(i);
             limit.at(venueNs);
@@ -109,12 +116,18 @@ private boolean hasRoom(List<Limit> limits, long venueNs, Use use, int weight) {
         return true;
     }
 
-    private long lastSpentBeforeThisMinuteNs(long venueNs) { return spentNs / MINUTE_NS < venueNs / MINUTE_NS ? spentNs : spentInEarlierMinuteNs; }
+    private long lastSpentBeforeThisMinuteNs(long venueNs) {
+        return spentNs / MINUTE_NS < venueNs / MINUTE_NS ? spentNs : spentInEarlierMinuteNs;
+    }
 
-/** A slow response can carry the previous minute's count, which would use up the new minute too. */
-private boolean mayBeOfEarlierMinute(long venueNs) { return venueNs - lastSpentBeforeThisMinuteNs(venueNs) < IN_FLIGHT_NS; }
+    /** A slow response can carry the previous minute's count, which would use up the new minute too. */
+    private boolean mayBeOfEarlierMinute(long venueNs) {
+        return venueNs - lastSpentBeforeThisMinuteNs(venueNs) < IN_FLIGHT_NS;
+    }
 
-public void spend(long venueNs, Use use, int weight) { spentInEarlierMinuteNs = lastSpentBeforeThisMinuteNs(venueNs); spentNs = venueNs;
+    public void spend(long venueNs, Use use, int weight) {
+        spentInEarlierMinuteNs = lastSpentBeforeThisMinuteNs(venueNs);
+        spentNs = venueNs;
         spend(address.limits, venueNs, use, weight);
         spend(orders, venueNs, use, weight);
         unansweredOrders += use == Use.PLACE ? 1 : 0;
@@ -178,7 +191,8 @@ public void spend(long venueNs, Use use, int weight) { spentInEarlierMinuteNs = 
         known.at(venueNs);
         if (counted == Counted.ORDERS && used != UNTOLD) {
             known.count = used + unansweredOrders;
-        } else if (!mayBeOfEarlierMinute(venueNs)) { known.count = Math.max(known.count, used);
+        } else if (!mayBeOfEarlierMinute(venueNs)) {
+            known.count = Math.max(known.count, used);
         }
     }
 
