@@ -4,8 +4,10 @@ import io.lockstep.cell.audit.CommittedOrders;
 import io.lockstep.cell.audit.OrderAudit;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.simulation.firm.FirmSimulation;
+import io.lockstep.simulation.positions.Action;
 import io.lockstep.simulation.positions.PositionTrading;
 import io.lockstep.simulation.positions.Users;
 import io.lockstep.simulation.recovery.RecoverySimulation;
@@ -253,6 +255,8 @@ final class Simulation implements ClusterObserver {
         narrator.onOutput(entry, buffer, offset, length);
         if (positions == null || !isOutsideFill(buffer, offset)) {
             committed.onOutput(buffer, offset);
+        } else if (knobs.actions().stream().noneMatch(action -> action.kind() == Action.Kind.OUTSIDE_TRADE)) {
+            onViolation(Checker.BACKSTOPPED, "a trade was reported without its order");
         }
         doubts.onOutput(buffer, offset);
         if (positions == null) {
@@ -322,11 +326,10 @@ final class Simulation implements ClusterObserver {
     /** LEDGER checks these. If it was the cell's own trade, LOST misses it in the log. */
     private static boolean isOutsideFill(DirectBuffer buffer, int offset) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        final FillAppliedDecoder fill = new FillAppliedDecoder();
         return header.templateId() == FillAppliedDecoder.TEMPLATE_ID
-                && new FillAppliedDecoder()
-                                .wrapAndApplyHeader(buffer, offset, header)
-                                .orderId()
-                        == 0;
+                && fill.wrapAndApplyHeader(buffer, offset, header).orderId() == 0
+                && fill.fillOrigin() == FillOrigin.ORDER;
     }
 
     private boolean isAnyOnTheWay() {

@@ -34,6 +34,7 @@ final class PositionWorldsTest {
     @ParameterizedTest
     @EnumSource(
             names = {
+                "UNOWNED_COINS_IGNORED",
                 "STOP_NOT_RESIZED",
                 "STOP_NEVER_SENT",
                 "DECISION_APPLIED_TWICE",
