@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.marketfiles.text.FreqtradeFolders;
 import io.lockstep.marketfiles.text.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,27 +13,6 @@ import java.util.stream.Collectors;
 
 /** Selects files by their paths, from folders that hold several exchanges and many pairs. */
 final class DataFolders {
-    private static final Set<String> EXCHANGES = Set.of(
-            "binance",
-            "binanceus",
-            "binanceusdm",
-            "bingx",
-            "bitget",
-            "bitmart",
-            "bitvavo",
-            "bybit",
-            "coinbase",
-            "gate",
-            "gateio",
-            "htx",
-            "huobi",
-            "hyperliquid",
-            "kraken",
-            "kucoin",
-            "mexc",
-            "myokx",
-            "okx");
-
     private final String exchange;
     private final List<String> symbols;
 
@@ -86,12 +66,7 @@ final class DataFolders {
         return symbol == null || symbols.contains(symbol) || Sources.isWanted(symbol, true, symbols);
     }
 
-    /** Freqtrade keeps its files in EXCHANGE and EXCHANGE/futures. Empty for any other file. */
     private String exchangeOf(Path file) {
-        final Path path = file.toAbsolutePath().normalize();
-        final String name = String.valueOf(path.getFileName());
-        final int folder = path.getNameCount() - (path.endsWith(Path.of("futures", name)) ? 3 : 2);
-        final String found = folder < 0 ? "" : path.getName(folder).toString().toLowerCase(Locale.ROOT);
-        return TextTable.isFreqtradeName(name) && (found.equals(exchange) || EXCHANGES.contains(found)) ? found : "";
+        return FreqtradeFolders.exchangeOf(file, exchange);
     }
 }
