@@ -29,27 +29,22 @@ final class SharedPartSplit {
         if (owners.unowned().exists()) {
             return; // an operator assigns it
         }
-        final long manualLots = manualLots();
+        final long manualLots = filledLots(Owner.OPERATOR);
         final int heirId = heirId(manualLots);
         final long ticks = entryTicks();
+        // A stop can exceed its sender's part after a partial close, so the fills decide first.
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            final boolean isOwn =
-                    order.strategyId() != Owner.OPERATOR || order.listKind() == ListKind.BRACKET || manualLots > 0;
-            if (isOwn
-                    && order.side() == side
-                    && order.terms().type().isStop()
-                    && !order.isHeld()
-                    && !Claims.isLeaving(order)
-                    && owners.find(order.strategyId()) == null) {
-                give(order.strategyId(), order.leavesLots(), ticks);
+            if (isOwnStop(order, manualLots)) {
+                final int senderId = order.strategyId();
+                giveUpTo(senderId, Math.min(filledLots(senderId), stopLots(senderId, manualLots)), ticks);
             }
         }
-        give(
-                Owner.OPERATOR,
-                manualLots
-                        - Math.abs(owners.operator().position().units())
-                                / shard.instrument().unitsPerLot(),
-                ticks);
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (isOwnStop(order, manualLots)) {
+                giveUpTo(order.strategyId(), stopLots(order.strategyId(), manualLots), ticks);
+            }
+        }
+        giveUpTo(Owner.OPERATOR, manualLots, ticks);
         // A spot short that no order explains came from an outside sale. It stays in the suspense account, which writes
         // it off.
         if (heirId != Owner.OPERATOR
@@ -61,6 +56,29 @@ final class SharedPartSplit {
                 && owners.get(heirId).position().units() == shard.position().units()) {
             owners.get(heirId).inherit(shard.position());
         }
+    }
+
+    /** A manual stop without a manual fill protects a strategy's position. */
+    private boolean isOwnStop(SyntheticOrder order, long manualLots) {
+        return (order.strategyId() != Owner.OPERATOR || order.listKind() == ListKind.BRACKET || manualLots > 0)
+                && order.side() == side
+                && order.terms().type().isStop()
+                && !order.isHeld()
+                && !Claims.isLeaving(order)
+                && shard.owners().find(order.strategyId()) == null;
+    }
+
+    private long stopLots(int senderId, long manualLots) {
+        long lots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            lots += order.strategyId() == senderId && isOwnStop(order, manualLots) ? order.leavesLots() : 0;
+        }
+        return lots;
+    }
+
+    private void giveUpTo(int ownerId, long lots, long ticks) {
+        final long heldUnits = Math.abs(shard.owners().get(ownerId).position().units());
+        give(ownerId, lots - heldUnits / shard.instrument().unitsPerLot(), ticks);
     }
 
     private void give(int ownerId, long lots, long ticks) {
@@ -80,16 +98,16 @@ final class SharedPartSplit {
                 : Transfers.averageTicks(shard, net.costUnits(), net.units());
     }
 
-    /** The operator's net fills toward the position, among the orders that the engine remembers. */
-    private long manualLots() {
-        return manualLots(state.orders().firstEnded())
-                + manualLots(state.orders().firstOpen());
+    /** A sender's net fills toward the position, among the orders that the engine remembers. */
+    private long filledLots(int senderId) {
+        return filledLots(senderId, state.orders().firstEnded())
+                + filledLots(senderId, state.orders().firstOpen());
     }
 
-    private long manualLots(@Nullable SyntheticOrder first) {
+    private long filledLots(int senderId, @Nullable SyntheticOrder first) {
         long lots = 0;
         for (SyntheticOrder order = first; order != null; order = state.orders().after(order)) {
-            if (order.shard() == shard && order.strategyId() == Owner.OPERATOR) {
+            if (order.shard() == shard && order.strategyId() == senderId) {
                 lots += order.side() == side ? -order.filledLots() : order.filledLots();
             }
         }
