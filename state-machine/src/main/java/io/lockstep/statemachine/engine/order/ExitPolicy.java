@@ -160,6 +160,11 @@ public record ExitPolicy(
 
         default void onPlaced(SyntheticOrder backstop) {}
 
+        /** Whether a cancellation that has waited for the backstop's confirmation must be decided again. */
+        default boolean reconsidersCancel(Shard shard) {
+            return false;
+        }
+
         default void onCancelledOutside(SyntheticOrder backstop) {}
 
         /** The gateway has found an order that the log does not have. */
