@@ -118,8 +118,6 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         }
     }
 
-    
-
     @Override
     public boolean isOutOfDate(SyntheticOrder deferred) {
         final Shard shard = deferred.shard();
