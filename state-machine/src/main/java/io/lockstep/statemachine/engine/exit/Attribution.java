@@ -126,6 +126,9 @@ final class Attribution implements ExitPolicy.Trades {
                 || (Holdings.isSpotSale(shard, fill.side())
                         && (ownerId == Owner.OPERATOR || shard.owners().find(ownerId) != null))) {
             close(shard, ownerId, trade);
+            if (fill.attempt() == Attempt.BACKSTOP) {
+                lost.reportStop(shard, ownerId, fill.side().opposite()); // it may have filled only in part
+            }
         } else {
             open(shard, ownerId, fill.side(), trade);
             lost.reportStop(shard, shard.owners().get(ownerId).id(), fill.side());

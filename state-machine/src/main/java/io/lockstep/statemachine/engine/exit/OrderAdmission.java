@@ -159,6 +159,11 @@ final class OrderAdmission implements ExitPolicy.Admission {
         }
     }
 
+        @Override
+    public void onResize(SyntheticOrder order, long quantityLots) {
+        Roles.resize(order, quantityLots);
+    }
+
     /** A market order within its owner's position becomes a close, for which resting orders give way. */
     @Override
     public boolean displaces(Proposal proposal, RejectReason reason, boolean isOfEngine) {

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -81,6 +82,23 @@ final class Roles {
             terms.purpose().set(OrderRole.ENTRY, ownerId, 0);
         } else {
             terms.purpose().set(ofExit(terms), ownerId, extraLots);
+        }
+    }
+
+        /** A manual spot exit is divided as if it were placed again. For other orders, a change applies to an existing entry or wallet part. */
+    static void resize(SyntheticOrder order, long quantityLots) {
+        final Shard shard = order.shard();
+        final long extraLots = order.purpose().extraLots();
+        final boolean mayCoverWallet = order.isArmed()
+                && order.ownerId() == Owner.OPERATOR
+                && (order.listKind() == ListKind.SINGLE || order.listKind() == ListKind.OCO)
+                && Holdings.isSpotSale(shard, order.side())
+                && !order.terms().isReduceOnly();
+        if (mayCoverWallet && quantityLots != order.wantedLots()) {
+            final long lots = quantityLots - order.filledLots();
+            order.purpose().setExtraLots(extraLots(shard, Owner.OPERATOR, order.side(), lots, Holdings.lots(order)));
+        } else if (extraLots > 0) {
+            order.purpose().setExtraLots(Math.max(0, extraLots + quantityLots - order.wantedLots()));
         }
     }
 

@@ -163,10 +163,8 @@ public final class OrderDesk {
                 ? checks.checkShape(order.shard(), order.strategyId, order.terms, priceTicks, newLeaves)
                 : risk.checkReplace(order, priceTicks, newLeaves);
         if (reason == RejectReason.NONE) {
-            final long extraLots = order.purpose().extraLots();
-            if (extraLots > 0) {
-                order.purpose().setExtraLots(Math.max(0, extraLots + quantityLots - order.wantedLots()));
-            }
+                        policy().admission().onResize(order, quantityLots);
+
             worker.replace(order, priceTicks, quantityLots);
             if (order.role().reduces()) {
                 worker.rules().onChange(order);

@@ -66,7 +66,9 @@ final class ExitOrders {
     }
 
     private boolean isSuspended(PortfolioLeg leg) {
-        return risk.exitRules().areSuspended(leg.shard(), leg.portfolio().strategyId());
+        final int strategyId = leg.portfolio().strategyId();
+        return risk.exitRules().areSuspended(leg.shard(), strategyId)
+                && !risk.exitRules().classifier().armsInKill(leg.shard(), strategyId);
     }
 
     private void beginCloseOut(PortfolioLeg leg, @Nullable SyntheticOrder triggered) {
@@ -293,10 +295,7 @@ final class ExitOrders {
 
     private void place(PortfolioLeg leg, ExitKind kind) {
         final Exits exits = leg.exits();
-        if (isSuspended(leg)
-                && !risk.exitRules()
-                        .classifier()
-                        .armsInKill(leg.shard(), leg.portfolio().strategyId())) {
+        if (isSuspended(leg)) {
 
             exits.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
             return;
