@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 final class RecoveryWorldsTest {
     @ParameterizedTest
-    @ValueSource(longs = {4, 24})
+    @ValueSource(longs = {4, 24, 54})
     void shouldRecover(long seed) {
         assertThat(Knobs.hasRecovery(seed)).isTrue();
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed)), null).violations())

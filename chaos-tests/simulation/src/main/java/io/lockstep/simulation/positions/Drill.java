@@ -119,7 +119,7 @@ public final class Drill {
         }
     }
 
-    /** A portfolio's stop that is cancelled during a kill keeps its backstop, so it is cancelled again after the kill. */
+    /** Below level 9, a portfolio's stop that is cancelled during a kill keeps its backstop, so it is cancelled again after the kill. */
     private boolean cancelAll() {
         if (world.isQuiet()) {
             return true;

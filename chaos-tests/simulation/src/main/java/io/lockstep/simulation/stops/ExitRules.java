@@ -86,6 +86,7 @@ record ExitRules(CellRecord cell) {
         }
         checkSize(stop);
         if (stop.isTriggered) {
+            stop.dueWalletLots = stop.owedWalletLots();
             stop.promisedLots = holding.sum(-stop.side, each -> !each.isExit(), each -> each.leavesLots) > 0
                     ? stop.promisedLots
                     : stop.owedPositionLots(); // its maximum lasts only until it triggers

@@ -61,7 +61,7 @@ record NewOrders(CellRecord cell) {
         final long beyond = isReduceOnly || holding.isPortfolio ? 0 : Math.max(0, lots - holding.against(order.side));
         order.entryLots = 0;
         if (holding.shard.isSpot && order.side < 0) {
-            final long rest = beyond - holding.sum(1, each -> !each.isExit(), each -> each.leavesLots);
+            final long rest = beyond - holding.sum(1, Order::isOpenEntry, each -> each.leavesLots);
             order.walletLots = rest > lots / 100 ? Math.min(rest, holding.shard.unownedLots()) : 0;
         } else if (holding.shard.holdings.stream()
                 .noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {

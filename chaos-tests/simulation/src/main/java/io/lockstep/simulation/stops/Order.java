@@ -38,6 +38,9 @@ final class Order {
     /** The further quantity that covers unowned coins (rule 5). */
     long walletLots;
 
+    /** The fewest unowned coins since it triggered. Coins that arrive later need not be sold (rule 4). */
+    long dueWalletLots = Long.MAX_VALUE;
+
     @Nullable
     Order parent;
 
@@ -97,6 +100,7 @@ final class Order {
         promisedLots = ended.promisedLots;
         entryLots = ended.entryLots;
         walletLots = ended.walletLots;
+        dueWalletLots = ended.dueWalletLots;
         follow(ended.parent);
         isTriggered = ended.isTriggered;
         partner = ended.partner;
@@ -126,6 +130,11 @@ final class Order {
         return role != Role.PLAIN;
     }
 
+    /** A stop entry counts once it has been sent. */
+    boolean isOpenEntry() {
+        return !isExit() || (entryLots > 0 && liveLots > 0);
+    }
+
     boolean isShardClose() {
         return role == Role.PLAIN && holding.isOperator() && terms.type() == OrderType.MARKET && terms.isReduceOnly();
     }
@@ -145,7 +154,7 @@ final class Order {
     }
 
     long owedWalletLots() {
-        return walletLots == 0 ? 0 : Math.min(walletLots, holding.shard.unownedLots());
+        return walletLots == 0 ? 0 : Math.min(Math.min(walletLots, dueWalletLots), holding.shard.unownedLots());
     }
 
     long owedPositionLots() {
@@ -166,6 +175,7 @@ final class Order {
         promisedLots = Math.max(0, promisedLots - ofPosition);
         entryLots = Math.max(0, entryLots - beyond);
         walletLots = Math.max(0, walletLots - beyond);
+        dueWalletLots = Math.max(0, dueWalletLots - beyond);
         if (successor != null) {
             successor.deduct(ofPosition, beyond);
         }
