@@ -108,7 +108,7 @@ final class Migration {
             terms.purpose().set(OrderRole.PROTECTED_ENTRY, senderId, 0);
         } else if (parent != null && protects(parent, order)) {
             Roles.setChild(shard, senderId, terms);
-        } else if (order.listKind() == ListKind.BRACKET && !order.isEntry()) {
+                } else if (!order.isEntry() && (order.listKind() == ListKind.BRACKET || protectsPurchase(order, holderId))) {
             terms.purpose().set(Roles.ofExit(terms), holderId, 0);
         } else if (terms.type().isTriggered()
                 || (order.listKind() == ListKind.OCO && terms.type() == OrderType.LIMIT)) {
@@ -120,6 +120,15 @@ final class Migration {
             final boolean isOfShard = senderId == Owner.OPERATOR && !order.closesShareOnly();
             terms.purpose().set(role, isOfShard ? Owner.ANY : role.reduces() ? holderId : senderId, 0);
         }
+    }
+
+        /** The stop of a spot OTO whose purchase has ended covers that position, and no unowned coins. */
+    private static boolean protectsPurchase(SyntheticOrder order, int holderId) {
+        return order.listKind() == ListKind.OTO
+                && order.terms().type().isTriggered()
+                && !order.isHeld()
+                && Holdings.isSpotSale(order.shard(), order.side())
+                && Holdings.lots(order.shard(), holderId, order.side()) > 0;
     }
 
     private static boolean protects(SyntheticOrder entry, @Nullable SyntheticOrder child) {

@@ -76,9 +76,10 @@ final class Roles {
         final int ownerId = Holdings.lots(shard, managedId, side) >= (mustReduce ? 1 : lots) ? managedId : senderId;
         final long heldLots = Holdings.lots(shard, ownerId, side);
         final long extraLots = mustReduce ? 0 : extraLots(shard, ownerId, side, lots, heldLots);
+                final boolean awaitsPurchase = !mustReduce && Holdings.isSpotSale(shard, side) && Claims.enteringLots(shard, ownerId, side) > 0;
         if (heldLots == 0 && extraLots > 0 && !Holdings.isSpotSale(shard, side)) {
             terms.purpose().set(OrderRole.CONDITIONAL_ENTRY, ownerId, 0);
-        } else if (heldLots + extraLots == 0 && !terms.type().isTriggered()) {
+        } else if (heldLots + extraLots == 0 && !terms.type().isTriggered() && !awaitsPurchase) {
             terms.purpose().set(OrderRole.ENTRY, ownerId, 0);
         } else {
             terms.purpose().set(ofExit(terms), ownerId, extraLots);
