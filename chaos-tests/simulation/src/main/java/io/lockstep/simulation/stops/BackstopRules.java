@@ -142,7 +142,9 @@ record BackstopRules(CellRecord cell) {
         final long lots = Math.clamp(coverableLots(holding), 0, wantedLots(holding, stops));
         cell.verdicts.addIfRecent(causes, holding, Exemption.BACKSTOP_FAILED);
         cell.verdicts.addIfRecent(causes, holding, Exemption.BACKSTOP_CANCELLED_OUTSIDE);
-        if (coveredLots >= lots) {
+        if (holding.shard.isSpot && side > 0) {
+            causes.add(Exemption.SOLD_COINS);
+        } else if (coveredLots >= lots) {
             causes.add(Exemption.BACKSTOP_OFFSET);
         } else if (stops.stream().anyMatch(stop -> holding.shard.isBelowMinimum(side, lots, ticks(stop, ppm)))) {
             causes.add(Exemption.BELOW_MINIMUM);

@@ -110,7 +110,8 @@ record ExitRules(CellRecord cell) {
         final long missingLots =
                 (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots())
                         - stop.leavesLots;
-        if (missingLots <= 0) {
+        // An amended order reports its new quantity once the venue has cancelled its attempt.
+        if (missingLots <= 0 || (stop.isCancelling && stop.liveLots > 0 && !stop.isEnded)) {
             return;
         }
         if (missingLots <= holding.spareLots) {

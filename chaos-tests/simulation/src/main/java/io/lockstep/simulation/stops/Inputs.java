@@ -151,6 +151,7 @@ final class Inputs {
         if (request.triggerTicks() > 0 && order.trailingPpm == 0) {
             order.triggerTicks = request.triggerTicks();
         }
+        order.isOvertaken |= request.quantityLots() > 0 && order.liveLots > request.quantityLots() - order.filledLots;
         if (request.quantityLots() > 0 && order.parent != null) {
             order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots);
         } else if (request.quantityLots() > 0) {

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -128,7 +129,7 @@ public final class StopChecker {
                 .map(each -> each.as(new OrderChangedDecoder()))
                 .toList();
         final List<Order> ended = events.stream()
-                .filter(each -> Attempts.ENDS.contains(each.state()))
+                .filter(each -> Attempts.ENDS.contains(each.state()) && each.state() != OrderState.EXPIRED)
                 .flatMap(each -> Stream.ofNullable(cell.orders.get(each.orderId())))
                 .toList();
         for (OrderChangedDecoder event : events) {

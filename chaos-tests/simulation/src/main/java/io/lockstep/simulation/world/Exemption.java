@@ -16,7 +16,8 @@ public enum Exemption {
     BACKSTOP_PASSED("the market has passed the backstop's price", 2),
     BACKSTOP_REPLACED_BY_EXIT("an exit that can execute has replaced the backstop", 2),
     BACKSTOP_OFFSET("another owner offsets the position, or a limit order offers its coins", 2),
-    OVERTAKEN("an exit was at the venue when something else reduced its position", 0),
+    SOLD_COINS("the stop buys back coins that were sold from the wallet, and has no backstop", 2),
+    OVERTAKEN("an exit was at the venue when its position or its quantity was reduced", 0),
     REDUCED_WHILE_CLOSING("a trade was divided among owners while one of them was closing", 0),
     RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0),
     LOST_BACKSTOP_FIRED("a lost backstop filled in part during a restore, and the rest has an alert", 0),
@@ -38,7 +39,7 @@ public enum Exemption {
     /** Whether the cause can remain after all faults have been healed. */
     public boolean outlastsFaults() {
         return switch (this) {
-            case BELOW_MINIMUM, LIMIT_PASSED, BACKSTOP_CANCELLED_OUTSIDE, BACKSTOP_PASSED, BACKSTOP_OFFSET -> true;
+            case BELOW_MINIMUM, LIMIT_PASSED, BACKSTOP_CANCELLED_OUTSIDE, BACKSTOP_PASSED, BACKSTOP_OFFSET, SOLD_COINS -> true;
             default -> false;
         };
     }
