@@ -107,6 +107,7 @@ final class DashboardTest {
     private static String shouldTrade(Dashboard you, Dashboard second) throws IOException {
         loosen(you, second, "MAX_ORDER_LOTS", "0.4");
         loosen(you, second, "MAX_ORDER_NOTIONAL_UNITS", "40000");
+        loosen(you, second, "MAX_POSITION_LOTS", "4"); // for all orders, because no strategy buys them back
         you.go("market");
         you.await("document.querySelector('input[name=quantity]')");
         you.click("Sell");

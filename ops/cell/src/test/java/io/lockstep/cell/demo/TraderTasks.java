@@ -81,10 +81,9 @@ final class TraderTasks {
                     + "/commands', { method: 'POST', body: '{\"action\": \"STOP\"}' })");
         }
         you.await(api("orders?shard=1&state=open") + ".then((open) => open.length === 0)");
-        you.ask(
-                api("closing-orders/1")
-                        + ".then((orders) => Promise.all(orders.map((order) => fetch('/v1/orders', { method: 'POST', body: JSON.stringify(order) }))))");
+        you.ask("fetch('/v1/closing-orders', { method: 'POST', body: JSON.stringify({ shard: '1' }) })");
         you.await(POSITION + ".then((quantity) => quantity === 0)");
+        you.await(api("trades") + ".then((all) => all.open.every((each) => each.instrument !== 1))");
     }
 
     private void openTicket(String type) throws IOException {
