@@ -132,7 +132,7 @@ final class Order {
 
     /** A stop entry counts once it has been sent. */
     boolean isOpenEntry() {
-        return !isExit() || (entryLots > 0 && liveLots > 0);
+        return isExit() ? entryLots > 0 && liveLots > 0 : !terms.isReduceOnly();
     }
 
     boolean isShardClose() {
