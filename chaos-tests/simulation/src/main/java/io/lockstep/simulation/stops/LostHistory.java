@@ -1,8 +1,8 @@
 package io.lockstep.simulation.stops;
 
-import io.lockstep.simulation.world.Exemption;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -243,7 +243,10 @@ record Ownership(CellRecord cell) {
             }
             holding.toCloseLots = 0;
             // Level 8 can drop the stop of an entry in flight, and the raise cannot bring it back.
-            holding.wantsStop &= holding.hadStop || view.positions(shard.id).stream().noneMatch(each -> each.owner() == holding.owner && each.state().equals("NONE"));
+            holding.wantsStop &= holding.hadStop
+                    || view.positions(shard.id).stream()
+                            .noneMatch(each -> each.owner() == holding.owner
+                                    && each.state().equals("NONE"));
         }
         shard.suspenseUnits = 0;
         shard.dustUnits += shard.isSpot && cell.setup.rules().isBuyFeeInBase() ? shard.stepUnits() : 0;

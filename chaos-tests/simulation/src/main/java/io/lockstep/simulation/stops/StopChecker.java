@@ -1,6 +1,5 @@
 package io.lockstep.simulation.stops;
 
-import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -16,6 +15,7 @@ import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LevelChangedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
+import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;

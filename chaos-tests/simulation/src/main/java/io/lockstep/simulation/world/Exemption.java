@@ -39,7 +39,12 @@ public enum Exemption {
     /** Whether the cause can remain after all faults have been healed. */
     public boolean outlastsFaults() {
         return switch (this) {
-            case BELOW_MINIMUM, LIMIT_PASSED, BACKSTOP_CANCELLED_OUTSIDE, BACKSTOP_PASSED, BACKSTOP_OFFSET, SOLD_COINS -> true;
+            case BELOW_MINIMUM,
+                    LIMIT_PASSED,
+                    BACKSTOP_CANCELLED_OUTSIDE,
+                    BACKSTOP_PASSED,
+                    BACKSTOP_OFFSET,
+                    SOLD_COINS -> true;
             default -> false;
         };
     }

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
@@ -9,6 +8,7 @@ import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Purpose;
@@ -80,14 +80,14 @@ final class ExitSender {
         } else if (TriggerList.isMarketable(exit) || limits.mayRest(exit, lots)) {
             checkAndSend(exit, lots, lots == wantedLots);
         } else if (exit.terms().type() == OrderType.LIMIT) {
-                        dropLimit(exit);
+            dropLimit(exit);
 
         } else {
             pause(exit, RejectReason.NONE, SECOND_NS);
         }
     }
 
-        /** Makes an exit trade at market. A resting target then waits in the engine for its price. */
+    /** Makes an exit trade at market. A resting target then waits in the engine for its price. */
     private void dropLimit(SyntheticOrder exit) {
         if (exit.terms().type() == OrderType.LIMIT) {
             OrderEdits.turnIntoTakeProfit(exit);
@@ -100,7 +100,8 @@ final class ExitSender {
     }
 
     private static void setAtMarket(OrderTerms terms) {
-        terms.type(terms.type().isStop() ? OrderType.STOP_MARKET : OrderType.TAKE_PROFIT_MARKET, 0).flags(false, terms.isReduceOnly());
+        terms.type(terms.type().isStop() ? OrderType.STOP_MARKET : OrderType.TAKE_PROFIT_MARKET, 0)
+                .flags(false, terms.isReduceOnly());
     }
 
     /** Adapts a due exit to its position and to the venue's current steps. Returns the quantity that it closes. */
@@ -113,11 +114,10 @@ final class ExitSender {
         // While an entry works, the exit keeps its size for further fills.
         if (wholeLots > exit.leavesLots() || !Claims.awaitsEntry(exit)) {
 
-
             OrderEdits.setQuantityLots(exit, exit.filledLots() + wholeLots);
         }
         if (limits.isBeyondBackstop(exit)) {
-                        setAtMarket(exit.terms());
+            setAtMarket(exit.terms());
 
         } else if (!exit.terms().type().isAtMarket()) {
             exit.terms().moveToSteps(shard.instrument().priceStepTicks());
@@ -145,7 +145,8 @@ final class ExitSender {
         } else if (openingLots > 0 && reason != RejectReason.NO_GATEWAY && reason != RejectReason.STALE_BOOK) {
             exit.purpose().setExtraLots(0);
             send(exit);
-                } else if ((reason == RejectReason.PRICE_COLLAR || reason == RejectReason.PRICE_BAND) && TriggerList.isMarketable(exit)) {
+        } else if ((reason == RejectReason.PRICE_COLLAR || reason == RejectReason.PRICE_BAND)
+                && TriggerList.isMarketable(exit)) {
             dropLimit(exit); // the market is far better than its limit
         } else if (reason != RejectReason.QUANTITY_BELOW_MINIMUM && reason != RejectReason.NOTIONAL_BELOW_MINIMUM) {
             pause(exit, reason, SECOND_NS);

@@ -108,7 +108,7 @@ final class Migration {
             terms.purpose().set(OrderRole.PROTECTED_ENTRY, senderId, 0);
         } else if (parent != null && protects(parent, order)) {
             Roles.setChild(shard, senderId, terms);
-                } else if (!order.isEntry() && (order.listKind() == ListKind.BRACKET || protectsPurchase(order, holderId))) {
+        } else if (!order.isEntry() && (order.listKind() == ListKind.BRACKET || protectsPurchase(order, holderId))) {
             terms.purpose().set(Roles.ofExit(terms), holderId, 0);
         } else if (terms.type().isTriggered()
                 || (order.listKind() == ListKind.OCO && terms.type() == OrderType.LIMIT)) {
@@ -122,7 +122,7 @@ final class Migration {
         }
     }
 
-        /** The stop of a spot OTO whose purchase has ended covers that position, and no unowned coins. */
+    /** The stop of a spot OTO whose purchase has ended covers that position, and no unowned coins. */
     private static boolean protectsPurchase(SyntheticOrder order, int holderId) {
         return order.listKind() == ListKind.OTO
                 && order.terms().type().isTriggered()

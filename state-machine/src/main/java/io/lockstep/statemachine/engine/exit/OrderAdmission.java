@@ -159,7 +159,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
         }
     }
 
-        @Override
+    @Override
     public void onResize(SyntheticOrder order, long quantityLots) {
         Roles.resize(order, quantityLots);
     }

@@ -1,12 +1,12 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 
@@ -76,7 +76,8 @@ final class Roles {
         final int ownerId = Holdings.lots(shard, managedId, side) >= (mustReduce ? 1 : lots) ? managedId : senderId;
         final long heldLots = Holdings.lots(shard, ownerId, side);
         final long extraLots = mustReduce ? 0 : extraLots(shard, ownerId, side, lots, heldLots);
-                final boolean awaitsPurchase = !mustReduce && Holdings.isSpotSale(shard, side) && Claims.enteringLots(shard, ownerId, side) > 0;
+        final boolean awaitsPurchase =
+                !mustReduce && Holdings.isSpotSale(shard, side) && Claims.enteringLots(shard, ownerId, side) > 0;
         if (heldLots == 0 && extraLots > 0 && !Holdings.isSpotSale(shard, side)) {
             terms.purpose().set(OrderRole.CONDITIONAL_ENTRY, ownerId, 0);
         } else if (heldLots + extraLots == 0 && !terms.type().isTriggered() && !awaitsPurchase) {
@@ -86,7 +87,7 @@ final class Roles {
         }
     }
 
-        /** A manual spot exit is divided as if it were placed again. For other orders, a change applies to an existing entry or wallet part. */
+    /** A manual spot exit is divided as if it were placed again. For other orders, a change applies to an existing entry or wallet part. */
     static void resize(SyntheticOrder order, long quantityLots) {
         final Shard shard = order.shard();
         final long extraLots = order.purpose().extraLots();

@@ -27,7 +27,7 @@ public record ExitPolicy(
         /** The orders are linked, and have not begun. */
         void onAccepted(SyntheticOrder[] opened, Proposal[] legs, int count);
 
-                /** The sender is about to change an order's quantity, which includes what has filled. */
+        /** The sender is about to change an order's quantity, which includes what has filled. */
         default void onResize(SyntheticOrder order, long quantityLots) {}
 
         /** Opens a rejected market order after all, if only other orders were in its way. Returns whether it has. */

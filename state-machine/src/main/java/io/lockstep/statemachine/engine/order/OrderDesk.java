@@ -163,7 +163,7 @@ public final class OrderDesk {
                 ? checks.checkShape(order.shard(), order.strategyId, order.terms, priceTicks, newLeaves)
                 : risk.checkReplace(order, priceTicks, newLeaves);
         if (reason == RejectReason.NONE) {
-                        policy().admission().onResize(order, quantityLots);
+            policy().admission().onResize(order, quantityLots);
 
             worker.replace(order, priceTicks, quantityLots);
             if (order.role().reduces()) {
