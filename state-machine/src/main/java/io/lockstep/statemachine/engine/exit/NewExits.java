@@ -82,6 +82,7 @@ final class NewExits {
         part.begin(stop.shard(), Owner.OPERATOR, stop.terms());
         part.purpose().set(stop.role(), stop.ownerId(), 0);
         OrderEdits.setQuantityLots(part, Protection.coveredLots(stop));
+        OrderEdits.setRetriesLeft(part, stop.retriesLeft()); // a snapshot has only the remaining retries
         OrderEdits.restoreWaiting(part, false, true, false, stop.extremeTicks(), stop.slicesLeft());
         worker.begin(part, false);
         worker.resize(stop, stop.filledLots() + stop.purpose().extraLots());
