@@ -143,9 +143,6 @@ final class Recovery {
     }
 
     void onCompared(Account account) {
-        final RecoveryState.Findings findings = state.findings(account.accountId());
-        if (findings != null) {
-            findings.isCompared = true;
-        }
+        state.onCompared(account.accountId());
     }
 }

@@ -62,6 +62,13 @@ public final class RecoveryState {
         findings.put(accountId, found);
     }
 
+    public void onCompared(int accountId) {
+        final Findings found = findings(accountId);
+        if (found != null) {
+            found.isCompared = true;
+        }
+    }
+
     /** Whether the account's holdings have not been compared with the venue since the last recovery began. */
     public boolean awaitsComparison(int accountId) {
         final Findings found = findings(accountId);

@@ -201,7 +201,7 @@ final class OrderTables {
                 (row.hasExpired() & EXPIRED) != 0,
                 row.extremeTicks(),
                 row.slicesLeft());
-        order.purpose().set(ROLES[row.hasExpired() >> ROLE_SHIFT], Purpose.SENDER, 0);
+        final OrderRole role = ROLES[row.hasExpired() >> ROLE_SHIFT]; order.purpose().set(role, OwnerTables.usualOwnerId(role, row.strategyId()), 0);
         order.restoreClosesShareOnly((row.hasExpired() & SHARE_ONLY) != 0);
         order.terms().setContinuedExit(ExitKind.decode((row.hasExpired() >> EXIT_SHIFT) & EXIT_MASK));
         OrderEdits.restoreTimers(order, row.expiryTimerId(), row.sliceTimerId());

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.codecs.snapshot.AttemptOwnerRowDecoder;
 import io.lockstep.codecs.snapshot.AttemptOwnerRowEncoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
@@ -50,7 +51,7 @@ final class OwnerTables {
                     .ownerId(order.attempt().ownerId()));
         }
         final Purpose purpose = order.purpose();
-        if (order.ownerId() != order.strategyId()
+        if (order.ownerId() != usualOwnerId(order.role(), order.strategyId())
                 || purpose.extraLots() != 0
                 || purpose.hasPosition()
                 || purpose.failures() != 0) {
@@ -61,6 +62,11 @@ final class OwnerTables {
                     .hasPosition(SnapshotRows.flag(purpose.hasPosition()))
                     .failures((short) purpose.failures()));
         }
+    }
+
+    /** The owner of an order that has no row of its own. */
+    static int usualOwnerId(OrderRole role, int senderId) {
+        return role == OrderRole.ENTRY && senderId == Owner.OPERATOR ? Owner.ANY : senderId;
     }
 
     static void writeAccounts(SnapshotRows rows, Slots<Account> accounts) {

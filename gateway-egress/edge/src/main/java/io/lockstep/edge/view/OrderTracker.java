@@ -1,5 +1,7 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.codecs.Unit;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
@@ -148,7 +150,7 @@ final class OrderTracker {
     private Order.Details details(SyntheticOrder source, Names names, long nowNs) {
         final Instrument instrument = source.shard().instrument();
         final OrderTerms terms = source.terms();
-        final boolean hasReason = source.reason() != RejectReason.NONE;
+        final long extraLots = Math.min(source.purpose().extraLots(), source.leavesLots()); final boolean hasReason = source.reason() != RejectReason.NONE;
         return new Order.Details(
                 source.orderId(),
                 names.shard(source.shard().shardId()),
@@ -175,7 +177,9 @@ final class OrderTracker {
                 source.listKind() == ListKind.SINGLE ? null : source.listKind(),
                 terms.isPostOnly() ? Boolean.TRUE : null,
                 terms.isReduceOnly() ? Boolean.TRUE : null,
-                Json.time(openedNs),
+                source.role() == OrderRole.UNSPECIFIED ? null : source.role(),
+ source.ownerId() == Owner.ANY ? null : Strategies.owner(source.ownerId(), names),
+ extraLots <= 0 ? null : Decimal.quantity(instrument, extraLots), Json.time(openedNs),
                 Json.time(nowNs));
     }
 

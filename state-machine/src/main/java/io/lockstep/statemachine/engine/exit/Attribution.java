@@ -72,6 +72,9 @@ final class Attribution implements ExitPolicy.Trades {
 
     @Override
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
+        if (order != null && order.role() == OrderRole.ENTRY && bookToSoleHolder(order, trade)) {
+            return;
+        }
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
         filledLots = fill.quantityLots();
         final boolean isLost = order == null && LostFills.includes(fill);
@@ -88,6 +91,19 @@ final class Attribution implements ExitPolicy.Trades {
             attributeOutside(shard, trade.priceTicks(), fill.fillOrigin() != FillOrigin.ORDER);
         }
         Transfers.finish(shard);
+    }
+
+    /** The usual case needs no division: the owner's position is the ledger's. Returns whether it applies. */
+    private boolean bookToSoleHolder(SyntheticOrder entry, Trade trade) {
+        final Shard shard = entry.shard();
+        final Owner owner = shard.owners().get(entry.ownerId());
+        if (owner.leg() != null || owner.position().costUnits() != trade.costBefore() || !shard.owners().isSoleHolder(owner, trade.unitsBefore())) {
+            return false;
+        }
+        owner.follow(shard.position(), trade.realisedUnits(), trade.feeUnits());
+        openedLots = 0;
+        Transfers.finish(shard);
+        return true;
     }
 
     private void attributeOrder(SyntheticOrder order, Trade trade) {
@@ -203,14 +219,22 @@ final class Attribution implements ExitPolicy.Trades {
     @Override
     public void onFill(SyntheticOrder order, long lots) {
         final Shard shard = order.shard();
-        links.onFill(order, lots);
+        if (order.partnerId() != SyntheticOrder.NONE) { links.onFill(order, lots); }
         if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
             links.cover(order, openedLots);
-        } else if (openedLots > 0 && onlyCloses(order) && !order.attempt().isReduceOnly()) {
+        } else if (openedLots > 0 && Holdings.openingLots(order) > 0) {
+            order.purpose().setExtraLots(Math.max(0, order.purpose().extraLots() - openedLots));
+        } else if (openedLots > 0 && (onlyCloses(order) || hasPassedTarget(order)) && !order.attempt().isReduceOnly()) {
             closeExcess(order);
         } else if (isSignalExit(order)) {
             links.shrinkBrackets(shard, order.ownerId(), order.side(), lots);
         }
+    }
+
+    /** Whether a portfolio's reduction has opened a position that its target does not ask for, and that has no stop. */
+    private static boolean hasPassedTarget(SyntheticOrder order) {
+        final PortfolioLeg leg = order.shard().owners().find(order.ownerId());
+        return leg != null && order.role() == OrderRole.REDUCTION && order.side().sign() * leg.target().value() <= 0;
     }
 
     /** An exit that could not be reduce-only has met a smaller position than it was sent for. */
@@ -241,9 +265,7 @@ final class Attribution implements ExitPolicy.Trades {
                 && !shard.owners().isExit(order)) {
             links.shrink(order, filledLots);
         } else if (order != null) {
-            lost.reportStop(shard, Protection.ownerOf(order), order.side());
-        }
-        reconciler.add(shard);
+            lost.reportStop(shard, Protection.ownerOf(order), order.side()); } reconciler.onTrade(shard);
     }
 
     @Override
@@ -257,8 +279,7 @@ final class Attribution implements ExitPolicy.Trades {
     }
 
     @Override
-    public void onCoinsLeft(Shard shard) {
-        reconciler.add(shard);
+    public void onCoinsLeft(Shard shard) { reconciler.onTrade(shard);
     }
 
     @Override

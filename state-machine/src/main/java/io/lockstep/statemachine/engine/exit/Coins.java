@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -42,10 +43,18 @@ final class Coins {
         return Holdings.sellsWallet(sale) ? soldUnits : soldUnits - Math.clamp(heldUnits, 0, soldUnits);
     }
 
-    void review(Shard shard) {
+    /** False if the wallet has the coins of all positions and of all open sales besides, and the suspense account is not short. */
+    static boolean needsReview(Shard shard) {
         if (!shard.instrument().kind().isSpot()) {
-            return;
+            return false;
         }
+        final long offeredUnits = Money.multiply(shard.exposure().workingLots(Side.SELL), shard.instrument().unitsPerLot());
+        return shard.owners().suspenseUnits() < 0
+                || (shard.accounts().isHeldKnown() && (offeredUnits == Money.OVERFLOW || Holdings.unownedUnits(shard) < offeredUnits));
+    }
+
+    void review(Shard shard) {
+        if (!needsReview(shard)) { return; }
         final long suspenseUnits = shard.owners().suspenseUnits();
         if (suspenseUnits < 0) {
             writeOff(shard, suspenseUnits);

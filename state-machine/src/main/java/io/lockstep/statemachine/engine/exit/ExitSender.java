@@ -31,6 +31,7 @@ final class ExitSender {
     private final OrderWorker worker;
     private final RiskEngine risk;
     private final LimitExits limits;
+    private final Remainders remainders;
     private final Links links;
     private final Room room;
     private final NewExits exits;
@@ -40,7 +41,7 @@ final class ExitSender {
         worker = parts.desk().worker();
         risk = parts.risk();
         limits = new LimitExits(parts.state().scopes());
-        this.links = links;
+        remainders = new Remainders(orders, worker); this.links = links;
         this.room = room;
         this.exits = exits;
     }
@@ -48,7 +49,7 @@ final class ExitSender {
     /** Takes a resting exit off the book if it may not stay there. */
     void reviewResting(SyntheticOrder exit) {
         final boolean mayRest = limits.mayRest(exit, exit.reservedLots());
-        if (risk.exitRules().areSuspended(exit.shard(), exit.strategyId())
+        if (risk.exitRules().isSuspended(exit)
                 || limits.isBeyondBackstop(exit)
                 || !(mayRest || TriggerList.isMarketable(exit))) {
             worker.withdraw(exit);
@@ -130,8 +131,7 @@ final class ExitSender {
         final long openingLots = Holdings.openingLots(exit);
         final long lots = Math.min(closingLots + openingLots, partLots(exit));
         final RejectReason reason = shard.account().hasKillFile(shard.shardId())
-                ? RejectReason.GATEWAY_BLOCKED
-                : risk.checkOpen(
+                ? RejectReason.GATEWAY_BLOCKED : risk.exitRules().isSuspended(exit) ? RejectReason.HALTED : risk.checkOpen(
                         exit,
                         lots,
                         Room.rank(exit) == 0 || openingLots > 0
@@ -154,9 +154,8 @@ final class ExitSender {
             exit.terms().algorithm(Algorithm.NONE, 0, 0, 0); // its parts are too small
             send(exit);
         } else if (isWhole && Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
-            exits.splitOff(exit, lots);
-        } else if (isWhole) {
-            onBelowMinimum(exit, lots, reason);
+            exits.splitOff(exit);
+        } else if (isWhole && remainders.mergeInto(exit)) { send(exit); } else if (isWhole) { onBelowMinimum(exit, reason);
         } else {
             pause(exit, reason, SECOND_NS);
         }
@@ -169,7 +168,7 @@ final class ExitSender {
     }
 
     /** A strategy may wait for the end of its order, so the engine takes over the rest of a stop under a new id. */
-    private void onBelowMinimum(SyntheticOrder exit, long lots, RejectReason reason) {
+    private void onBelowMinimum(SyntheticOrder exit, RejectReason reason) {
         final boolean mayGrow = orders.findOpen(exit.parentId()) != null;
         final boolean mayRecover = exit.terms().type().isTriggered()
                 && exit.filledLots() == 0
@@ -179,7 +178,6 @@ final class ExitSender {
         } else if (exit.role() == OrderRole.TARGET) {
             worker.cancel(exit, reason);
         } else {
-            OrderEdits.setQuantityLots(exit, exit.filledLots() + lots);
             exits.reissue(exit, Owner.OPERATOR, reason);
         }
     }

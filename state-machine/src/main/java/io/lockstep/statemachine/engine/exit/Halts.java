@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -68,8 +69,7 @@ final class Halts {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (OrderDesk.isWithin(order, scope) && !Claims.isLeaving(order)) {
                 dropEntryPart(order);
-                reconciler.onChange(order);
-            }
+                reconciler.onChange(order); } else if (scope.kind() == Scope.STRATEGY && order.ownerId() == scope.id()) { reconciler.onChange(order); }
         }
         desk.cancelAll(scope, order -> !Claims.isLeaving(order) && kept.includes(order));
     }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
@@ -36,6 +37,10 @@ final class Lifetimes {
             return;
         }
         final long heldLots = Holdings.lots(order);
+        if (order.ownerId() != Owner.OPERATOR && Holdings.hasWalletPart(order) && order.reservedLots() == 0) {
+            // A strategy's sale counts against its position, so that part shrinks like an entry.
+            order.purpose().setExtraLots(Math.clamp(order.leavesLots() - heldLots, 0, order.purpose().extraLots()));
+        }
         final long openingLots = Holdings.openingLots(order);
         if (Holdings.closableLots(order) == 0) {
             onFlat(order);
@@ -63,7 +68,7 @@ final class Lifetimes {
         final Purpose purpose = exit.purpose();
         if (Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
             if (!purpose.hasPosition() && exit.isStop() && exit.isTriggered() && Claims.awaitsEntry(exit)) {
-                exits.splitOffForEntry(exit);
+                exits.splitOff(exit);
             } else if (purpose.hasPosition() || hasFired(exit) || (exit.isTriggered() && !Claims.awaitsEntry(exit))) {
 
                 limitToExtra(exit);

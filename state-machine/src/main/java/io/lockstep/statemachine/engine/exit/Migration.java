@@ -82,7 +82,8 @@ final class Migration {
         order.purpose().setOwnerId(terms.purpose().ownerId(order.strategyId()));
         // A stop that is larger than its position is more often left over from a partial close than meant to reverse
         // it.
-        order.purpose().setExtraLots(terms.purpose().extraLots() - Holdings.openingLots(order.shard(), terms));
+        final boolean keepsWalletPart = order.ownerId() == order.strategyId() && Holdings.isSpotSale(order.shard(), order.side());
+ order.purpose().setExtraLots(keepsWalletPart ? terms.purpose().extraLots() : 0);
         if (order.role().isExit()) {
             order.reserve(order.openLots());
             if (!order.attempt().isReduceOnly()
@@ -108,7 +109,7 @@ final class Migration {
             terms.purpose().set(OrderRole.PROTECTED_ENTRY, senderId, 0);
         } else if (parent != null && protects(parent, order)) {
             Roles.setChild(shard, senderId, terms);
-        } else if (!order.isEntry() && (order.listKind() == ListKind.BRACKET || protectsPurchase(order, holderId))) {
+        } else if (!order.isEntry() && (order.listKind() == ListKind.BRACKET || isReleasedExit(order))) {
             terms.purpose().set(Roles.ofExit(terms), holderId, 0);
         } else if (terms.type().isTriggered()
                 || (order.listKind() == ListKind.OCO && terms.type() == OrderType.LIMIT)) {
@@ -122,13 +123,13 @@ final class Migration {
         }
     }
 
-    /** The stop of a spot OTO whose purchase has ended covers that position, and no unowned coins. */
-    private static boolean protectsPurchase(SyntheticOrder order, int holderId) {
+    /** The stop of an OTO whose entry has ended only closes, even if that position is gone. */
+    private boolean isReleasedExit(SyntheticOrder order) {
+        final SyntheticOrder entry = orders.find(order.parentId());
         return order.listKind() == ListKind.OTO
                 && order.terms().type().isTriggered()
                 && !order.isHeld()
-                && Holdings.isSpotSale(order.shard(), order.side())
-                && Holdings.lots(order.shard(), holderId, order.side()) > 0;
+                && (entry == null || protects(entry, order));
     }
 
     private static boolean protects(SyntheticOrder entry, @Nullable SyntheticOrder child) {

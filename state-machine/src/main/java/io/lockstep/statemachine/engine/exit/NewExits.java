@@ -67,25 +67,26 @@ final class NewExits {
         return open(shard, senderId, ownerId);
     }
 
-    /** Moves the position's part of a due exit to a close, so that it does not hold up the part for unowned coins. */
-    void splitOff(SyntheticOrder exit, long lots) {
+
+
+    /** Leaves a due exit only its part for unowned coins, which the position's part must not hold up. That of a stop waits under a new id. */
+    void splitOff(SyntheticOrder exit) {
         if (exit.isStop()) {
-            close(exit.shard(), Owner.OPERATOR, exit.ownerId(), lots, false);
-            exit.shard().lostStops().remember(exit);
+            final SyntheticOrder part = copy(exit, Owner.OPERATOR, Protection.coveredLots(exit));
+            part.purpose().setExtraLots(0);
+            worker.begin(part, false);
         }
         worker.resize(exit, exit.filledLots() + exit.purpose().extraLots());
     }
 
-    /** The part of a triggered stop that covers an open purchase waits under a new id, while the unowned coins are sold. */
-    void splitOffForEntry(SyntheticOrder stop) {
-        final SyntheticOrder part = orders.add(orders.newOrderId());
-        part.begin(stop.shard(), Owner.OPERATOR, stop.terms());
-        part.purpose().set(stop.role(), stop.ownerId(), 0);
-        OrderEdits.setQuantityLots(part, Protection.coveredLots(stop));
-        OrderEdits.setRetriesLeft(part, stop.retriesLeft()); // a snapshot has only the remaining retries
-        OrderEdits.restoreWaiting(part, false, true, false, stop.extremeTicks(), stop.slicesLeft());
-        worker.begin(part, false);
-        worker.resize(stop, stop.filledLots() + stop.purpose().extraLots());
+    private SyntheticOrder copy(SyntheticOrder due, int senderId, long lots) {
+        final SyntheticOrder exit = orders.add(orders.newOrderId());
+        exit.begin(due.shard(), senderId, due.terms());
+        exit.purpose().setOwnerId(due.ownerId());
+        OrderEdits.setQuantityLots(exit, lots);
+        OrderEdits.setRetriesLeft(exit, due.retriesLeft()); // a snapshot has only the remaining retries
+        OrderEdits.restoreWaiting(exit, false, true, false, due.extremeTicks(), due.slicesLeft());
+        return exit;
     }
 
     /** Continues a due exit under a new id. A portfolio does that itself. */
@@ -94,13 +95,8 @@ final class NewExits {
             worker.cancel(old, reason);
             return;
         }
-        final SyntheticOrder exit = orders.add(orders.newOrderId());
-        exit.begin(old.shard(), senderId, old.terms());
-        exit.purpose().setOwnerId(old.ownerId());
-        OrderEdits.setQuantityLots(exit, old.leavesLots());
-        OrderEdits.setRetriesLeft(exit, old.retriesLeft());
-        OrderEdits.restoreWaiting(exit, false, true, false, old.extremeTicks(), old.slicesLeft());
-        OrderEdits.moveLinks(orders, old, exit);
+        final SyntheticOrder exit = copy(old, senderId, old.leavesLots());
+OrderEdits.moveLinks(orders, old, exit);
         worker.begin(exit, false);
         worker.cancel(old, reason);
     }

@@ -94,8 +94,9 @@ final class OwnerPlan extends BackstopPlan {
             cover.lots = Holdings.toStep(shard, cover.lots);
             cover.placedNs = owner.backstopPlacedNs();
             cover.isPaused = owner.isBackstopPaused(clock.nowNs());
-            freeLots -= cover.lots;
-            owners += cover.lots > 0 ? 1 : 0;
+            final boolean isUsed = count(shard, cover) > 0 || (!cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover)));
+            freeLots -= isUsed ? cover.lots : 0;
+            owners += isUsed && cover.lots > 0 ? 1 : 0;
         }
     }
 
@@ -121,6 +122,9 @@ final class OwnerPlan extends BackstopPlan {
             return 0;
         }
         final Shard shard = order.shard();
+        if (order.attempt().state().isFinal() && shard.account().hasKillFile(shard.shardId())) {
+            return 0; // its retry cannot be sent
+        }
         final boolean shares = !shard.instrument().kind().isSpot()
                 && (order.terms().isImmediate()
                         ? isGuarded && classifier.isReduceOnly(order)

@@ -44,6 +44,15 @@ final class Reconciler {
         backstops.onTrade(shard);
     }
 
+    /** To be called when a shard's position or wallet has changed. */
+    void onTrade(Shard shard) {
+        if (shard.orders().followPosition() || Coins.needsReview(shard)) {
+            add(shard);
+        } else {
+            backstops.onTrade(shard);
+        }
+    }
+
     void add(Shard shard) {
         if (dueById.find(shard.shardId()) == null) {
             dueById.put(shard.shardId(), shard);
@@ -53,8 +62,9 @@ final class Reconciler {
 
     /** Returns whether any shard had changed. */
     boolean work() {
-        final boolean hasWork = dueCount > 0;
-        while (dueCount > 0) {
+        if (dueCount == 0) { return false; } reconcileAll(); return true; }
+
+ private void reconcileAll() { while (dueCount > 0) {
             final Shard shard = due.get(--dueCount);
             dueById.remove(shard.shardId());
             coins.review(shard);
@@ -63,7 +73,7 @@ final class Reconciler {
                 reconcile(shard);
             }
         }
-        return hasWork;
+        
     }
 
     private void reconcile(Shard shard) {

@@ -42,7 +42,7 @@ final class Roles {
         final int entrantId = senderId == Owner.OPERATOR ? Owner.ANY : senderId;
         if (mustReduce || ExitRules.isUrgent(terms)) {
             final int ownerId = reducedOwner(shard, senderId, terms);
-            if (isHeld ? mustReduce : terms.quantityLots() <= Claims.freeLots(shard, ownerId, terms.side())) {
+            if (isHeld ? mustReduce : terms.quantityLots() <= Claims.freeLots(shard, ownerId, terms.side()) && !Room.mustDisplace(shard, ownerId, terms)) {
                 terms.purpose().set(OrderRole.REDUCTION, isHeld ? entrantId : ownerId, 0);
                 return;
             }

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.order.OrderTerms;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
@@ -20,7 +22,7 @@ import org.agrona.collections.Long2LongHashMap;
  * the venue checks: the wallet for a spot sale, and otherwise the positions of all owners.
  */
 final class Room {
-    static final int TOP_RANK = 3;
+    static final int TOP_RANK = 4;
 
     private static final long WALLET_KEY = Integer.MAX_VALUE;
 
@@ -33,13 +35,14 @@ final class Room {
         this.worker = worker;
     }
 
-    /** A resting order gives way to an exit of a higher rank: market orders, then stop-limits, then take-profit limits. */
+    /** A resting order gives way to an exit of a higher rank: market orders, stop-limits that can trade, other stop-limits, and take-profit limits. */
     static int rank(SyntheticOrder order) {
         final OrderType type = order.terms().type();
         if (!order.role().isExit() || type == OrderType.LIMIT) {
             return 0;
         }
-        return type.isAtMarket() ? TOP_RANK : type.isStop() ? 2 : 1;
+        if (type == OrderType.STOP_LIMIT) { return TriggerList.isMarketable(order) ? 3 : 2; }
+ return type.isAtMarket() ? TOP_RANK : 1;
     }
 
     /** Whether an exit of a higher rank is waiting for resting orders to leave, so that no other may take their place. */
@@ -54,6 +57,21 @@ final class Room {
             }
         }
         return false;
+    }
+
+    /** Whether the venue would reject a market order within its owner's position, because other orders offer that quantity. */
+    static boolean mustDisplace(Shard shard, int ownerId, OrderTerms terms) {
+        final Side side = terms.side();
+        if (terms.type() != OrderType.MARKET || shard.exposure().workingLots(side) == 0 || Claims.restingLots(shard, Owner.ANY, side) == 0) {
+            return false;
+        }
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        final boolean isCounted = Holdings.isSpotSale(shard, side) || (leg != null && leg.isExitFailing());
+        return isCounted && terms.quantityLots() > poolLots(shard, side) - shard.exposure().workingLots(side);
+    }
+
+    private static long poolLots(Shard shard, Side side) {
+        return Holdings.grossLots(shard, side) + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
     }
 
     private static boolean yields(SyntheticOrder order, SyntheticOrder exit) {
@@ -85,8 +103,7 @@ final class Room {
         if (!inPool && !Holdings.sellsWallet(exit)) {
             return Claims.freeLots(shard, exit.ownerId(), side);
         }
-        long lots = (inPool ? Holdings.grossLots(shard, side) : 0)
-                + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
+        long lots = inPool ? poolLots(shard, side) : Holdings.unownedLots(shard);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             lots -= competes(order, exit, inPool) ? Math.max(0, order.reservedLots() - Holdings.openingLots(order)) : 0;
         }

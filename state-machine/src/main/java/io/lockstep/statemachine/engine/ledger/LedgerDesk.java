@@ -45,9 +45,14 @@ public final class LedgerDesk {
         if (!leases.isHolder(account, sessionId, epoch)) {
             return RejectReason.NOT_LEASE_HOLDER;
         }
-        return state.levels().has(Behaviour.BUSY_RECONCILIATION)
-                ? samples.onSample(account, sample)
-                : RejectReason.NONE;
+        if (!state.levels().has(Behaviour.BUSY_RECONCILIATION)) {
+            return RejectReason.NONE;
+        }
+        final RejectReason reason = samples.onSample(account, sample);
+        if (reason == RejectReason.NONE && samples.hasMatched() && state.levels().has(Behaviour.OWNED_POSITIONS)) {
+            state.recovery().onCompared(accountId); // stops must not wait for a busy account to come to rest
+        }
+        return reason;
     }
 
     public RejectReason onWalletCorrection(

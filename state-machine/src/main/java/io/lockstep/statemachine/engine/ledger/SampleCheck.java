@@ -30,6 +30,7 @@ public final class SampleCheck {
     private final long[] bestDifferences = new long[HoldingsSample.CAPACITY];
     private final int[] places = new int[RecentBookings.CAPACITY];
     private int size;
+    private boolean matches;
 
     public SampleCheck(Assets assets, Ledger ledger, Slots<Shard> shards, Reconciliation reconciliation) {
         this.assets = assets;
@@ -46,17 +47,20 @@ public final class SampleCheck {
                 return reason;
             }
         }
-        final boolean matches = findBestMoment(ledger.recentBookings(account.accountId()), sample) == 0;
+        matches = findBestMoment(ledger.recentBookings(account.accountId()), sample) == 0;
         // A failure proves nothing if the sample may be older than every booking that is kept.
         if (matches || sample.uncertainBookings <= RecentBookings.CAPACITY) {
             for (int i = 0; i < size; i++) {
-                conclude(account, sample, i, matches);
+                conclude(account, sample, i);
             }
         }
         return RejectReason.NONE;
     }
 
-    private RejectReason take(Account account, HoldingsSample sample, int i) {
+    /** Whether the sample that has just been accepted agrees with the ledger. */
+ boolean hasMatched() { return matches && size > 0; }
+
+ private RejectReason take(Account account, HoldingsSample sample, int i) {
         final LedgerAccount held;
         long venueUnits = sample.amounts[i];
         if (sample.shardIds[i] == Shard.NONE) {
@@ -157,7 +161,7 @@ public final class SampleCheck {
         return count;
     }
 
-    private void conclude(Account account, HoldingsSample sample, int i, boolean matches) {
+    private void conclude(Account account, HoldingsSample sample, int i) {
         final LedgerAccount held = ledger.get(ledgerIndexes[i]);
         if (isUnopened(held)) {
             if (!isMoving[i]) {

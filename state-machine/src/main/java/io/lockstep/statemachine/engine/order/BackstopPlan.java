@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -220,5 +222,16 @@ public abstract class BackstopPlan {
     /** One of the shard's ordinary open orders. */
     SyntheticOrder order(int index) {
         return ofShard.get(index);
+    }
+
+    /** Venues reject a stop whose price has passed; the engine's own stop is then due. */
+    protected static boolean isPlaceable(Shard shard, Side side, long lots, long ticks) {
+        final long quoteTicks = TriggerList.price(shard.book(), TriggerBy.QUOTE, side);
+        return lots > 0
+                && ticks > 0
+                && (quoteTicks <= 0 || side.sign() * (ticks - quoteTicks) > 0)
+                && shard.account().isLeased()
+                && shard.instrument().status() == InstrumentStatus.TRADING
+                && !Protection.isBelowMinimum(shard, -side.sign() * lots, ticks);
     }
 }

@@ -92,7 +92,7 @@ public final class Backstops {
     private void maintain(Shard shard, BackstopPlan plan, BackstopPlan.Cover cover, long ageNs) {
         final Side side = plan.side();
         final long ticks = plan.triggerTicks(shard, cover);
-        if (cover.isPaused || !isPlaceable(shard, side, cover.lots, ticks)) {
+        if (cover.isPaused || !BackstopPlan.isPlaceable(shard, side, cover.lots, ticks)) {
             return;
         }
         final SyntheticOrder current = find(shard.backstops().first(), cover.ownerId, side);
@@ -121,16 +121,6 @@ public final class Backstops {
                 || (lagTicks > toleranceTicks && ageNs >= TRAIL_NS);
     }
 
-    /** Venues reject a stop whose price has passed; the engine's own stop is then due. */
-    private static boolean isPlaceable(Shard shard, Side side, long lots, long ticks) {
-        final long quoteTicks = TriggerList.price(shard.book(), TriggerBy.QUOTE, side);
-        return lots > 0
-                && ticks > 0
-                && (quoteTicks <= 0 || side.sign() * (ticks - quoteTicks) > 0)
-                && shard.account().isLeased()
-                && shard.instrument().status() == InstrumentStatus.TRADING
-                && !Protection.isBelowMinimum(shard, -side.sign() * lots, ticks);
-    }
 
     /** Another owner's backstop may still hold the quantity. */
     private static boolean isCancelling(Shard shard, Side side) {

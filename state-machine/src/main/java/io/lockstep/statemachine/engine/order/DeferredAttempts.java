@@ -57,8 +57,7 @@ public final class DeferredAttempts {
                 || order.goal != SyntheticOrder.Goal.FILL
                 || !shard.account().isLeased()
                 || rules.policies().current().backstops().isOutOfDate(order)
-                || (rules.areSuspended(shard, order.strategyId)
-                        && !ExitRules.isOperatorClose(order.shard(), order.strategyId, order.terms));
+                || rules.isSuspended(order);
     }
 
     /** Marks all at once, so that the retries which their withdrawal causes get a new timeout. */

@@ -4,6 +4,8 @@ package io.lockstep.statemachine.engine.order;
 public final class Trade {
     long priceTicks;
     long unitsBefore;
+    long costBefore;
+    long realisedUnits;
     long feeUnits;
     int feeAssetId;
     boolean isLate;
@@ -30,4 +32,10 @@ public final class Trade {
     public boolean isLate() {
         return isLate;
     }
+
+    public long costBefore() {
+ return costBefore; }
+
+ /** Before fees. */
+ public long realisedUnits() { return realisedUnits; }
 }

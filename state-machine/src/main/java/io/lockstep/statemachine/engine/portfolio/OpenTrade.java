@@ -93,7 +93,7 @@ public final class OpenTrade {
         }
     }
 
-    /** Whether the position lost its stop because it was below the venue's minimum. It is closed once the venue would accept that. */
+    /** Whether a stop or a close left the position because it was below the venue's minimum. It is closed once the venue would accept that. */
     boolean hasRemainder() {
         return state[HAS_REMAINDER] != 0;
     }

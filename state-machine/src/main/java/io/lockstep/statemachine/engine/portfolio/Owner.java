@@ -26,14 +26,16 @@ public final class Owner {
     private final OwnPosition own;
     private final Position view;
 
-    @Nullable
-    Owner next;
+    private @Nullable PortfolioLeg leg;
+    private OwnPosition position;
+
+    @Nullable Owner next;
 
     Owner(int id, Shard shard) {
         this.id = id;
         this.shard = shard;
         own = new OwnPosition(shard, state);
-        view = new StrategyPosition(shard, this);
+        position = own; view = new StrategyPosition(shard, this);
     }
 
     /** The part of a signed change that reduces a position, at most to zero. */
@@ -54,13 +56,13 @@ public final class Owner {
 
     /** Null unless it is a portfolio strategy. */
     public @Nullable PortfolioLeg leg() {
-        return shard.owners().find(id);
-    }
+        return leg; }
+
+ void setLeg(@Nullable PortfolioLeg newLeg) { leg = newLeg; position = newLeg == null ? own : newLeg.position(); }
 
     /** The operator's does not include the suspense account. */
     public OwnPosition position() {
-        final PortfolioLeg leg = leg();
-        return leg == null ? own : leg.position();
+        return position;
     }
 
     /** The position as the API of tick strategies shows it. */
@@ -69,13 +71,19 @@ public final class Owner {
     }
 
     public void book(long priceTicks, long units, long feeUnits) {
-        final PortfolioLeg leg = leg();
         if (leg != null) {
             leg.book(priceTicks, units, feeUnits);
         } else {
             own.book(priceTicks, units, feeUnits);
             state[FEES] += feeUnits;
         }
+    }
+
+    /** Copies the ledger's booking of a trade in a position that is all its own. */
+    public void follow(Position whole, long realisedUnits, long feeUnits) {
+        own.set(whole.units(), whole.costUnits(), own.realisedUnits() + realisedUnits - feeUnits);
+        own.countFees(feeUnits);
+        state[FEES] += feeUnits;
     }
 
     void bookFunding(long amountUnits) {

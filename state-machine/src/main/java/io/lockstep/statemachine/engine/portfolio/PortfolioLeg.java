@@ -50,8 +50,16 @@ public final class PortfolioLeg {
                 && ((kind == Target.Kind.WEIGHT && value != 0) || Math.abs(value) >= Math.abs(target.value()))) {
             return; // a strategy that repeats its target must not undo an operator's close
         }
-        if (!target.isPending() && !target.isClosingOut()) {
-            target.setFailures(0);
+        if (target.isManual() && shard.owners().areSeparate()) {
+            // A halt drops a strategy's target, and the operator's close must not go with it.
+            if (Long.signum(value) * lots() >= 0) {
+                reduceManually(value);
+                return;
+            } else if (!target.isClosingOut()) {
+                target.setCloseOut(Target.CloseOut.OPERATOR);
+            }
+        }
+        if (!target.isPending() && !target.isClosingOut()) { target.setFailures(0);
         }
         target.set(
                 value == 0 ? Target.Kind.LOTS : kind,

@@ -94,7 +94,7 @@ public final class Rebalancer {
             leg.isInPass = leg.needsWork;
             leg.needsWork = false;
             if (leg.isInPass) {
-                settleOrder(leg);
+                keepRemainderDue(leg); settleOrder(leg);
                 final long orderId = leg.target().orderId();
                 exits.review(leg);
                 limitOrders.cancelSuperseded(leg);
@@ -136,6 +136,14 @@ public final class Rebalancer {
             }
         }
         return false;
+    }
+
+    /** What a command to close everything leaves below the venue's minimum is closed as soon as it can be. */
+    private void keepRemainderDue(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (target.isManual() && target.value() == 0 && leg.lots() != 0 && leg.side() == 0 && has(leg, Behaviour.OWNED_POSITIONS)) {
+            leg.trade().setRemainder(true);
+        }
     }
 
     /** Takes note of a market order that has ended. */

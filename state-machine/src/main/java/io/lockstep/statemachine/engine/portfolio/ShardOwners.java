@@ -65,6 +65,16 @@ public final class ShardOwners {
         return sharedUnits(owned) - operator.position().units();
     }
 
+    /** Whether this owner's own position is all of a net position, with no other owner and no suspense account. */
+    public boolean isSoleHolder(Owner holder, long netUnits) {
+        for (Owner owner = operator; owner != null; owner = owner.next) {
+            if (owner.position().units() != (owner == holder ? netUnits : 0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public UnownedPosition unowned() {
         return unowned;
     }
@@ -101,11 +111,10 @@ public final class ShardOwners {
 
     void put(int strategyId, PortfolioLeg leg) {
         legs.put(strategyId, leg);
-        get(strategyId);
-    }
+        get(strategyId).setLeg(leg); }
 
     void remove(int strategyId) {
-        legs.remove(strategyId);
+        legs.remove(strategyId); get(strategyId).setLeg(null);
     }
 
     /** Whether an order is the stop-loss, take-profit or trailing stop of a portfolio strategy. */

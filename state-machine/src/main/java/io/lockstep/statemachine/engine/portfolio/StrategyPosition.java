@@ -20,7 +20,7 @@ final class StrategyPosition extends Position {
 
     @Override
     public long lots() {
-        return units() / shard.instrument().unitsPerLot();
+        return owner.position().units() == super.units() || !isOwn() ? shard.position().lots() : units() / shard.instrument().unitsPerLot();
     }
 
     @Override

@@ -180,9 +180,7 @@ public final class Protection {
         if (stop != null) {
             ticks = stop.terms().triggerTicks();
             state = unlessBlocked(
-                    stateOf(stop, lots),
-                    shard,
-                    stop.strategyId(),
+                    stateOf(stop, lots), shard, ExitRules.governingId(stop),
                     Long.signum(lots) * Math.min(Math.abs(lots), stop.leavesLots()),
                     ticks);
         } else if (leg != null && leg.reliesOnStop()) {
@@ -233,7 +231,8 @@ public final class Protection {
         final boolean awaitsOthers = stop.state() == OrderState.WAITING
                 && stop.terms().algorithm() == Algorithm.NONE
                 && (stop.sliceTimerId() == Timers.NONE || stop.reason() == RejectReason.REDUCE_ONLY);
-        if (awaitsOthers || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
+        final boolean isWithdrawn = stop.role() == OrderRole.STOP && stop.goal() == SyntheticOrder.Goal.REPLACE;
+ if (awaitsOthers || isWithdrawn || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
             return StopState.BLOCKED;
         }
         final boolean isRetried =

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
@@ -240,4 +241,12 @@ public final class ExitRules {
                 : -order.side().sign() * units / shard.instrument().unitsPerLot();
         return Math.max(0, Math.max(0, lots) - order.othersLots());
     }
+
+    /** Whether a kill holds back an order. That of a strategy includes the exits which an operator has placed for its position. */
+    public boolean isSuspended(SyntheticOrder order) {
+        return areSuspended(order.shard(), governingId(order)) && !isOperatorClose(order.shard(), order.strategyId(), order.terms());
+    }
+
+    /** The strategy whose kill applies to an order: its owner, or else its sender. */
+ public static int governingId(SyntheticOrder order) { return order.ownerId() < Owner.ANY ? order.ownerId() : order.strategyId(); }
 }
