@@ -22,7 +22,7 @@ public record ApiView(EngineState state) implements UserView {
                 order.terms().isReduceOnly(),
                 order.parentId(),
                 order.partnerId(),
-                order.ownerId());
+                order.ownerId(), order.role().reduces() || order.terms().isReduceOnly(), order.purpose().extraLots());
     }
 
     @Override

@@ -21,18 +21,20 @@ record Attempts(CellRecord cell) {
         if (order == null || place.attempt() <= order.attempt) {
             return;
         }
-        order.attempt = place.attempt();
+        Parts.divideIfNew(order); order.fixQuantityIfDue(); order.amendedLots = 0; order.fillsBefore = order.attempt == 0 ? order.holding.shard.fills : order.fillsBefore; order.attempt = place.attempt();
         order.liveLots = place.quantityLots();
         order.sentTicks = place.priceTicks();
         order.isAccepted = false;
         order.isCancelling = false;
         order.isOvertaken = false;
         order.isTriggered |= order.isExit() && order.role != Role.BACKSTOP && order.terms.type() != OrderType.LIMIT;
-        order.sellsWallet = order.walletLots > 0 && order.liveLots > order.owedPositionLots();
+        order.sellsWallet = order.walletLots > 0 && (order.liveLots > order.owedPositionLots() || order.leavesLots <= order.terms.extraLots());
         if (order.isExit()) {
             checkExit(order, place.flags().reduceOnly());
         }
         order.wasReducing = order.liveLots <= order.maxLots();
+        order.isSentReduceOnly = place.flags().reduceOnly()
+                || (order.terms.onlyReduces() && (order.holding.shard.isHedged || (order.holding.shard.isSpot && order.holding.isPortfolio)));
         order.wasForWallet |= order.walletLots > 0;
         checkRestrictions(order);
         final Holding holding = order.holding;
@@ -92,7 +94,7 @@ record Attempts(CellRecord cell) {
             cell.verdicts.fail(Checker.HALT, order + " is sent as an entry during a halt (rule 7)");
         } else if (!reduces && !holding.isOperator() && cell.lost.hasUnbookedFills(holding.shard)) {
             cell.verdicts.fail(Checker.RECOVERED, order + " takes new risk before the lost fills are booked");
-        } else if (!reduces && !reducesShard && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
+        } else if (!reduces && !reducesShard && order.attempt != order.unbudgetedAttempt && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
             cell.verdicts.fail(Checker.BUDGET, order + " adds risk without a budget");
         }
     }

@@ -36,7 +36,7 @@ record BackstopRules(CellRecord cell) {
             }
             coveredLots += order.isAccepted && order.side == holding.exitSide() ? order.liveLots : 0;
             if (order.liveLots > order.maxLots()) {
-                cell.verdicts.owe(order, SHRINK, delays(holding));
+                cell.verdicts.owe(order, SHRINK, isLimitedByVenue(order) ? Set.of(Exemption.SOLE_HOLDER) : delays(holding));
             } else if (!stops.isEmpty()
                     && stops.stream()
                             .allMatch(stop -> !stop.isTriggered
@@ -47,6 +47,15 @@ record BackstopRules(CellRecord cell) {
         if (coveredLots < wantedLots(holding, stops)) {
             cell.verdicts.owe(holding, COVER, causes(holding, stops, ppm, coveredLots));
         }
+    }
+
+    /** While an exit for the whole position is due, there may be no price at which to place a smaller backstop. */
+    private static boolean isLimitedByVenue(Order backstop) {
+        final Holding holding = backstop.holding;
+        return !holding.shard.isSpot
+                && backstop.heldLots() > 0
+                && (holding.dueLots(backstop.side) >= backstop.heldLots() || (holding.isPortfolio && stops(holding).isEmpty()))
+                && holding.shard.holdings.stream().allMatch(each -> each == holding || each.units == 0);
     }
 
     /** A backstop that fits its stops must stay while none of the shard's due orders can execute. */
@@ -148,6 +157,10 @@ record BackstopRules(CellRecord cell) {
             causes.add(Exemption.BACKSTOP_OFFSET);
         } else if (stops.stream().anyMatch(stop -> holding.shard.isBelowMinimum(side, lots, ticks(stop, ppm)))) {
             causes.add(Exemption.BELOW_MINIMUM);
+        }
+        final long maxOwners = holding.shard.isSpot ? 0 : cell.restrictions.limit(RiskLimit.BACKSTOP_OWNERS, holding);
+        if (maxOwners > 0 && maxOwners <= holding.shard.orders().filter(each -> each.role == Role.BACKSTOP && each.holding != holding).count()) {
+            causes.add(Exemption.BACKSTOP_OWNERS);
         }
         if (stops.stream().anyMatch(stop -> isPassed(stop, ppm))) {
             causes.add(Exemption.BACKSTOP_PASSED);

@@ -15,7 +15,8 @@ record ExitRules(CellRecord cell) {
     private static final long SOON_NS = 2 * VirtualTime.SECOND;
     private static final Duty COVER =
             new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
-    private static final Duty ALERT =
+    private static final Duty GROW = new Duty(Checker.PROTECTED, SOON_NS, "does not take its new quantity (rule 4)");
+ private static final Duty ALERT =
             new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
     private static final Duty EXECUTE = new Duty(Checker.EXITED, SOON_NS, "has triggered, but does not fill (rule 8)");
     private static final Duty CLOSE = new Duty(Checker.CLOSED, SOON_NS, "is not closed, despite a command");
@@ -44,6 +45,10 @@ record ExitRules(CellRecord cell) {
                                 each -> each.leavesLots)
                         < heldLots) {
             cell.verdicts.owe(holding, COVER, causes(holding, side, heldLots));
+        }
+        if (holding.isPortfolio && holding.toCloseLots > 0 && holding.toCloseLots < heldLots && holding.shard.isBelowMinimum(side, holding.toCloseLots, holding.shard.bidTicks)) {
+            cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
+            holding.toCloseLots = 0;
         }
         if (holding.shard.inSteps(holding.toCloseLots) > 0) {
             cell.verdicts.owe(
@@ -85,12 +90,7 @@ record ExitRules(CellRecord cell) {
             stop.limitTo(stop.leavesLots);
         }
         checkSize(stop);
-        if (stop.isTriggered) {
-            stop.dueWalletLots = stop.owedWalletLots();
-            stop.promisedLots = holding.sum(-stop.side, each -> !each.isExit(), each -> each.leavesLots) > 0
-                    ? stop.promisedLots
-                    : stop.owedPositionLots(); // its maximum lasts only until it triggers
-        }
+        stop.fixQuantityIfDue();
         if (stop.owedLots() == 0 || stop.isReleased) {
             return false;
         }
@@ -110,15 +110,14 @@ record ExitRules(CellRecord cell) {
         final long missingLots =
                 (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots())
                         - stop.leavesLots;
-        // An amended order reports its new quantity once the venue has cancelled its attempt.
-        if (missingLots <= 0 || (stop.isCancelling && stop.liveLots > 0 && !stop.isEnded)) {
-            return;
-        }
+        if (missingLots <= 0) { return; } else if (stop.awaitsVenue()) {
+  cell.verdicts.owe(stop, GROW, Set.of(Exemption.AWAITS_VENUE)); // it reports a new quantity once its attempt has ended
+  return; }
         if (missingLots <= holding.spareLots) {
             holding.spareLots -= missingLots;
         } else if (stop.isTriggered
-                && missingLots <= holding.sum(stop.side, each -> each.role == Role.CLOSE, each -> each.leavesLots)) {
-            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); // it continues as a close
+                && isContinued(stop, missingLots)) {
+            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); 
         } else {
             cell.verdicts.fail(
                     Checker.PROTECTED,
@@ -127,6 +126,13 @@ record ExitRules(CellRecord cell) {
                             + " lots unprotected (rule 6)");
         }
         stop.limitTo(stop.leavesLots);
+    }
+
+    /** Whether other orders that are due take over a quantity of this stop, or close the whole position. */
+    private static boolean isContinued(Order stop, long lots) {
+        final Holding holding = stop.holding;
+        return lots <= holding.sum(stop.side, Order::isDue, Order::surplusLots)
+                || (lots <= stop.heldLots() && holding.dueLots(stop.side) >= holding.shard.inSteps(stop.heldLots()));
     }
 
     static boolean isLimitPassed(Order stop) {

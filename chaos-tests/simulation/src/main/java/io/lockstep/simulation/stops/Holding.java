@@ -69,6 +69,11 @@ final class Holding {
         return sum;
     }
 
+    /** What open entries may add to the position that this side closes. */
+    long enteringLots(int side) {
+        return sum(-side, Order::isOpenEntry, order -> Math.max(order.leavesLots, order.wantedLots()));
+    }
+
     long dueLots(int side) {
         return sum(side, Order::isDue, order -> order.leavesLots);
     }
@@ -77,20 +82,22 @@ final class Holding {
     void add(long moreUnits) {
         final int side = exitSide();
         final long before = against(side);
-        units += moreUnits;
+        final boolean wasDust = Math.abs(units) < shard.stepUnits() + shard.dustUnits; units += moreUnits;
         toCloseLots = Math.max(0, toCloseLots - Math.max(0, before - against(side)));
         if (shard.inSteps(before) > 0 && shard.inSteps(against(side)) == 0) {
-            onFlat(side);
+            onFlat(side, wasDust);
         }
         for (Order order : orders) {
             final long absorbed =
                     order.isTriggered ? 0 : Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
             order.entryLots -= absorbed;
             order.promisedLots += absorbed;
+ if (!isOperator() && order.liveLots == 0) { final long ofWallet = Math.clamp(shard.inSteps(against(order.side)) - order.promisedLots, 0, order.walletLots); order.walletLots -= ofWallet; order.promisedLots += ofWallet; }
         }
     }
 
-    private void onFlat(int side) {
+    /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */
+ private void onFlat(int side, boolean wasDust) {
         wantsStop = false;
         hadStop = false;
         toCloseLots = 0;
@@ -101,8 +108,7 @@ final class Holding {
             }
             order.promisedLots = 0;
             final boolean awaitsEntry = order.parent != null && !order.parent.isEnded;
-            if (!awaitsEntry
-                    && (order.walletLots == 0 || shard.freeLots() == 0)
+            if (!wasDust && !awaitsEntry && (order.walletLots == 0 || shard.freeLots() == 0)
                     && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
                 order.entryLots = 0;
                 order.isObsolete = true;

@@ -74,7 +74,7 @@ final class Inputs {
             case CancelOrderDecoder.TEMPLATE_ID ->
                 once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
             case CancelAllDecoder.TEMPLATE_ID -> once(input, new CancelAllDecoder(), this::onCancelAll);
-            case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), this::onAmend);
+            case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), m -> onAmend(m, view));
             case TradeCloseRequestedDecoder.TEMPLATE_ID ->
                 once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
             case TradeStopSetDecoder.TEMPLATE_ID -> {
@@ -143,19 +143,27 @@ final class Inputs {
         holding.isStopCancelled = true;
     }
 
-    private void onAmend(AmendOrderDecoder request) {
+    private void onAmend(AmendOrderDecoder request, UserView view) {
         final Order order = cell.orders.get(request.orderId());
-        if (order == null || !order.isExit()) {
+        if (order == null) {
             return;
         }
+        order.terms = view.order(order.id);
+        if (order.isExit()) {
+            amendExit(order, request);
+        }
+        order.amendedLots = request.quantityLots() > 0 ? request.quantityLots() : order.amendedLots;
+    }
+
+    private static void amendExit(Order order, AmendOrderDecoder request) {
         if (request.triggerTicks() > 0 && order.trailingPpm == 0) {
             order.triggerTicks = request.triggerTicks();
         }
         order.isOvertaken |= request.quantityLots() > 0 && order.liveLots > request.quantityLots() - order.filledLots;
-        if (request.quantityLots() > 0 && order.parent != null) {
+        if (request.quantityLots() > 0 && order.parent != null && (order.entryLots == 0 || !order.parent.isEnded)) {
             order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots);
         } else if (request.quantityLots() > 0) {
-            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly());
+            Parts.amend(order, request.quantityLots() - order.filledLots);
             if (order.role == Role.CLOSE) {
                 order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots);
             }

@@ -36,11 +36,11 @@ record NewOrders(CellRecord cell) {
                 order.triggerTicks = leg.triggerTicks();
                 order.limitTicks = leg.priceTicks();
             }
-            order.trailingPpm = leg.trailingPpm();
+            order.exceedsShard = !order.terms.isForShard() && leg.quantityLots() > shard.against(side); order.trailingPpm = leg.trailingPpm();
             order.expiresNs = leg.expiresNs();
             order.follow(isChild ? list.getFirst() : null);
             if (order.isExit() && !isChild) {
-                promise(order, leg.quantityLots(), leg.flags().reduceOnly() || isForOther);
+                Parts.divide(order, leg.quantityLots(), leg.flags().reduceOnly() || isForOther);
             }
             if (role == Role.STOP && shard.isSpot && order.triggerBy == TriggerBy.MARK) {
                 cell.verdicts.fail(Checker.PROTECTED, order + " was accepted, but can never trigger (rule 10)");
@@ -55,28 +55,14 @@ record NewOrders(CellRecord cell) {
         }
     }
 
-    /** Divides an exit's quantity into the parts of rule 5. */
-    static void promise(Order order, long lots, boolean isReduceOnly) {
-        final Holding holding = order.holding;
-        final long beyond = isReduceOnly || holding.isPortfolio ? 0 : Math.max(0, lots - holding.against(order.side));
-        order.entryLots = 0;
-        if (holding.shard.isSpot && order.side < 0) {
-            final long rest = beyond - holding.sum(1, Order::isOpenEntry, each -> each.leavesLots);
-            order.walletLots = rest > lots / 100 ? Math.min(rest, holding.shard.unownedLots()) : 0;
-        } else if (holding.shard.holdings.stream()
-                .noneMatch(each -> each.isPortfolio && each.against(order.side) > 0)) {
-            order.entryLots = beyond;
-        }
-        order.promisedLots = lots - order.entryLots - order.walletLots;
-    }
 
-    /** @param ended the orders that end in the same log entry, of which it may continue one */
+    /** @param ended the orders that end later in the same log entry, of which it may continue one */
     void onFirstEvent(OrderChangedDecoder event, UserView view, List<Order> ended) {
         final UserView.Terms terms = view.order(event.orderId());
         final Holding holding = cell.shards
                 .get(event.shardId())
                 .holding(
-                        event.strategyId() == Holding.OPERATOR || !cell.verdicts.isEnforcing()
+                        event.strategyId() == Holding.OPERATOR || !cell.verdicts.isEnforcing() || (!cell.setup.checksFromStart() && !ended.isEmpty())
                                 ? terms.holder()
                                 : event.strategyId());
         final int side = CellRecord.sign(event.side());
@@ -102,16 +88,14 @@ record NewOrders(CellRecord cell) {
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) {
             return;
         }
-        if (before.isPresent() && terms.parentId() <= before.get().id) {
+        if (role == Role.STOP && terms.parentId() == 0 && terms.extraLots() == 0 && takesOverPart(order, event.quantityLots(), view)) { return; } if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
             return;
         }
-        if (role == Role.STOP && terms.parentId() == 0 && takesOverPart(order, event.quantityLots())) {
-            return;
-        }
+        
         order.follow(cell.orders.get(terms.parentId()));
         if (order.parent == null) {
-            promise(order, event.quantityLots(), terms.isReduceOnly());
+            order.undividedLots = event.quantityLots();
         }
         final Order partner = cell.orders.get(terms.partnerId());
         if (partner != null) {
@@ -120,12 +104,11 @@ record NewOrders(CellRecord cell) {
     }
 
     /** The position's part of a triggered stop for the wallet may continue under a new id (rule 8). */
-    private static boolean takesOverPart(Order next, long lots) {
+    private static boolean takesOverPart(Order next, long lots, UserView view) {
         for (Order stop : next.holding.orders) {
-            final boolean isDivided = stop.isTriggered && stop.walletLots > 0 && stop.promisedLots >= lots;
-            if (isDivided && stop.side == next.side && stop.terms.triggerTicks() == next.terms.triggerTicks()) {
-                stop.promisedLots -= lots;
-                next.promisedLots = lots;
+            final boolean isDivided = stop.isTriggered && stop.walletLots > 0 && stop.successor == null && stop.promisedLots > 0 && view.order(stop.id).extraLots() > 0;
+            if (isDivided && stop.side == next.side && view.order(stop.id).triggerTicks() == next.terms.triggerTicks()) {
+                next.promisedLots = Math.min(lots, stop.promisedLots); stop.promisedLots -= next.promisedLots; next.triggerTicks = stop.triggerTicks; next.expiresNs = stop.expiresNs;
                 next.limitTicks = stop.limitTicks;
                 next.isTriggered = true;
                 return true;

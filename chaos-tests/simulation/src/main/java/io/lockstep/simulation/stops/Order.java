@@ -21,7 +21,7 @@ final class Order {
     /** 1 buys, -1 sells. */
     final int side;
 
-    final Role role;
+    Role role;
     Holding holding;
     UserView.Terms terms;
 
@@ -31,6 +31,12 @@ final class Order {
     long trailingPpm;
     long limitTicks;
     long expiresNs;
+
+    /** Whether it was for more than the net position, which {@code close --shard} never asks for. */
+    boolean exceedsShard;
+
+    /** The quantity of an amendment during the current attempt; 0 without one. */
+    long amendedLots;
     /** What an exit must still close, if its owner holds that much. */
     long promisedLots;
     /** The further quantity that it may open (rule 5). */
@@ -41,8 +47,10 @@ final class Order {
     /** The fewest unowned coins since it triggered. Coins that arrive later need not be sold (rule 4). */
     long dueWalletLots = Long.MAX_VALUE;
 
-    @Nullable
-    Order parent;
+    /** The quantity of a strategy's new exit, until the outputs before it have been applied. */
+    long undividedLots;
+
+    @Nullable Order parent;
 
     @Nullable
     Order partner;
@@ -64,17 +72,28 @@ final class Order {
     long leavesLots;
     long filledLots;
     boolean isEnded;
+    boolean isWaiting = true;
+    boolean hasReason;
     int attempt;
     /** What its attempt can still trade at the venue. */
     long liveLots;
 
     long sentTicks;
+
+    /** The shard's number of fills when it was first sent. */
+    long fillsBefore;
     /** Whether its attempt opened nothing when it was sent. */
     boolean wasReducing;
 
     boolean wasForWallet;
+
+    /** Whether the venue lets its attempt only reduce. */
+    boolean isSentReduceOnly;
     /** Whether its attempt is for the wallet's part, which follows the position's. */
     boolean sellsWallet;
+
+    /** The attempt that passed the risk checks without needing a budget. It may then wait for a backstop's cancellation. */
+    int unbudgetedAttempt;
 
     boolean isAccepted;
     boolean isCancelling;
@@ -130,9 +149,18 @@ final class Order {
         return role != Role.PLAIN;
     }
 
-    /** A stop entry counts once it has been sent. */
+    /** A stop entry counts once it has triggered. */
     boolean isOpenEntry() {
-        return isExit() ? entryLots > 0 && liveLots > 0 : !terms.isReduceOnly();
+        return !isEnded && !terms.onlyReduces() && (!isExit() || (entryLots > 0 && !isWaiting));
+    }
+
+    boolean isArmed() {
+        return !isTriggered && terms.type() != OrderType.LIMIT && terms.type() != OrderType.MARKET;
+    }
+
+    /** Its open quantity once the venue has confirmed an amendment. */
+    long wantedLots() {
+        return amendedLots > 0 && liveLots > 0 ? Math.max(0, amendedLots - filledLots) : leavesLots;
     }
 
     boolean isShardClose() {
@@ -166,11 +194,15 @@ final class Order {
         return holding.against(side) + (walletLots > 0 ? holding.shard.freeLots() : 0);
     }
 
-    long owedLots() {
-        return holding.shard.inSteps(owedPositionLots() + owedWalletLots());
+    /** The quantity with which it can continue another exit (rule 8). */
+    long surplusLots() {
+        return role == Role.CLOSE ? leavesLots : role == Role.STOP ? Math.max(0, leavesLots - promisedLots - terms.extraLots()) : 0;
     }
 
-    /** A fill takes the position's part first. */
+    long owedLots() {
+        return holding.shard.inSteps(owedPositionLots()) + holding.shard.inSteps(owedWalletLots());
+    }
+
     void deduct(long ofPosition, long beyond) {
         promisedLots = Math.max(0, promisedLots - ofPosition);
         entryLots = Math.max(0, entryLots - beyond);
@@ -181,9 +213,23 @@ final class Order {
         }
     }
 
+    /** Its partner may be divided differently. What one part lacks is then taken from the other. */
+    void onPartnerFill(long ofPosition, long beyond) {
+        deduct(ofPosition + Math.max(0, beyond - entryLots - walletLots), beyond);
+        walletLots = Math.clamp(wantedLots() - ofPosition - beyond, 0, walletLots);
+    }
+
     void limitTo(long lots) {
-        promisedLots = Math.min(promisedLots, lots);
-        walletLots = Math.min(walletLots, Math.max(0, lots - owedPositionLots()));
+        walletLots = Math.min(walletLots, lots);
+        promisedLots = Math.clamp(lots - Math.min(walletLots + entryLots, terms.extraLots()), 0, promisedLots);
+    }
+
+    /** Its quantity is a maximum until it is due and no entry is open (rule 4). */
+    void fixQuantityIfDue() {
+        if (role == Role.STOP && isTriggered) {
+            dueWalletLots = owedWalletLots();
+            promisedLots = holding.enteringLots(side) > 0 ? promisedLots : holding.shard.inSteps(owedPositionLots());
+        }
     }
 
     void onPrice(long ticks) {

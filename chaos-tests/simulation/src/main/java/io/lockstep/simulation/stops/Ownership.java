@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
@@ -24,24 +25,36 @@ record Ownership(CellRecord cell) {
         if (lost != null) {
             onRecovered(lost, shard.holding(lost.holding.owner), units, view);
         } else if (order == null) {
-            onOutsideTrade(shard, units, view);
+            onOutsideTrade(shard, units, shard.isHedged || fill.fillOrigin() != FillOrigin.ORDER, view);
         } else {
             order.liveLots -= fill.attempt() == order.attempt ? Math.min(order.liveLots, fill.quantityLots()) : 0;
-            if (order.isExit()) {
-                onExit(order, fill.quantityLots(), units, view);
-            } else {
+            if (order.isExit()) { onExit(order, fill.quantityLots(), units, view);
+ } else if (order.isSentReduceOnly && order.isOvertaken && !order.terms.isForShard() && fill.quantityLots() > order.heldLots()) {
+   cell.verdicts.exempt(Exemption.OVERTAKEN);
+   bookExcess(order.holding, within(units, -order.holding.units), units, view);
+ } else {
                 onPlain(order, units, view);
             }
         }
-        shard.walletUnits += units;
+        shard.fills++; shard.walletUnits += units;
+        if (shard.isSpot && cell.verdicts.isEnforcing() && order != null && order.isOvertaken && shard.walletUnits + shard.dustUnits < shard.ownedUnits()) {
+            cell.verdicts.exempt(Exemption.OVERTAKEN); // the coins that it offered have left, so it has sold others
+            reduce(shard, Math.max(0, shard.walletUnits) - shard.ownedUnits(), view);
+        }
         overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
         shard.suspenseUnits = within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
-        if ((order == null ? !shard.isSpot : order.isShardClose()) && Math.abs(shard.netUnits()) < shard.stepUnits()) {
+        if ((order == null ? !shard.isSpot : order.isShardClose() && !order.exceedsShard) && isFlat(shard, view)) {
             flatten(shard, view);
         }
         if (shard.dustUnits > 0) {
             compare(shard, view.positions(shard.id));
         }
+    }
+
+    /** Remainders whose owner is open can decide it either way. */
+    private static boolean isFlat(ShardRecord shard, UserView view) {
+        final long doubtUnits = shard.isSpot ? shard.dustUnits : 0;
+        return Math.abs(shard.netUnits()) < shard.stepUnits() + (view.positions(shard.id).isEmpty() ? doubtUnits : -doubtUnits);
     }
 
     void flatten(ShardRecord shard, UserView view) {
@@ -54,10 +67,10 @@ record Ownership(CellRecord cell) {
     }
 
     private static void overtakeWalletExits(ShardRecord shard, long units) {
-        shard.orders().forEach(each -> each.isOvertaken |= units < 0 && each.walletLots > 0);
+        shard.orders().forEach(each -> each.isOvertaken |= units < 0 && shard.isSpot && (each.walletLots > 0 || !each.terms.onlyReduces()));
     }
 
-    private void onOutsideTrade(ShardRecord shard, long units, UserView view) {
+    private void onOutsideTrade(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
         final Holding operator = shard.holding(Holding.OPERATOR);
         if (shard.isSpot && units < 0) {
             final long ofSuspense = within(units, -shard.suspenseUnits);
@@ -66,8 +79,8 @@ record Ownership(CellRecord cell) {
             take(operator, ofSuspense);
             reduce(shard, rest, view);
         } else {
-            final long opened = reduce(shard, units, view);
-            shard.suspenseUnits += opened;
+            final long opened = closeUnreported(shard, reduce(shard, units, view), onlyReduces, view);
+shard.suspenseUnits += opened;
             take(operator, opened);
         }
     }
@@ -92,8 +105,7 @@ record Ownership(CellRecord cell) {
         final long before = holding.against(-order.side);
         order.children.forEach(child -> child.entryLots = 0);
         final long rest = holding.isOperator() && (order.children.isEmpty() || holding.shard.isHedged)
-                ? reduce(holding.shard, units, view)
-                : units;
+                ? closeUnreported(holding.shard, reduce(holding.shard, units, view), order.isSentReduceOnly, view) : closeSuspense(order, units, view);
         take(holding, holding.shard.isSpot && units < 0 && order.isShardClose() ? 0 : rest);
         final long added = holding.against(-order.side) - before;
         order.hasAdded |= added > 0;
@@ -128,12 +140,12 @@ record Ownership(CellRecord cell) {
                 holding.shard.isSpot && order.side < 0 && (holding.isOperator() || order.role == Role.BACKSTOP);
         order.deduct(ownLots, lots - ownLots);
         if (order.partner != null) {
-            order.partner.deduct(ownLots, lots - ownLots);
+            order.partner.onPartnerFill(ownLots, lots - ownLots);
         }
         if (excess > 0) {
             bookExcess(holding, within(units, -holding.units), units, view);
         } else {
-            holding.add(sellsUnowned ? -ownLots * LOT : units);
+            holding.add(sellsUnowned ? -ownLots * LOT : closeSuspense(order, units, view));
         }
         if (sellsUnowned && ownLots < lots) {
             holding.shard.poolRemainders();
@@ -144,13 +156,42 @@ record Ownership(CellRecord cell) {
     private void bookExcess(Holding holding, long own, long units, UserView view) {
         holding.shard.poolRemainders();
         take(holding, own);
-        long rest = units - own;
-        for (Holding each : holding.shard.holdings) {
-            rest -= take(each, within((listedLots(each, view) - each.shard.inSteps(each.lots())) * LOT, rest));
-        }
+        final long rest = takeAsListed(holding.shard.holdings, units - own, view);
         if (!holding.shard.isSpot) {
             holding.add(rest);
         }
+    }
+
+    /** Where the rules allow several divisions, follows the listed one. Returns the rest. */
+    private static long takeAsListed(List<Holding> holdings, long units, UserView view) {
+        long rest = units;
+        for (Holding each : holdings) {
+            rest -= take(each, within((listedLots(each, view) - each.shard.inSteps(each.lots())) * LOT, rest));
+        }
+        return rest;
+    }
+
+    /** What a reduction trades beyond all positions has closed an entry whose fill is not reported yet. Returns the rest. */
+    private long closeUnreported(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
+        if (!onlyReduces || shard.isSpot || shard.orders().noneMatch(each -> each.side * units < 0 && each.liveLots > 0)) {
+            return units;
+        }
+        cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
+        return takeAsListed(shard.holdings.stream().filter(each -> !each.isOperator()).toList(), units, view);
+    }
+
+    /** Returns what is left of a fill that may be older than the trade which opened the suspense account's position. */
+    private long closeSuspense(Order order, long units, UserView view) {
+        final ShardRecord shard = order.holding.shard;
+        final long ofSuspense = within(units, -shard.suspenseUnits);
+        if (ofSuspense == 0 || order.holding.isOperator() || order.fillsBefore == shard.fills) {
+            return units;
+        }
+        cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
+        shard.poolRemainders();
+        final long taken = ofSuspense - takeAsListed(List.of(shard.holding(Holding.OPERATOR)), ofSuspense, view);
+        shard.suspenseUnits += taken;
+        return units - taken;
     }
 
     void onTransfer(TransferReportDecoder transfer, UserView view) {
@@ -188,7 +229,7 @@ record Ownership(CellRecord cell) {
             take(from, -units);
             take(to, units);
         }
-        shard.suspenseUnits -= from.isOperator() && (from != to || request.quantityLots() == 0)
+        shard.suspenseUnits -= from.isOperator() && from != to
                 ? within(units, shard.suspenseUnits)
                 : 0;
     }
@@ -223,7 +264,7 @@ record Ownership(CellRecord cell) {
     private static boolean isClosing(Order order, int side) {
         return order.side == side
                 && order.role != Role.BACKSTOP
-                && (order.isExit() || !order.holding.isOperator())
+                && (order.isExit() || !order.terms.isForShard())
                 && (order.isDue() || order.liveLots > 0);
     }
 
@@ -237,8 +278,9 @@ record Ownership(CellRecord cell) {
     /** Before level 9 the operator and the tick strategies shared a position. The raise divides it, and must keep its stops. */
     void onLevelRaised(ShardRecord shard, UserView view) {
         view.positions(shard.id).forEach(position -> shard.holding(position.owner()));
-        for (Holding holding : shard.holdings) {
-            if (!holding.isPortfolio) {
+        // Level 8 can sell a portfolio's coins for another owner, and the raise writes them off.
+        final boolean lacksCoins = shard.isSpot && shard.walletUnits < shard.ownedUnits();
+        for (Holding holding : shard.holdings) { if (!holding.isPortfolio || lacksCoins) {
                 holding.units = listedLots(holding, view) * LOT;
             }
             holding.toCloseLots = 0;
@@ -248,19 +290,17 @@ record Ownership(CellRecord cell) {
                             .noneMatch(each -> each.owner() == holding.owner
                                     && each.state().equals("NONE"));
         }
-        shard.suspenseUnits = 0;
+        shard.suspenseUnits = view.positions(shard.id).stream().anyMatch(each -> each.state().equals("UNOWNED")) ? shard.holding(Holding.OPERATOR).units : 0;
         shard.dustUnits += shard.isSpot && cell.setup.rules().isBuyFeeInBase() ? shard.stepUnits() : 0;
         for (Order order : shard.orders().toList()) {
             order.readOwner(view);
-            order.isObsolete = false;
+            order.terms = view.order(order.id); order.role = order.terms.isForShard() ? Role.PLAIN : order.role; order.isReleased |= (order.isCancelling || order.hasReason) && order.liveLots > 0; // the earlier level is ending it
+ order.isObsolete = false;
             order.isOvertaken = true;
-            if (order.parent != null) {
-                order.promisedLots = Math.min(order.leavesLots, Math.min(order.parent.filledLots, order.heldLots()));
-            } else if (order.isExit() && !order.isEnded) {
-                NewOrders.promise(
-                        order,
-                        order.leavesLots,
-                        order.terms.isReduceOnly() || (!shard.isSpot && order.holding.against(order.side) > 0));
+            if (order.parent != null) { order.isTriggered &= order.attempt > 0; // level 8 arms it only when its entry has ended
+ order.promisedLots = Math.min(order.leavesLots, Math.min(order.parent.filledLots, order.heldLots()));
+            } else if (order.isExit() && !order.terms.onlyReduces()) { order.entryLots = order.leavesLots; order.promisedLots = 0; } else if (order.isExit() && !order.isEnded) {
+                order.entryLots = 0; order.walletLots = order.terms.extraLots(); order.promisedLots = Math.max(0, order.leavesLots - order.walletLots);
             }
         }
     }

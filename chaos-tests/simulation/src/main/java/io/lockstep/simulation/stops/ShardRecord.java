@@ -22,6 +22,7 @@ final class ShardRecord {
     private final Setup setup;
 
     long walletUnits;
+    long fills;
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
@@ -70,12 +71,7 @@ final class ShardRecord {
                 .filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0)
                 .toList();
         return holders.size() == 1
-                        && operator.orders.stream()
-                                .allMatch(
-                                        each -> each.side == holders.getFirst().exitSide()
-                                                || (each.isExit() && (each.entryLots == 0 || each.liveLots == 0))
-                                                || each.terms.isReduceOnly())
-                ? holders.getFirst()
+                        && operator.enteringLots(holders.getFirst().exitSide()) == 0 ? holders.getFirst()
                 : operator;
     }
 
@@ -108,19 +104,16 @@ final class ShardRecord {
         return Math.max(0, -side * netUnits() / TradedWorld.UNITS_PER_LOT);
     }
 
-    long unownedUnits() {
-        return isSpot
-                ? Math.max(
-                        0,
-                        walletUnits
-                                - holdings.stream()
-                                        .mapToLong(holding -> Math.max(0, holding.units))
-                                        .sum())
-                : 0;
+    long ownedUnits() {
+        return holdings.stream().mapToLong(holding -> Math.max(0, holding.units)).sum();
     }
 
-    long unownedLots() {
-        return unownedUnits() / TradedWorld.UNITS_PER_LOT;
+    long unownedUnits() {
+        return isSpot ? Math.max(0, walletUnits - ownedUnits()) : 0;
+    }
+
+    /** Without the remainders whose owner is open. */
+    long unownedLots() { return Math.max(0, unownedUnits() - dustUnits) / TradedWorld.UNITS_PER_LOT;
     }
 
     long stepUnits() {

@@ -1,5 +1,9 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.StrategyChangedDecoder;
+import io.lockstep.codecs.outbox.StrategyState;
+import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -128,15 +132,18 @@ public final class StopChecker {
         final List<OrderChangedDecoder> events = outputs(OrderChangedDecoder.TEMPLATE_ID).stream()
                 .map(each -> each.as(new OrderChangedDecoder()))
                 .toList();
-        final List<Order> ended = events.stream()
+        for (int i = 0; i < events.size(); i++) {
+            if (!cell.orders.containsKey(events.get(i).orderId())) {
+                newOrders.onFirstEvent(events.get(i), view, endedOrders(events.subList(i + 1, events.size())));
+            }
+        }
+    }
+
+    private List<Order> endedOrders(List<OrderChangedDecoder> events) {
+        return events.stream()
                 .filter(each -> Attempts.ENDS.contains(each.state()) && each.state() != OrderState.EXPIRED)
                 .flatMap(each -> Stream.ofNullable(cell.orders.get(each.orderId())))
                 .toList();
-        for (OrderChangedDecoder event : events) {
-            if (!cell.orders.containsKey(event.orderId())) {
-                newOrders.onFirstEvent(event, view, ended);
-            }
-        }
     }
 
     private void apply(Message output, UserView view) {
@@ -150,7 +157,8 @@ public final class StopChecker {
                 cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
             case TradingStateChangedDecoder.TEMPLATE_ID -> onState(output.as(new TradingStateChangedDecoder()));
             case LeaseChangedDecoder.TEMPLATE_ID -> onLease(output.as(new LeaseChangedDecoder()));
-            case FeedChangedDecoder.TEMPLATE_ID -> {
+            case StrategyChangedDecoder.TEMPLATE_ID -> onStrategy(output.as(new StrategyChangedDecoder()));
+ case FeedChangedDecoder.TEMPLATE_ID -> {
                 final FeedChangedDecoder feed = output.as(new FeedChangedDecoder());
                 cell.ofInstrument(feed.instrumentId())
                         .forEach(shard -> shard.isSynced = feed.state() == FeedState.SYNCED);
@@ -162,8 +170,9 @@ public final class StopChecker {
     private void onOrder(OrderChangedDecoder event, UserView view) {
         final Order order = Objects.requireNonNull(cell.orders.get(event.orderId()));
         order.terms = view.order(order.id);
-        order.isEnded = Attempts.ENDS.contains(event.state());
-        order.filledLots = event.filledLots();
+        Parts.divideIfNew(order); order.fixQuantityIfDue(); order.hasReason = event.reason() != RejectReason.NONE; order.isWaiting = event.state() == OrderState.WAITING; order.isEnded = Attempts.ENDS.contains(event.state());
+        if (event.state() == OrderState.PENDING && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, order.holding) == 0) { order.unbudgetedAttempt = event.attempt(); }
+ order.filledLots = event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         if (order.role == Role.TARGET) {
             order.triggerTicks = order.terms.triggerTicks(); // a resting target may move into the engine
@@ -194,6 +203,13 @@ public final class StopChecker {
 
     private void onState(TradingStateChangedDecoder change) {
         cell.onState(new Restrictions.Area(change.scopeKind(), change.scopeId()), change.state(), change.cause());
+    }
+
+    private void onStrategy(StrategyChangedDecoder change) {
+        if (change.state() != StrategyState.RUNNING) {
+            cell.holdings().filter(holding -> holding.owner == change.strategyId())
+                    .forEach(holding -> holding.orders.forEach(order -> order.dueWalletLots = 0));
+        }
     }
 
     private void onLease(LeaseChangedDecoder lease) {
@@ -269,7 +285,7 @@ public final class StopChecker {
     /** A shard's net position; 0 if the venue would not accept an order for it. */
     public long closableLots(int shardId) {
         final ShardRecord shard = cell.shards.get(shardId);
-        final long lots = shard.inSteps(shard.netUnits() / TradedWorld.UNITS_PER_LOT);
+        final long lots = shard.inSteps((shard.netUnits() - Math.clamp(shard.netUnits(), -shard.dustUnits, shard.dustUnits)) / TradedWorld.UNITS_PER_LOT);
         return lots == 0 || shard.isBelowMinimum(-Long.signum(lots), Math.abs(lots), shard.bidTicks) ? 0 : lots;
     }
 

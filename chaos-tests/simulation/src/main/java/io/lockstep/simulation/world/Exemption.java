@@ -16,9 +16,12 @@ public enum Exemption {
     BACKSTOP_PASSED("the market has passed the backstop's price", 2),
     BACKSTOP_REPLACED_BY_EXIT("an exit that can execute has replaced the backstop", 2),
     BACKSTOP_OFFSET("another owner offsets the position, or a limit order offers its coins", 2),
+    BACKSTOP_OWNERS("other owners have all the backstops that the limit permits", 2),
+    SOLE_HOLDER("a backstop exceeds a derivative position of one owner, to which the venue limits it", 2),
     SOLD_COINS("the stop buys back coins that were sold from the wallet, and has no backstop", 2),
     OVERTAKEN("an exit was at the venue when its position or its quantity was reduced", 0),
     REDUCED_WHILE_CLOSING("a trade was divided among owners while one of them was closing", 0),
+    OUT_OF_ORDER("a trade may have closed a fill that was reported after it", 0),
     RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0),
     LOST_BACKSTOP_FIRED("a lost backstop filled in part during a restore, and the rest has an alert", 0),
     DUST("a trade or a level raise divided remainders of less than a step among owners", 0),
@@ -44,7 +47,7 @@ public enum Exemption {
                     BACKSTOP_CANCELLED_OUTSIDE,
                     BACKSTOP_PASSED,
                     BACKSTOP_OFFSET,
-                    SOLD_COINS -> true;
+                    BACKSTOP_OWNERS, SOLE_HOLDER, SOLD_COINS -> true;
             default -> false;
         };
     }

@@ -1,0 +1,49 @@
+package io.lockstep.simulation.stops;
+
+/** Rule 5: divides an exit's quantity between the position, and an entry or the wallet's unowned coins. */
+final class Parts {
+    private Parts() {}
+
+    static void divide(Order order, long lots, boolean isReduceOnly) {
+        final Holding holding = order.holding;
+        final long beyond = isReduceOnly || holding.isPortfolio ? 0 : Math.max(0, lots - holding.shard.inSteps(order.heldLots()));
+        order.entryLots = 0;
+        if (holding.shard.isSpot && order.side < 0) {
+            final long rest = beyond - holding.enteringLots(order.side);
+            order.walletLots = rest > lots / 100 ? walletLots(order, rest) : 0;
+        } else if (!holding.isOperator() || holding.shard.holdings.stream()
+                .noneMatch(each -> each.isPortfolio && each.shard.inSteps(each.against(order.side)) > 0)) {
+            order.entryLots = beyond;
+        }
+        order.promisedLots = lots - order.entryLots - order.walletLots;
+    }
+
+    /** Remainders of less than a step can leave the number of unowned coins open. Within that range, the reported part counts. */
+    private static long walletLots(Order order, long wantedLots) {
+        final ShardRecord shard = order.holding.shard;
+        return shard.inSteps(Math.min(wantedLots, Math.clamp(order.terms.extraLots(), shard.unownedLots(), shard.freeLots())));
+    }
+
+    /** For a strategy's exit, whose request the checker cannot see. */
+    static void divideIfNew(Order order) {
+        if (order.undividedLots > 0) {
+            divide(order, order.undividedLots, order.terms.isReduceOnly());
+            order.undividedLots = 0;
+        }
+    }
+
+    /** A manual spot exit that waits for its price is divided again. Otherwise an existing entry or wallet part takes the change. */
+    static void amend(Order order, long lots) {
+        final long change = lots - order.wantedLots();
+        if (change == 0) {
+            return;
+        }
+        if (order.holding.shard.isSpot && order.side < 0 && order.holding.isOperator() && order.isArmed()) {
+            divide(order, lots, order.terms.isReduceOnly());
+        } else {
+            order.walletLots = order.walletLots == 0 ? 0 : Math.clamp(order.walletLots + change, 0, lots);
+            order.entryLots = order.entryLots == 0 ? 0 : Math.clamp(order.entryLots + change, 0, lots);
+            order.promisedLots = lots - order.entryLots - order.walletLots;
+        }
+    }
+}
