@@ -3,6 +3,7 @@ package io.lockstep.simulation;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.recovery.RecoveryPlan;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VenueRules;
@@ -25,7 +26,7 @@ import java.util.SplittableRandom;
  * @param isLossy whether messages between cluster and sessions are refused and lost
  * @param venueFaults what the venue does wrong now and then
  * @param broken what stays broken when all else is healed
- * @param actions what users and the market do in a position world
+ * @param actions what users and the market do in a position or recovery world
  * @param isLevelFixed whether the cell stays at an earlier behaviour level
  */
 record Knobs(
@@ -85,7 +86,9 @@ record Knobs(
                 venueFaults(random.split()),
                 faults(random.split(), attackMs),
                 broken(random, world),
-                List.of(),
+                hasRecovery(seed)
+                        ? RecoveryPlan.draw(new SplittableRandom(seed)).actions()
+                        : List.of(),
                 false);
         return switch (digit) {
             case OLD_TAILS -> knobs.withMore(random, 5_000, 12_000, FaultKind.OLD_TAIL);
@@ -267,7 +270,9 @@ record Knobs(
                 venueFaults,
                 faults.stream().filter(fault -> fault.atMs() < newAttackMs).toList(),
                 broken,
-                actions.stream().filter(action -> action.atMs() < newAttackMs).toList(),
+                actions.stream()
+                        .filter(action -> action.atMs() < newAttackMs || !world.hasPositions())
+                        .toList(),
                 isLevelFixed);
     }
 }

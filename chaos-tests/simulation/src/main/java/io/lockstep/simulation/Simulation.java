@@ -130,6 +130,7 @@ final class Simulation implements ClusterObserver {
                         && !Collections.disjoint(checkers, RecoverySimulation.CHECKERS)) {
                     new RecoverySimulation(
                                     seed,
+                                    knobs.actions(),
                                     knobs.world().exchange(),
                                     directory.resolve("recovery"),
                                     this,

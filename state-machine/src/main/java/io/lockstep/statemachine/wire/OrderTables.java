@@ -22,7 +22,6 @@ import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
-import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.RequestState;
 import io.lockstep.statemachine.engine.order.ShardBackstops;
 import io.lockstep.statemachine.engine.order.Side;
@@ -201,7 +200,8 @@ final class OrderTables {
                 (row.hasExpired() & EXPIRED) != 0,
                 row.extremeTicks(),
                 row.slicesLeft());
-        final OrderRole role = ROLES[row.hasExpired() >> ROLE_SHIFT]; order.purpose().set(role, OwnerTables.usualOwnerId(role, row.strategyId()), 0);
+        final OrderRole role = ROLES[row.hasExpired() >> ROLE_SHIFT];
+        order.purpose().set(role, OwnerTables.usualOwnerId(role, row.strategyId()), 0);
         order.restoreClosesShareOnly((row.hasExpired() & SHARE_ONLY) != 0);
         order.terms().setContinuedExit(ExitKind.decode((row.hasExpired() >> EXIT_SHIFT) & EXIT_MASK));
         OrderEdits.restoreTimers(order, row.expiryTimerId(), row.sliceTimerId());

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.wire;
 
-import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.codecs.snapshot.AttemptOwnerRowDecoder;
 import io.lockstep.codecs.snapshot.AttemptOwnerRowEncoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
@@ -13,6 +12,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;

@@ -22,7 +22,9 @@ public record ApiView(EngineState state) implements UserView {
                 order.terms().isReduceOnly(),
                 order.parentId(),
                 order.partnerId(),
-                order.ownerId(), order.role().reduces() || order.terms().isReduceOnly(), order.purpose().extraLots());
+                order.ownerId(),
+                order.role().reduces() || order.terms().isReduceOnly(),
+                order.purpose().extraLots());
     }
 
     @Override

@@ -17,7 +17,6 @@ import io.lockstep.simulation.world.LedgerComparison;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.LogPlayer;
 import io.lockstep.simulation.world.TradedWorld;
-import io.lockstep.simulation.world.VenueRules;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
 import io.lockstep.simulation.world.WorldSettings;
@@ -27,7 +26,6 @@ import io.lockstep.venue.exchange.ledger.VenueLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -40,11 +38,6 @@ public final class RecoverySimulation implements ClusterObserver {
     public static final Set<Checker> CHECKERS =
             Set.of(Checker.UNSENT, Checker.PREFIX, Checker.RESTORED, Checker.RECOVERED);
 
-    /** A restore can lose a transfer, which is then a ledger difference, and it reuses the positions that quarantines refer to. */
-    private static final Set<Action.Kind> EXCLUDED = EnumSet.of(
-            Action.Kind.WITHDRAWAL, Action.Kind.LIQUIDATION, Action.Kind.QUARANTINE, Action.Kind.FAILOVER_AT_CANCEL);
-
-    private static final long SCRIPT_MS = 120_000;
     private static final int DISASTERS = 4;
     private static final int SNAPSHOT_RESTORES = 20;
     private static final long SECOND = VirtualTime.SECOND;
@@ -68,6 +61,7 @@ public final class RecoverySimulation implements ClusterObserver {
      */
     public RecoverySimulation(
             long seed,
+            List<Action> actions,
             Exchange exchange,
             Path directory,
             ClusterObserver observer,
@@ -76,23 +70,22 @@ public final class RecoverySimulation implements ClusterObserver {
         this.observer = observer;
         this.directory = Files.createDirectories(directory);
         random = new SplittableRandom(seed);
-        final int snapshotEntries = random.nextBoolean() ? 500 : Integer.MAX_VALUE;
+        final RecoveryPlan plan = RecoveryPlan.draw(random);
         final ClusterSettings cluster =
-                new ClusterSettings(300 * VirtualTime.MS, 2 * SECOND, 1, 256, snapshotEntries, 64, 0, 0);
+                new ClusterSettings(300 * VirtualTime.MS, 2 * SECOND, 1, 256, plan.snapshotEntries(), 64, 0, 0);
         world = new World(
                 new WorldSettings(cluster, 0, 1, 0, 0, 0, 0, 0)
-                        .withPositions(VenueRules.random(random))
+                        .withPositions(plan.rules())
                         .at(exchange),
                 seed,
                 directory,
                 this);
         narrator = narrators.apply(world);
         log = world.cluster().agreed().entries();
-        loss = new DataLoss(world, random.split());
+        loss = new DataLoss(world, plan.losses());
         reader = new ModelledReader(log, this::onViolation);
-        final int busyShard = random.nextInt(TradedWorld.SHARDS);
-        users = new Users(
-                world, this, Action.script(random.split(), SCRIPT_MS, busyShard, EXCLUDED), busyShard, random.split());
+
+        users = new Users(world, this, actions, plan.busyShard(), random.split());
         stops = new StopChecker(Users.setup(world, false), recovered);
     }
 

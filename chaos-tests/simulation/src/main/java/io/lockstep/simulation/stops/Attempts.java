@@ -21,29 +21,34 @@ record Attempts(CellRecord cell) {
         if (order == null || place.attempt() <= order.attempt) {
             return;
         }
-        Parts.divideIfNew(order); order.fixQuantityIfDue(); order.amendedLots = 0; order.fillsBefore = order.attempt == 0 ? order.holding.shard.fills : order.fillsBefore; order.attempt = place.attempt();
+        if (order.requestedLots > 0 && order.isArmed() && order.trailingPpm == 0 && !order.hasSeenTrigger) {
+            cell.verdicts.fail(Checker.EXITED, order + " is sent before the price has reached its trigger");
+        }
+        Parts.divideIfNew(order);
+        order.fixQuantityIfDue();
+        order.amendedLots = 0;
+        order.fillsBefore = order.attempt == 0 ? order.holding.shard.fills : order.fillsBefore;
+        order.attempt = place.attempt();
         order.liveLots = place.quantityLots();
         order.sentTicks = place.priceTicks();
         order.isAccepted = false;
         order.isCancelling = false;
         order.isOvertaken = false;
         order.isTriggered |= order.isExit() && order.role != Role.BACKSTOP && order.terms.type() != OrderType.LIMIT;
-        order.sellsWallet = order.walletLots > 0 && (order.liveLots > order.owedPositionLots() || order.leavesLots <= order.terms.extraLots());
+        order.sellsWallet = order.walletLots > 0
+                && (order.terms.extraLots() > 0
+                        ? order.leavesLots <= order.terms.extraLots()
+                        : order.liveLots > order.owedPositionLots());
         if (order.isExit()) {
             checkExit(order, place.flags().reduceOnly());
         }
         order.wasReducing = order.liveLots <= order.maxLots();
         order.isSentReduceOnly = place.flags().reduceOnly()
-                || (order.terms.onlyReduces() && (order.holding.shard.isHedged || (order.holding.shard.isSpot && order.holding.isPortfolio)));
+                || (order.terms.onlyReduces()
+                        && (order.holding.shard.isHedged || (order.holding.shard.isSpot && order.holding.isPortfolio)));
         order.wasForWallet |= order.walletLots > 0;
         checkRestrictions(order);
-        final Holding holding = order.holding;
-        if (holding.shard.isSpot
-                && order.side < 0
-                && !holding.isOperator()
-                && holding.shard.holdings.stream()
-                        .anyMatch(each -> each != holding && holding.shard.inSteps(each.lots()) > 0)
-                && order.liveLots > order.maxLots() + holding.shard.freeLots()) {
+        if (order.offersOthersCoins()) {
             cell.verdicts.fail(Checker.OWNED, order + " offers another owner's coins (rule 1)");
         }
     }
@@ -94,7 +99,10 @@ record Attempts(CellRecord cell) {
             cell.verdicts.fail(Checker.HALT, order + " is sent as an entry during a halt (rule 7)");
         } else if (!reduces && !holding.isOperator() && cell.lost.hasUnbookedFills(holding.shard)) {
             cell.verdicts.fail(Checker.RECOVERED, order + " takes new risk before the lost fills are booked");
-        } else if (!reduces && !reducesShard && order.attempt != order.unbudgetedAttempt && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
+        } else if (!reduces
+                && !reducesShard
+                && order.attempt != order.unbudgetedAttempt
+                && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, holding) > 0) {
             cell.verdicts.fail(Checker.BUDGET, order + " adds risk without a budget");
         }
     }
@@ -110,7 +118,9 @@ record Attempts(CellRecord cell) {
         }
         order.liveLots = 0;
 
-        if (change.state() == OrderState.FILLED || (order.isCancelling && change.state() == OrderState.CANCELLED)) {
+        if (!(order.isExit() || order.wasReducing)
+                || change.state() == OrderState.FILLED
+                || (order.isCancelling && change.state() == OrderState.CANCELLED)) {
             return;
         }
         final Exemption failure = order.role != Role.BACKSTOP

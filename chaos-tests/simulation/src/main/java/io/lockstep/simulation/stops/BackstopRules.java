@@ -36,7 +36,8 @@ record BackstopRules(CellRecord cell) {
             }
             coveredLots += order.isAccepted && order.side == holding.exitSide() ? order.liveLots : 0;
             if (order.liveLots > order.maxLots()) {
-                cell.verdicts.owe(order, SHRINK, isLimitedByVenue(order) ? Set.of(Exemption.SOLE_HOLDER) : delays(holding));
+                cell.verdicts.owe(
+                        order, SHRINK, isLimitedByVenue(order) ? Set.of(Exemption.SOLE_HOLDER) : delays(holding));
             } else if (!stops.isEmpty()
                     && stops.stream()
                             .allMatch(stop -> !stop.isTriggered
@@ -54,7 +55,8 @@ record BackstopRules(CellRecord cell) {
         final Holding holding = backstop.holding;
         return !holding.shard.isSpot
                 && backstop.heldLots() > 0
-                && (holding.dueLots(backstop.side) >= backstop.heldLots() || (holding.isPortfolio && stops(holding).isEmpty()))
+                && (holding.dueLots(backstop.side) >= backstop.heldLots()
+                        || (holding.isPortfolio && stops(holding).isEmpty()))
                 && holding.shard.holdings.stream().allMatch(each -> each == holding || each.units == 0);
     }
 
@@ -89,6 +91,7 @@ record BackstopRules(CellRecord cell) {
                 .filter(each -> each.role == Role.STOP
                         && each.side == holding.exitSide()
                         && !each.isEnded
+                        && !each.isReleased
                         && each.triggerTicks > 0
                         && each.owedLots() > 0)
                 .toList();
@@ -159,7 +162,12 @@ record BackstopRules(CellRecord cell) {
             causes.add(Exemption.BELOW_MINIMUM);
         }
         final long maxOwners = holding.shard.isSpot ? 0 : cell.restrictions.limit(RiskLimit.BACKSTOP_OWNERS, holding);
-        if (maxOwners > 0 && maxOwners <= holding.shard.orders().filter(each -> each.role == Role.BACKSTOP && each.holding != holding).count()) {
+        if (maxOwners > 0
+                && maxOwners
+                        <= holding.shard
+                                .orders()
+                                .filter(each -> each.role == Role.BACKSTOP && each.holding != holding)
+                                .count()) {
             causes.add(Exemption.BACKSTOP_OWNERS);
         }
         if (stops.stream().anyMatch(stop -> isPassed(stop, ppm))) {

@@ -16,7 +16,7 @@ record ExitRules(CellRecord cell) {
     private static final Duty COVER =
             new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
     private static final Duty GROW = new Duty(Checker.PROTECTED, SOON_NS, "does not take its new quantity (rule 4)");
- private static final Duty ALERT =
+    private static final Duty ALERT =
             new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
     private static final Duty EXECUTE = new Duty(Checker.EXITED, SOON_NS, "has triggered, but does not fill (rule 8)");
     private static final Duty CLOSE = new Duty(Checker.CLOSED, SOON_NS, "is not closed, despite a command");
@@ -26,6 +26,8 @@ record ExitRules(CellRecord cell) {
             new Duty(Checker.OUTLIVED, SOON_NS, "stays, although its position was flat (rule 6)");
     private static final Duty SHRINK =
             new Duty(Checker.EXITED, SOON_NS, "rests at the venue for more than its position (rule 4)");
+    private static final Duty SPARE =
+            new Duty(Checker.OWNED, SOON_NS, "goes on offering another owner's coins (rule 3)");
     private static final Duty LEAVE = new Duty(Checker.HALT, SOON_NS, "rests at the venue despite a halt (rule 7)");
 
     void review(Holding holding, List<UserView.Position> listed) {
@@ -34,9 +36,13 @@ record ExitRules(CellRecord cell) {
         boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
         for (Order order : holding.orders) {
             reviewEnd(order);
+            checkGrowth(order);
             if (order.role == Role.STOP) {
                 needsAlert |= reviewStop(order) && holding.shard.inSteps(order.owedPositionLots()) > 0;
             }
+        }
+        if (holding.sum(side, each -> each.role == Role.STOP, each -> each.liveLots) == 0) {
+            holding.spareLots = 0;
         }
         if (holding.wantsStop
                 && holding.sum(
@@ -46,7 +52,10 @@ record ExitRules(CellRecord cell) {
                         < heldLots) {
             cell.verdicts.owe(holding, COVER, causes(holding, side, heldLots));
         }
-        if (holding.isPortfolio && holding.toCloseLots > 0 && holding.toCloseLots < heldLots && holding.shard.isBelowMinimum(side, holding.toCloseLots, holding.shard.bidTicks)) {
+        if (holding.isPortfolio
+                && holding.toCloseLots > 0
+                && holding.toCloseLots < heldLots
+                && holding.shard.isBelowMinimum(side, holding.toCloseLots, holding.shard.bidTicks)) {
             cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
             holding.toCloseLots = 0;
         }
@@ -63,6 +72,20 @@ record ExitRules(CellRecord cell) {
         }
     }
 
+    /** Only a triggered stop grows, when it takes over others that end below the minimum (rule 8). */
+    private void checkGrowth(Order order) {
+        if (order.requestedLots == 0
+                || order.parent != null
+                || order.isEnded
+                || order.filledLots + order.leavesLots <= order.requestedLots) {
+            return;
+        }
+        if (!order.isDue() || order.holding.orders.stream().noneMatch(each -> each.isEnded && each.hasReason)) {
+            cell.verdicts.fail(Checker.EXITED, order + " has grown beyond its request (rule 4)");
+        }
+        order.requestedLots = order.filledLots + order.leavesLots;
+    }
+
     private void reviewEnd(Order order) {
         if (order.isEnded || order.role == Role.BACKSTOP || order.awaitsVenue()) {
             return;
@@ -73,6 +96,8 @@ record ExitRules(CellRecord cell) {
             cell.verdicts.owe(order, END, causes);
         } else if (order.liveLots > 0 && order.isExit() && order.liveLots > order.maxLots() + order.entryLots) {
             cell.verdicts.owe(order, SHRINK, causes);
+        } else if (order.offersOthersCoins()) {
+            cell.verdicts.owe(order, SPARE, causes);
         } else if (order.liveLots > 0
                 && (order.liveLots <= order.maxLots()
                         ? cell.restrictions.isKilled(order.holding)
@@ -89,6 +114,7 @@ record ExitRules(CellRecord cell) {
         } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
             stop.limitTo(stop.leavesLots);
         }
+        takeSpare(stop);
         checkSize(stop);
         stop.fixQuantityIfDue();
         if (stop.owedLots() == 0 || stop.isReleased) {
@@ -105,19 +131,32 @@ record ExitRules(CellRecord cell) {
         return holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
     }
 
+    private void takeSpare(Order stop) {
+        final long shrunkLots = stop.promisedLots - Math.max(0, stop.leavesLots - stop.terms.extraLots());
+        final long lots = stop.isTriggered && stop.leavesLots >= stop.owedLots()
+                ? 0
+                : Math.clamp(shrunkLots, 0, stop.holding.spareLots);
+        if (lots > 0) {
+            cell.verdicts.exempt(Exemption.STOP_REPLACED);
+            stop.holding.spareLots -= lots;
+            stop.promisedLots -= lots;
+        }
+    }
+
     private void checkSize(Order stop) {
         final Holding holding = stop.holding;
         final long missingLots =
                 (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots())
                         - stop.leavesLots;
-        if (missingLots <= 0) { return; } else if (stop.awaitsVenue()) {
-  cell.verdicts.owe(stop, GROW, Set.of(Exemption.AWAITS_VENUE)); // it reports a new quantity once its attempt has ended
-  return; }
-        if (missingLots <= holding.spareLots) {
-            holding.spareLots -= missingLots;
-        } else if (stop.isTriggered
-                && isContinued(stop, missingLots)) {
-            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); 
+        if (missingLots <= 0) {
+            return;
+        } else if (stop.awaitsVenue()) {
+            cell.verdicts.owe(
+                    stop, GROW, Set.of(Exemption.AWAITS_VENUE)); // it reports a new quantity once its attempt has ended
+            return;
+        }
+        if (stop.isTriggered && isContinued(stop, missingLots)) {
+            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots);
         } else {
             cell.verdicts.fail(
                     Checker.PROTECTED,

@@ -82,7 +82,8 @@ final class Holding {
     void add(long moreUnits) {
         final int side = exitSide();
         final long before = against(side);
-        final boolean wasDust = Math.abs(units) < shard.stepUnits() + shard.dustUnits; units += moreUnits;
+        final boolean wasDust = Math.abs(units) < shard.stepUnits() + shard.dustUnits;
+        units += moreUnits;
         toCloseLots = Math.max(0, toCloseLots - Math.max(0, before - against(side)));
         if (shard.inSteps(before) > 0 && shard.inSteps(against(side)) == 0) {
             onFlat(side, wasDust);
@@ -92,12 +93,17 @@ final class Holding {
                     order.isTriggered ? 0 : Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
             order.entryLots -= absorbed;
             order.promisedLots += absorbed;
- if (!isOperator() && order.liveLots == 0) { final long ofWallet = Math.clamp(shard.inSteps(against(order.side)) - order.promisedLots, 0, order.walletLots); order.walletLots -= ofWallet; order.promisedLots += ofWallet; }
+            if (!isOperator() && order.liveLots == 0) {
+                final long ofWallet =
+                        Math.clamp(shard.inSteps(against(order.side)) - order.promisedLots, 0, order.walletLots);
+                order.walletLots -= ofWallet;
+                order.promisedLots += ofWallet;
+            }
         }
     }
 
     /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */
- private void onFlat(int side, boolean wasDust) {
+    private void onFlat(int side, boolean wasDust) {
         wantsStop = false;
         hadStop = false;
         toCloseLots = 0;
@@ -107,8 +113,13 @@ final class Holding {
                 continue;
             }
             order.promisedLots = 0;
+            if (order.isCancelling && !order.wasReducing && order.liveLots > order.entryLots) {
+                order.entryLots = order.liveLots; // it was sent as an entry, and is leaving as one
+            }
             final boolean awaitsEntry = order.parent != null && !order.parent.isEnded;
-            if (!wasDust && !awaitsEntry && (order.walletLots == 0 || shard.freeLots() == 0)
+            if (!wasDust
+                    && !awaitsEntry
+                    && (order.walletLots == 0 || shard.freeLots() == 0)
                     && !(order.entryLots > 0 && (order.isTriggered || order.liveLots > 0))) {
                 order.entryLots = 0;
                 order.isObsolete = true;

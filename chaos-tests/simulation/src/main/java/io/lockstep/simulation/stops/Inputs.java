@@ -17,6 +17,7 @@ import io.lockstep.codecs.log.TradeStopSetDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
@@ -152,6 +153,7 @@ final class Inputs {
         if (order.isExit()) {
             amendExit(order, request);
         }
+        order.requestedLots = order.requestedLots == 0 ? 0 : Math.max(order.requestedLots, request.quantityLots());
         order.amendedLots = request.quantityLots() > 0 ? request.quantityLots() : order.amendedLots;
     }
 
@@ -195,6 +197,7 @@ final class Inputs {
                     && order.terms.triggerTicks() == request.stopTicks()) {
                 order.triggerTicks = request.stopTicks();
                 coveredLots += order.leavesLots;
+                order.requestedLots = order.requestedLots == 0 ? 0 : order.filledLots + order.leavesLots;
                 if (order.parent == null || order.promisedLots > 0) {
                     order.promisedLots =
                             Math.max(order.promisedLots, order.leavesLots - order.entryLots - order.walletLots);
@@ -202,6 +205,15 @@ final class Inputs {
             }
         }
         holding.wantsStop = holding.isPortfolio;
+        if (holding.isPortfolio
+                && coveredLots == 0
+                && holding.sum(
+                                holding.exitSide(),
+                                each -> each.terms.type() == OrderType.STOP_MARKET && each.role == Role.STOP,
+                                each -> each.leavesLots)
+                        > 0) {
+            cell.verdicts.fail(Checker.PROTECTED, "set-stop has not moved the stop of " + holding);
+        }
         if (!holding.isPortfolio
                 && coveredLots + holding.dueLots(holding.exitSide())
                         < holding.shard.inSteps(Math.abs(holding.lots()))) {

@@ -36,7 +36,9 @@ record NewOrders(CellRecord cell) {
                 order.triggerTicks = leg.triggerTicks();
                 order.limitTicks = leg.priceTicks();
             }
-            order.exceedsShard = !order.terms.isForShard() && leg.quantityLots() > shard.against(side); order.trailingPpm = leg.trailingPpm();
+            order.exceedsShard = !order.terms.isForShard() && leg.quantityLots() > shard.against(side);
+            order.requestedLots = leg.quantityLots();
+            order.trailingPpm = leg.trailingPpm();
             order.expiresNs = leg.expiresNs();
             order.follow(isChild ? list.getFirst() : null);
             if (order.isExit() && !isChild) {
@@ -55,14 +57,15 @@ record NewOrders(CellRecord cell) {
         }
     }
 
-
     /** @param ended the orders that end later in the same log entry, of which it may continue one */
     void onFirstEvent(OrderChangedDecoder event, UserView view, List<Order> ended) {
         final UserView.Terms terms = view.order(event.orderId());
         final Holding holding = cell.shards
                 .get(event.shardId())
                 .holding(
-                        event.strategyId() == Holding.OPERATOR || !cell.verdicts.isEnforcing() || (!cell.setup.checksFromStart() && !ended.isEmpty())
+                        event.strategyId() == Holding.OPERATOR
+                                        || !cell.verdicts.isEnforcing()
+                                        || (!cell.setup.checksFromStart() && !ended.isEmpty())
                                 ? terms.holder()
                                 : event.strategyId());
         final int side = CellRecord.sign(event.side());
@@ -88,11 +91,17 @@ record NewOrders(CellRecord cell) {
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) {
             return;
         }
-        if (role == Role.STOP && terms.parentId() == 0 && terms.extraLots() == 0 && takesOverPart(order, event.quantityLots(), view)) { return; } if (before.isPresent() && terms.parentId() <= before.get().id) {
+        if (role == Role.STOP
+                && terms.parentId() == 0
+                && terms.extraLots() == 0
+                && takesOverPart(order, event.quantityLots(), view)) {
+            return;
+        }
+        if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
             return;
         }
-        
+
         order.follow(cell.orders.get(terms.parentId()));
         if (order.parent == null) {
             order.undividedLots = event.quantityLots();
@@ -106,9 +115,18 @@ record NewOrders(CellRecord cell) {
     /** The position's part of a triggered stop for the wallet may continue under a new id (rule 8). */
     private static boolean takesOverPart(Order next, long lots, UserView view) {
         for (Order stop : next.holding.orders) {
-            final boolean isDivided = stop.isTriggered && stop.walletLots > 0 && stop.successor == null && stop.promisedLots > 0 && view.order(stop.id).extraLots() > 0;
-            if (isDivided && stop.side == next.side && view.order(stop.id).triggerTicks() == next.terms.triggerTicks()) {
-                next.promisedLots = Math.min(lots, stop.promisedLots); stop.promisedLots -= next.promisedLots; next.triggerTicks = stop.triggerTicks; next.expiresNs = stop.expiresNs;
+            final boolean isDivided = stop.isTriggered
+                    && stop.walletLots > 0
+                    && stop.successor == null
+                    && stop.promisedLots > 0
+                    && view.order(stop.id).extraLots() > 0;
+            if (isDivided
+                    && stop.side == next.side
+                    && view.order(stop.id).triggerTicks() == next.terms.triggerTicks()) {
+                next.promisedLots = Math.min(lots, stop.promisedLots);
+                stop.promisedLots -= next.promisedLots;
+                next.triggerTicks = stop.triggerTicks;
+                next.expiresNs = stop.expiresNs;
                 next.limitTicks = stop.limitTicks;
                 next.isTriggered = true;
                 return true;

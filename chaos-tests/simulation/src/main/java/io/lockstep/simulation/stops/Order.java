@@ -32,6 +32,12 @@ final class Order {
     long limitTicks;
     long expiresNs;
 
+    /** The most that an operator has asked for; 0 if the checker has seen no request. */
+    long requestedLots;
+
+    /** Whether any price has reached its trigger, including those that need not trigger it. */
+    boolean hasSeenTrigger;
+
     /** Whether it was for more than the net position, which {@code close --shard} never asks for. */
     boolean exceedsShard;
 
@@ -50,7 +56,8 @@ final class Order {
     /** The quantity of a strategy's new exit, until the outputs before it have been applied. */
     long undividedLots;
 
-    @Nullable Order parent;
+    @Nullable
+    Order parent;
 
     @Nullable
     Order partner;
@@ -196,7 +203,18 @@ final class Order {
 
     /** The quantity with which it can continue another exit (rule 8). */
     long surplusLots() {
-        return role == Role.CLOSE ? leavesLots : role == Role.STOP ? Math.max(0, leavesLots - promisedLots - terms.extraLots()) : 0;
+        return role == Role.CLOSE
+                ? leavesLots
+                : role == Role.STOP ? Math.max(0, leavesLots - promisedLots - terms.extraLots()) : 0;
+    }
+
+    boolean offersOthersCoins() {
+        final ShardRecord shard = holding.shard;
+        return shard.isSpot
+                && side < 0
+                && !holding.isOperator()
+                && liveLots > heldLots() + shard.freeLots()
+                && shard.holdings.stream().anyMatch(each -> each != holding && shard.inSteps(each.lots()) > 0);
     }
 
     long owedLots() {
@@ -230,6 +248,11 @@ final class Order {
             dueWalletLots = owedWalletLots();
             promisedLots = holding.enteringLots(side) > 0 ? promisedLots : holding.shard.inSteps(owedPositionLots());
         }
+    }
+
+    void notePrice() {
+        hasSeenTrigger |=
+                (role == Role.STOP ? side : -side) * (holding.shard.ticks(triggerBy, side) - triggerTicks) >= 0;
     }
 
     void onPrice(long ticks) {

@@ -6,13 +6,15 @@ final class Parts {
 
     static void divide(Order order, long lots, boolean isReduceOnly) {
         final Holding holding = order.holding;
-        final long beyond = isReduceOnly || holding.isPortfolio ? 0 : Math.max(0, lots - holding.shard.inSteps(order.heldLots()));
+        final long beyond =
+                isReduceOnly || holding.isPortfolio ? 0 : Math.max(0, lots - holding.shard.inSteps(order.heldLots()));
         order.entryLots = 0;
         if (holding.shard.isSpot && order.side < 0) {
             final long rest = beyond - holding.enteringLots(order.side);
             order.walletLots = rest > lots / 100 ? walletLots(order, rest) : 0;
-        } else if (!holding.isOperator() || holding.shard.holdings.stream()
-                .noneMatch(each -> each.isPortfolio && each.shard.inSteps(each.against(order.side)) > 0)) {
+        } else if (!holding.isOperator()
+                || holding.shard.holdings.stream()
+                        .noneMatch(each -> each.isPortfolio && each.shard.inSteps(each.against(order.side)) > 0)) {
             order.entryLots = beyond;
         }
         order.promisedLots = lots - order.entryLots - order.walletLots;
@@ -21,7 +23,8 @@ final class Parts {
     /** Remainders of less than a step can leave the number of unowned coins open. Within that range, the reported part counts. */
     private static long walletLots(Order order, long wantedLots) {
         final ShardRecord shard = order.holding.shard;
-        return shard.inSteps(Math.min(wantedLots, Math.clamp(order.terms.extraLots(), shard.unownedLots(), shard.freeLots())));
+        return shard.inSteps(
+                Math.min(wantedLots, Math.clamp(order.terms.extraLots(), shard.unownedLots(), shard.freeLots())));
     }
 
     /** For a strategy's exit, whose request the checker cannot see. */

@@ -31,6 +31,7 @@ final class ShardRecord {
     long bidTicks;
     long askTicks;
     long lastTicks;
+    long markTicks;
     long quotedNs;
     boolean isSynced;
     boolean hasGateway;
@@ -70,8 +71,8 @@ final class ShardRecord {
         final List<Holding> holders = holdings.stream()
                 .filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0)
                 .toList();
-        return holders.size() == 1
-                        && operator.enteringLots(holders.getFirst().exitSide()) == 0 ? holders.getFirst()
+        return holders.size() == 1 && operator.enteringLots(holders.getFirst().exitSide()) == 0
+                ? holders.getFirst()
                 : operator;
     }
 
@@ -105,7 +106,9 @@ final class ShardRecord {
     }
 
     long ownedUnits() {
-        return holdings.stream().mapToLong(holding -> Math.max(0, holding.units)).sum();
+        return holdings.stream()
+                .mapToLong(holding -> Math.max(0, holding.units))
+                .sum();
     }
 
     long unownedUnits() {
@@ -113,7 +116,8 @@ final class ShardRecord {
     }
 
     /** Without the remainders whose owner is open. */
-    long unownedLots() { return Math.max(0, unownedUnits() - dustUnits) / TradedWorld.UNITS_PER_LOT;
+    long unownedLots() {
+        return Math.max(0, unownedUnits() - dustUnits) / TradedWorld.UNITS_PER_LOT;
     }
 
     long stepUnits() {
@@ -139,6 +143,10 @@ final class ShardRecord {
         return lots - lots % setup.rules().stepLots();
     }
 
+    long ticks(TriggerBy kind, int side) {
+        return kind == TriggerBy.QUOTE ? quoteTicks(side) : kind == TriggerBy.MARK && !isSpot ? markTicks : lastTicks;
+    }
+
     long quoteTicks(int side) {
         return side > 0 ? askTicks : bidTicks;
     }
@@ -159,9 +167,11 @@ final class ShardRecord {
 
     void onPrice(TriggerBy kind, long sellTicks, long buyTicks) {
         lastTicks = kind == TriggerBy.LAST ? sellTicks : lastTicks;
+        markTicks = kind == TriggerBy.MARK ? sellTicks : markTicks;
         for (Holding holding : holdings) {
             for (Order order : holding.orders) {
-                if (isSynced && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) {
+                order.notePrice();
+                if ((isSynced || kind != TriggerBy.QUOTE) && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) {
                     order.onPrice(order.side > 0 ? buyTicks : sellTicks);
                 }
             }

@@ -1,9 +1,5 @@
 package io.lockstep.simulation.stops;
 
-import io.lockstep.codecs.outbox.StrategyChangedDecoder;
-import io.lockstep.codecs.outbox.StrategyState;
-import io.lockstep.codecs.outbox.RiskLimit;
-import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -23,7 +19,11 @@ import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
+import io.lockstep.codecs.outbox.StrategyChangedDecoder;
+import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.world.Checker;
@@ -66,7 +66,7 @@ public final class StopChecker {
 
     public StopChecker(Setup setup, ClusterObserver observer) {
         cell = new CellRecord(setup, observer);
-        ownership = new Ownership(cell);
+        ownership = new Ownership(cell, new Division(cell));
         inputs = new Inputs(cell, ownership);
         newOrders = new NewOrders(cell);
         attempts = new Attempts(cell);
@@ -106,7 +106,7 @@ public final class StopChecker {
                 && outputs(LevelChangedDecoder.TEMPLATE_ID).stream()
                         .anyMatch(each -> each.as(new LevelChangedDecoder()).level() >= LEVEL)) {
             cell.verdicts.setEnforcing(true);
-            cell.shards.forEach(shard -> ownership.onLevelRaised(shard, view));
+            cell.shards.forEach(shard -> LevelRaise.apply(cell, shard, view));
             cell.verdicts.exempt(Exemption.EARLIER_LEVEL);
         }
         if (!outputs.isEmpty() || cell.verdicts.nowNs() - reviewedNs >= REVIEW_EVERY_NS) {
@@ -158,7 +158,7 @@ public final class StopChecker {
             case TradingStateChangedDecoder.TEMPLATE_ID -> onState(output.as(new TradingStateChangedDecoder()));
             case LeaseChangedDecoder.TEMPLATE_ID -> onLease(output.as(new LeaseChangedDecoder()));
             case StrategyChangedDecoder.TEMPLATE_ID -> onStrategy(output.as(new StrategyChangedDecoder()));
- case FeedChangedDecoder.TEMPLATE_ID -> {
+            case FeedChangedDecoder.TEMPLATE_ID -> {
                 final FeedChangedDecoder feed = output.as(new FeedChangedDecoder());
                 cell.ofInstrument(feed.instrumentId())
                         .forEach(shard -> shard.isSynced = feed.state() == FeedState.SYNCED);
@@ -170,9 +170,17 @@ public final class StopChecker {
     private void onOrder(OrderChangedDecoder event, UserView view) {
         final Order order = Objects.requireNonNull(cell.orders.get(event.orderId()));
         order.terms = view.order(order.id);
-        Parts.divideIfNew(order); order.fixQuantityIfDue(); order.hasReason = event.reason() != RejectReason.NONE; order.isWaiting = event.state() == OrderState.WAITING; order.isEnded = Attempts.ENDS.contains(event.state());
-        if (event.state() == OrderState.PENDING && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, order.holding) == 0) { order.unbudgetedAttempt = event.attempt(); }
- order.filledLots = event.filledLots();
+        Parts.divideIfNew(order);
+        order.fixQuantityIfDue();
+        order.notePrice();
+        order.hasReason = event.reason() != RejectReason.NONE;
+        order.isWaiting = event.state() == OrderState.WAITING;
+        order.isEnded = Attempts.ENDS.contains(event.state());
+        if (event.state() == OrderState.PENDING
+                && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, order.holding) == 0) {
+            order.unbudgetedAttempt = event.attempt();
+        }
+        order.filledLots = event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         if (order.role == Role.TARGET) {
             order.triggerTicks = order.terms.triggerTicks(); // a resting target may move into the engine
@@ -207,7 +215,8 @@ public final class StopChecker {
 
     private void onStrategy(StrategyChangedDecoder change) {
         if (change.state() != StrategyState.RUNNING) {
-            cell.holdings().filter(holding -> holding.owner == change.strategyId())
+            cell.holdings()
+                    .filter(holding -> holding.owner == change.strategyId())
                     .forEach(holding -> holding.orders.forEach(order -> order.dueWalletLots = 0));
         }
     }
@@ -228,7 +237,7 @@ public final class StopChecker {
         isCancellingBackstop = false;
         for (ShardRecord shard : cell.shards) {
             final List<UserView.Position> listed = view.positions(shard.id);
-            ownership.compare(shard, listed);
+            ownership.division().compare(shard, listed);
             for (Holding holding : shard.holdings) {
                 if (holding.units != 0 || !holding.orders.isEmpty()) {
                     exits.review(holding, listed);
@@ -285,7 +294,9 @@ public final class StopChecker {
     /** A shard's net position; 0 if the venue would not accept an order for it. */
     public long closableLots(int shardId) {
         final ShardRecord shard = cell.shards.get(shardId);
-        final long lots = shard.inSteps((shard.netUnits() - Math.clamp(shard.netUnits(), -shard.dustUnits, shard.dustUnits)) / TradedWorld.UNITS_PER_LOT);
+        final long lots =
+                shard.inSteps((shard.netUnits() - Math.clamp(shard.netUnits(), -shard.dustUnits, shard.dustUnits))
+                        / TradedWorld.UNITS_PER_LOT);
         return lots == 0 || shard.isBelowMinimum(-Long.signum(lots), Math.abs(lots), shard.bidTicks) ? 0 : lots;
     }
 

@@ -6,7 +6,15 @@ import java.util.List;
 /** What a user can read between two log entries, beyond the engine's outputs. */
 public interface UserView {
     /** The further fields of an order's event. An absent number is 0. The owner is that in the client order id. */
-    record Terms(OrderType type, long triggerTicks, boolean isReduceOnly, long parentId, long partnerId, int owner, boolean onlyReduces, long extraLots) {
+    record Terms(
+            OrderType type,
+            long triggerTicks,
+            boolean isReduceOnly,
+            long parentId,
+            long partnerId,
+            int owner,
+            boolean onlyReduces,
+            long extraLots) {
 
         /** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
         boolean isForShard() {

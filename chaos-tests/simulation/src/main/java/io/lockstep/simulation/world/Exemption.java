@@ -21,6 +21,7 @@ public enum Exemption {
     SOLD_COINS("the stop buys back coins that were sold from the wallet, and has no backstop", 2),
     OVERTAKEN("an exit was at the venue when its position or its quantity was reduced", 0),
     REDUCED_WHILE_CLOSING("a trade was divided among owners while one of them was closing", 0),
+    STOP_REPLACED("a backstop, a signal exit or an assignment has taken the quantity by which a stop shrinks", 0),
     OUT_OF_ORDER("a trade may have closed a fill that was reported after it", 0),
     RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0),
     LOST_BACKSTOP_FIRED("a lost backstop filled in part during a restore, and the rest has an alert", 0),
@@ -47,7 +48,9 @@ public enum Exemption {
                     BACKSTOP_CANCELLED_OUTSIDE,
                     BACKSTOP_PASSED,
                     BACKSTOP_OFFSET,
-                    BACKSTOP_OWNERS, SOLE_HOLDER, SOLD_COINS -> true;
+                    BACKSTOP_OWNERS,
+                    SOLE_HOLDER,
+                    SOLD_COINS -> true;
             default -> false;
         };
     }

@@ -1,11 +1,11 @@
 package io.lockstep.edge.model;
 
-import io.lockstep.statemachine.engine.order.OrderRole;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.RequestState;
@@ -54,10 +54,16 @@ public record Order(
 
             @Doc("Present only if true") @Nullable Boolean postOnly,
             @Doc("Present only if true") @Nullable Boolean reduceOnly,
-            
-            @Doc("What it is for; absent for a backstop, and below behaviour level 9") @Nullable OrderRole role,
-            @Doc("Whose position it trades; absent if it may reduce any position of its shard") @Nullable String owner,
-            @Doc("The part of an exit that opens a position, or on spot sells unowned coins") @Nullable Decimal extraQuantity,
+
+            @Doc("What it is for; absent for a backstop, and below behaviour level 9") @Nullable
+            OrderRole role,
+
+            @Doc("Whose position it trades; absent if it may reduce any position of its shard") @Nullable
+            String owner,
+
+            @Doc("The part of an exit that opens a position, or on spot sells unowned coins") @Nullable
+            Decimal extraQuantity,
+
             Instant opened,
             Instant changed) {}
 

@@ -1,7 +1,5 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.statemachine.engine.order.OrderRole;
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.codecs.Unit;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
@@ -11,10 +9,12 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.RequestState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.wire.Names;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -150,7 +150,8 @@ final class OrderTracker {
     private Order.Details details(SyntheticOrder source, Names names, long nowNs) {
         final Instrument instrument = source.shard().instrument();
         final OrderTerms terms = source.terms();
-        final long extraLots = Math.min(source.purpose().extraLots(), source.leavesLots()); final boolean hasReason = source.reason() != RejectReason.NONE;
+        final long extraLots = Math.min(source.purpose().extraLots(), source.leavesLots());
+        final boolean hasReason = source.reason() != RejectReason.NONE;
         return new Order.Details(
                 source.orderId(),
                 names.shard(source.shard().shardId()),
@@ -178,8 +179,9 @@ final class OrderTracker {
                 terms.isPostOnly() ? Boolean.TRUE : null,
                 terms.isReduceOnly() ? Boolean.TRUE : null,
                 source.role() == OrderRole.UNSPECIFIED ? null : source.role(),
- source.ownerId() == Owner.ANY ? null : Strategies.owner(source.ownerId(), names),
- extraLots <= 0 ? null : Decimal.quantity(instrument, extraLots), Json.time(openedNs),
+                source.ownerId() == Owner.ANY ? null : Strategies.owner(source.ownerId(), names),
+                extraLots <= 0 ? null : Decimal.quantity(instrument, extraLots),
+                Json.time(openedNs),
                 Json.time(nowNs));
     }
 

@@ -65,7 +65,9 @@ final class Attribution implements ExitPolicy.Trades {
         final long soldUnits = Math.max(
                 0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
         if (order == null) {
-            return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
+            final SyntheticOrder known = LostFills.includes(fill) ? lost.order(shard, fill) : null;
+ if (known != null) { return unownedUnits(shard, known, fill); }
+ return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
         }
         return Coins.unownedPart(order, soldUnits);
     }
@@ -97,7 +99,9 @@ final class Attribution implements ExitPolicy.Trades {
     private boolean bookToSoleHolder(SyntheticOrder entry, Trade trade) {
         final Shard shard = entry.shard();
         final Owner owner = shard.owners().get(entry.ownerId());
-        if (owner.leg() != null || owner.position().costUnits() != trade.costBefore() || !shard.owners().isSoleHolder(owner, trade.unitsBefore())) {
+        if (owner.leg() != null
+                || owner.position().costUnits() != trade.costBefore()
+                || !shard.owners().isSoleHolder(owner, trade.unitsBefore())) {
             return false;
         }
         owner.follow(shard.position(), trade.realisedUnits(), trade.feeUnits());
@@ -219,12 +223,16 @@ final class Attribution implements ExitPolicy.Trades {
     @Override
     public void onFill(SyntheticOrder order, long lots) {
         final Shard shard = order.shard();
-        if (order.partnerId() != SyntheticOrder.NONE) { links.onFill(order, lots); }
+        if (order.partnerId() != SyntheticOrder.NONE) {
+            links.onFill(order, lots);
+        }
         if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
             links.cover(order, openedLots);
         } else if (openedLots > 0 && Holdings.openingLots(order) > 0) {
             order.purpose().setExtraLots(Math.max(0, order.purpose().extraLots() - openedLots));
-        } else if (openedLots > 0 && (onlyCloses(order) || hasPassedTarget(order)) && !order.attempt().isReduceOnly()) {
+        } else if (openedLots > 0
+                && (onlyCloses(order) || hasPassedTarget(order))
+                && !order.attempt().isReduceOnly()) {
             closeExcess(order);
         } else if (isSignalExit(order)) {
             links.shrinkBrackets(shard, order.ownerId(), order.side(), lots);
@@ -234,7 +242,9 @@ final class Attribution implements ExitPolicy.Trades {
     /** Whether a portfolio's reduction has opened a position that its target does not ask for, and that has no stop. */
     private static boolean hasPassedTarget(SyntheticOrder order) {
         final PortfolioLeg leg = order.shard().owners().find(order.ownerId());
-        return leg != null && order.role() == OrderRole.REDUCTION && order.side().sign() * leg.target().value() <= 0;
+        return leg != null
+                && order.role() == OrderRole.REDUCTION
+                && order.side().sign() * leg.target().value() <= 0;
     }
 
     /** An exit that could not be reduce-only has met a smaller position than it was sent for. */
@@ -265,7 +275,9 @@ final class Attribution implements ExitPolicy.Trades {
                 && !shard.owners().isExit(order)) {
             links.shrink(order, filledLots);
         } else if (order != null) {
-            lost.reportStop(shard, Protection.ownerOf(order), order.side()); } reconciler.onTrade(shard);
+            lost.reportStop(shard, Protection.ownerOf(order), order.side());
+        }
+        reconciler.onTrade(shard);
     }
 
     @Override
@@ -279,7 +291,8 @@ final class Attribution implements ExitPolicy.Trades {
     }
 
     @Override
-    public void onCoinsLeft(Shard shard) { reconciler.onTrade(shard);
+    public void onCoinsLeft(Shard shard) {
+        reconciler.onTrade(shard);
     }
 
     @Override

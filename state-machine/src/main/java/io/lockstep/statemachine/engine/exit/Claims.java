@@ -21,7 +21,9 @@ final class Claims {
         return order.goal() == SyntheticOrder.Goal.CANCEL;
     }
 
-    /** The unfilled quantity after any pending amendment. */
+    private static boolean isNeverSent(SyntheticOrder order) { return isLeaving(order) && order.attempt().isDeferred(); }
+
+ /** The unfilled quantity after any pending amendment. */
     static long leavesLots(SyntheticOrder order) {
         return order.wantedLots() - order.filledLots();
     }
@@ -40,8 +42,8 @@ final class Claims {
     private static long reservedLots(Shard shard, int ownerId, Side side, boolean areResting) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            final boolean isNeverSent = isLeaving(order) && order.attempt().isDeferred();
-            lots += rests(order) == areResting && !isNeverSent && isOf(order, ownerId, side) ? order.reservedLots() : 0;
+            
+            lots += rests(order) == areResting && !isNeverSent(order) && isOf(order, ownerId, side) ? order.reservedLots() : 0;
         }
         return lots;
     }
@@ -60,8 +62,7 @@ final class Claims {
     static long ownInFlightLots(Shard shard, int ownerId, Side side) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order)
-                    ? order.reservedLots()
+            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order) && !isNeverSent(order) ? order.reservedLots()
                     : 0;
         }
         return lots;

@@ -48,13 +48,17 @@ final class Coins {
         if (!shard.instrument().kind().isSpot()) {
             return false;
         }
-        final long offeredUnits = Money.multiply(shard.exposure().workingLots(Side.SELL), shard.instrument().unitsPerLot());
+        final long offeredUnits = Money.multiply(
+                shard.exposure().workingLots(Side.SELL), shard.instrument().unitsPerLot());
         return shard.owners().suspenseUnits() < 0
-                || (shard.accounts().isHeldKnown() && (offeredUnits == Money.OVERFLOW || Holdings.unownedUnits(shard) < offeredUnits));
+                || (shard.accounts().isHeldKnown()
+                        && (offeredUnits == Money.OVERFLOW || Holdings.unownedUnits(shard) < offeredUnits));
     }
 
     void review(Shard shard) {
-        if (!needsReview(shard)) { return; }
+        if (!needsReview(shard)) {
+            return;
+        }
         final long suspenseUnits = shard.owners().suspenseUnits();
         if (suspenseUnits < 0) {
             writeOff(shard, suspenseUnits);

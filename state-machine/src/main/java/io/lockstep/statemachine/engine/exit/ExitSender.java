@@ -41,7 +41,8 @@ final class ExitSender {
         worker = parts.desk().worker();
         risk = parts.risk();
         limits = new LimitExits(parts.state().scopes());
-        remainders = new Remainders(orders, worker); this.links = links;
+        remainders = new Remainders(orders, worker);
+        this.links = links;
         this.room = room;
         this.exits = exits;
     }
@@ -131,12 +132,15 @@ final class ExitSender {
         final long openingLots = Holdings.openingLots(exit);
         final long lots = Math.min(closingLots + openingLots, partLots(exit));
         final RejectReason reason = shard.account().hasKillFile(shard.shardId())
-                ? RejectReason.GATEWAY_BLOCKED : risk.exitRules().isSuspended(exit) ? RejectReason.HALTED : risk.checkOpen(
-                        exit,
-                        lots,
-                        Room.rank(exit) == 0 || openingLots > 0
-                                ? 0
-                                : Claims.restingLots(shard, Owner.ANY, exit.side()));
+                ? RejectReason.GATEWAY_BLOCKED
+                : risk.exitRules().isSuspended(exit)
+                        ? RejectReason.HALTED
+                        : risk.checkOpen(
+                                exit,
+                                lots,
+                                Room.rank(exit) == 0 || openingLots > 0
+                                        ? 0
+                                        : Claims.restingLots(shard, Owner.ANY, exit.side()));
         if (reason == RejectReason.NONE && !room.clear(exit, Math.min(lots, closingLots))) {
             worker.setWaiting(exit, RejectReason.REDUCE_ONLY);
         } else if (reason == RejectReason.NONE) {
@@ -155,7 +159,10 @@ final class ExitSender {
             send(exit);
         } else if (isWhole && Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
             exits.splitOff(exit);
-        } else if (isWhole && remainders.mergeInto(exit)) { send(exit); } else if (isWhole) { onBelowMinimum(exit, reason);
+        } else if (isWhole && remainders.mergeInto(exit)) {
+            send(exit);
+        } else if (isWhole) {
+            onBelowMinimum(exit, reason);
         } else {
             pause(exit, reason, SECOND_NS);
         }

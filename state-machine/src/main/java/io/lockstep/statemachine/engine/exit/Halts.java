@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -10,6 +9,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.Scope;
 
 /** Rule 7: cancels entries, and keeps exits. */
 final class Halts {
@@ -69,7 +69,10 @@ final class Halts {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (OrderDesk.isWithin(order, scope) && !Claims.isLeaving(order)) {
                 dropEntryPart(order);
-                reconciler.onChange(order); } else if (scope.kind() == Scope.STRATEGY && order.ownerId() == scope.id()) { reconciler.onChange(order); }
+                reconciler.onChange(order);
+            } else if (scope.kind() == Scope.STRATEGY && order.ownerId() == scope.id()) {
+                reconciler.onChange(order);
+            }
         }
         desk.cancelAll(scope, order -> !Claims.isLeaving(order) && kept.includes(order));
     }
@@ -80,6 +83,7 @@ final class Halts {
                 && !order.isTriggered()
                 && (Claims.awaitsEntry(order) || Holdings.lots(order) > 0)) {
             OrderEdits.setRole(order, Roles.ofExit(order.terms()));
+            desk.worker().publishPurpose(order);
         } else if (Holdings.openingLots(order) > 0) {
             lifetimes.setOpeningLots(order, 0);
         }

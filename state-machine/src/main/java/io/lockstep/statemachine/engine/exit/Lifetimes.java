@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
@@ -9,6 +8,8 @@ import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.protection.Protection;
 
 /** Rules 5 and 6: when an order becomes an exit, and when an exit ends with its position. */
 final class Lifetimes {
@@ -37,9 +38,12 @@ final class Lifetimes {
             return;
         }
         final long heldLots = Holdings.lots(order);
-        if (order.ownerId() != Owner.OPERATOR && Holdings.hasWalletPart(order) && order.reservedLots() == 0) {
+        if (order.ownerId() != Owner.OPERATOR
+                && Holdings.hasWalletPart(order)
+                && order.reservedLots() == 0
+                && heldLots > Protection.coveredLots(order)) {
             // A strategy's sale counts against its position, so that part shrinks like an entry.
-            order.purpose().setExtraLots(Math.clamp(order.leavesLots() - heldLots, 0, order.purpose().extraLots()));
+            setOpeningLots(order, Math.max(0, order.leavesLots() - heldLots));
         }
         final long openingLots = Holdings.openingLots(order);
         if (Holdings.closableLots(order) == 0) {
@@ -55,6 +59,7 @@ final class Lifetimes {
     /** A target that no longer opens anything returns to the venue as reduce-only. */
     void setOpeningLots(SyntheticOrder exit, long lots) {
         exit.purpose().setExtraLots(lots);
+        worker.publishPurpose(exit);
         if (lots == 0) {
             worker.withdraw(exit);
         }

@@ -61,7 +61,8 @@ final class Links {
         if (partner != null && (areExits(order, partner) || Claims.isLeaving(order))) {
             final long ofExtraLots = Math.clamp(order.purpose().extraLots() - Claims.leavesLots(order), 0, lots);
             partner.purpose().setExtraLots(Math.max(0, partner.purpose().extraLots() - ofExtraLots));
-            worker.resize(partner, partner.wantedLots() - lots); } else if (partner != null) {
+            worker.resize(partner, partner.wantedLots() - lots);
+        } else if (partner != null) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
         }
     }

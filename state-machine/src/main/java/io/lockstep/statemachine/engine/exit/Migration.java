@@ -82,8 +82,9 @@ final class Migration {
         order.purpose().setOwnerId(terms.purpose().ownerId(order.strategyId()));
         // A stop that is larger than its position is more often left over from a partial close than meant to reverse
         // it.
-        final boolean keepsWalletPart = order.ownerId() == order.strategyId() && Holdings.isSpotSale(order.shard(), order.side());
- order.purpose().setExtraLots(keepsWalletPart ? terms.purpose().extraLots() : 0);
+        final boolean keepsWalletPart =
+                order.ownerId() == order.strategyId() && Holdings.isSpotSale(order.shard(), order.side());
+        order.purpose().setExtraLots(keepsWalletPart ? terms.purpose().extraLots() : 0);
         if (order.role().isExit()) {
             order.reserve(order.openLots());
             if (!order.attempt().isReduceOnly()

@@ -51,7 +51,7 @@ final class NewExits {
                 shard.lostStops()
                         .put(ownerId, -side.sign() * ticks); // until it is armed, which needs the venue's minimum
             }
-            leg.tightenStop(side, ticks);
+            leg.takeOverStop(side, ticks);
         } else {
             terms.begin(side, lots).type(OrderType.STOP_MARKET, 0).trigger(TriggerBy.QUOTE, ticks, 0);
             terms.moveToSteps(shard.instrument().priceStepTicks());
@@ -66,8 +66,6 @@ final class NewExits {
                 .timeInForce(isForced ? TimeInForce.IOC : TimeInForce.GTC, 0);
         return open(shard, senderId, ownerId);
     }
-
-
 
     /** Leaves a due exit only its part for unowned coins, which the position's part must not hold up. That of a stop waits under a new id. */
     void splitOff(SyntheticOrder exit) {
@@ -96,7 +94,7 @@ final class NewExits {
             return;
         }
         final SyntheticOrder exit = copy(old, senderId, old.leavesLots());
-OrderEdits.moveLinks(orders, old, exit);
+        OrderEdits.moveLinks(orders, old, exit);
         worker.begin(exit, false);
         worker.cancel(old, reason);
     }

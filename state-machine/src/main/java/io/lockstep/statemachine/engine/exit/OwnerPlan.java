@@ -94,7 +94,8 @@ final class OwnerPlan extends BackstopPlan {
             cover.lots = Holdings.toStep(shard, cover.lots);
             cover.placedNs = owner.backstopPlacedNs();
             cover.isPaused = owner.isBackstopPaused(clock.nowNs());
-            final boolean isUsed = count(shard, cover) > 0 || (!cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover)));
+            final boolean isUsed = count(shard, cover) > 0
+                    || (!cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover)));
             freeLots -= isUsed ? cover.lots : 0;
             owners += isUsed && cover.lots > 0 ? 1 : 0;
         }

@@ -62,9 +62,15 @@ final class Reconciler {
 
     /** Returns whether any shard had changed. */
     boolean work() {
-        if (dueCount == 0) { return false; } reconcileAll(); return true; }
+        if (dueCount == 0) {
+            return false;
+        }
+        reconcileAll();
+        return true;
+    }
 
- private void reconcileAll() { while (dueCount > 0) {
+    private void reconcileAll() {
+        while (dueCount > 0) {
             final Shard shard = due.get(--dueCount);
             dueById.remove(shard.shardId());
             coins.review(shard);
@@ -73,7 +79,6 @@ final class Reconciler {
                 reconcile(shard);
             }
         }
-        
     }
 
     private void reconcile(Shard shard) {

@@ -1,13 +1,14 @@
 package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
+import io.lockstep.statemachine.engine.time.Timers;
+
 /** Rule 8: an owner's due stops and closes that are each below the venue's minimum are sent as one order. */
 final class Remainders {
     private final SyntheticOrders orders;
@@ -26,7 +27,9 @@ final class Remainders {
             lots += joins(order, exit) ? order.leavesLots() : 0;
         }
         final long closableLots = Math.min(lots, Holdings.lots(exit));
-        if (closableLots <= exit.leavesLots() || !isMergeable(exit) || !OrderSizes.isTradable(shard, exit.side().sign() * closableLots)) {
+        if (closableLots <= exit.leavesLots()
+                || !isMergeable(exit)
+                || !OrderSizes.isTradable(shard, exit.side().sign() * closableLots)) {
             return false;
         }
         worker.resize(exit, exit.filledLots() + lots);
@@ -43,9 +46,11 @@ final class Remainders {
         return order != exit
                 && order.ownerId() == exit.ownerId()
                 && order.side() == exit.side()
-                && (order.reason() == RejectReason.QUANTITY_BELOW_MINIMUM || order.reason() == RejectReason.NOTIONAL_BELOW_MINIMUM)
+                && (order.reason() == RejectReason.QUANTITY_BELOW_MINIMUM
+                        || order.reason() == RejectReason.NOTIONAL_BELOW_MINIMUM)
                 && (order.role() == OrderRole.CLOSE || exit.role() == OrderRole.STOP)
-                && !OrderSizes.isTradable(order.shard(), order.side().sign() * order.leavesLots()) && isMergeable(order);
+                && !OrderSizes.isTradable(order.shard(), order.side().sign() * order.leavesLots())
+                && isMergeable(order);
     }
 
     private boolean isMergeable(SyntheticOrder order) {

@@ -42,7 +42,10 @@ final class Roles {
         final int entrantId = senderId == Owner.OPERATOR ? Owner.ANY : senderId;
         if (mustReduce || ExitRules.isUrgent(terms)) {
             final int ownerId = reducedOwner(shard, senderId, terms);
-            if (isHeld ? mustReduce : terms.quantityLots() <= Claims.freeLots(shard, ownerId, terms.side()) && !Room.mustDisplace(shard, ownerId, terms)) {
+            if (isHeld
+                    ? mustReduce
+                    : terms.quantityLots() <= Claims.freeLots(shard, ownerId, terms.side())
+                            && !Room.mustDisplace(shard, ownerId, terms)) {
                 terms.purpose().set(OrderRole.REDUCTION, isHeld ? entrantId : ownerId, 0);
                 return;
             }
@@ -99,6 +102,7 @@ final class Roles {
         if (mayCoverWallet && quantityLots != order.wantedLots()) {
             final long lots = quantityLots - order.filledLots();
             order.purpose().setExtraLots(extraLots(shard, Owner.OPERATOR, order.side(), lots, Holdings.lots(order)));
+            order.purpose().setHasPosition(Holdings.lots(order) > 0);
         } else if (extraLots > 0) {
             order.purpose().setExtraLots(Math.max(0, extraLots + quantityLots - order.wantedLots()));
         }

@@ -1,11 +1,10 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.order.OrderTerms;
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
@@ -14,6 +13,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -41,8 +41,10 @@ final class Room {
         if (!order.role().isExit() || type == OrderType.LIMIT) {
             return 0;
         }
-        if (type == OrderType.STOP_LIMIT) { return TriggerList.isMarketable(order) ? 3 : 2; }
- return type.isAtMarket() ? TOP_RANK : 1;
+        if (type == OrderType.STOP_LIMIT) {
+            return TriggerList.isMarketable(order) ? 3 : 2;
+        }
+        return type.isAtMarket() ? TOP_RANK : 1;
     }
 
     /** Whether an exit of a higher rank is waiting for resting orders to leave, so that no other may take their place. */
@@ -62,12 +64,16 @@ final class Room {
     /** Whether the venue would reject a market order within its owner's position, because other orders offer that quantity. */
     static boolean mustDisplace(Shard shard, int ownerId, OrderTerms terms) {
         final Side side = terms.side();
-        if (terms.type() != OrderType.MARKET || shard.exposure().workingLots(side) == 0 || Claims.restingLots(shard, Owner.ANY, side) == 0) {
+        if (terms.type() != OrderType.MARKET
+                || shard.exposure().workingLots(side) == 0
+                || Claims.restingLots(shard, Owner.ANY, side) == 0) {
             return false;
         }
         final PortfolioLeg leg = shard.owners().find(ownerId);
         final boolean isCounted = Holdings.isSpotSale(shard, side) || (leg != null && leg.isExitFailing());
-        return isCounted && terms.quantityLots() > poolLots(shard, side) - shard.exposure().workingLots(side);
+        return isCounted
+                && terms.quantityLots()
+                        > poolLots(shard, side) - shard.exposure().workingLots(side);
     }
 
     private static long poolLots(Shard shard, Side side) {
@@ -206,7 +212,7 @@ final class Room {
         }
     }
 
-    /** Whether an exit that has not been sent yet needs a quantity that an operator's orders in flight will take. */
+    /** Whether an exit that has not been sent yet needs a quantity that orders in flight will take. */
     private static boolean isOverbooked(SyntheticOrder exit) {
         if (!exit.role().isExit() || !exit.attempt().isDeferred() || Claims.rests(exit)) {
             return false;
@@ -215,6 +221,10 @@ final class Room {
         final Side side = exit.side();
         if (exit.ownerId() == Owner.ANY) {
             return Claims.inFlightLots(shard, Owner.ANY, side) > Holdings.exactLots(shard, Owner.ANY, side);
+        }
+        if (Claims.ownInFlightLots(shard, exit.ownerId(), side) - Holdings.openingLots(exit)
+                > Holdings.exactLots(shard, exit.ownerId(), side)) {
+            return true;
         }
         long lots = Claims.ownInFlightLots(shard, Owner.ANY, side);
         for (Owner owner = shard.owners().operator(); owner != null && lots > 0; owner = owner.next()) {

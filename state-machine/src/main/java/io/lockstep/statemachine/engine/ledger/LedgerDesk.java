@@ -49,7 +49,9 @@ public final class LedgerDesk {
             return RejectReason.NONE;
         }
         final RejectReason reason = samples.onSample(account, sample);
-        if (reason == RejectReason.NONE && samples.hasMatched() && state.levels().has(Behaviour.OWNED_POSITIONS)) {
+        if (reason == RejectReason.NONE
+                && samples.hasMatched()
+                && state.levels().has(Behaviour.OWNED_POSITIONS)) {
             state.recovery().onCompared(accountId); // stops must not wait for a busy account to come to rest
         }
         return reason;

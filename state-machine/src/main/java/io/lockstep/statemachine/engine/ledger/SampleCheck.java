@@ -58,9 +58,11 @@ public final class SampleCheck {
     }
 
     /** Whether the sample that has just been accepted agrees with the ledger. */
- boolean hasMatched() { return matches && size > 0; }
+    boolean hasMatched() {
+        return matches && size > 0;
+    }
 
- private RejectReason take(Account account, HoldingsSample sample, int i) {
+    private RejectReason take(Account account, HoldingsSample sample, int i) {
         final LedgerAccount held;
         long venueUnits = sample.amounts[i];
         if (sample.shardIds[i] == Shard.NONE) {

@@ -1,13 +1,13 @@
 package io.lockstep.statemachine.engine.order;
 
-import io.lockstep.statemachine.engine.market.InstrumentStatus;
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import org.jspecify.annotations.Nullable;
 

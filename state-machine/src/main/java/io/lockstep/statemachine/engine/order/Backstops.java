@@ -1,8 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.InstrumentStatus;
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -120,7 +118,6 @@ public final class Backstops {
                 || lagTicks < -toleranceTicks
                 || (lagTicks > toleranceTicks && ageNs >= TRAIL_NS);
     }
-
 
     /** Another owner's backstop may still hold the quantity. */
     private static boolean isCancelling(Shard shard, Side side) {

@@ -147,7 +147,9 @@ public final class Executions implements Leases.Listener {
         final long signedLots = side.sign() * fill.quantityLots();
         final ExitPolicy.Trades trades = desk.policy().trades();
         trade.unitsBefore = shard.position().units();
-        trade.costBefore = shard.position().costUnits(); final long realisedBefore = shard.position().realisedUnits(); final long feesBefore = shard.position().feesUnits();
+        trade.costBefore = shard.position().costUnits();
+        final long realisedBefore = shard.position().realisedUnits();
+        final long feesBefore = shard.position().feesUnits();
         final boolean isCountable = order == null || Money.add(order.filledLots, fill.quantityLots()) != Money.OVERFLOW;
         if (!isCountable
                 || !bookkeeper.bookFill(
@@ -167,7 +169,8 @@ public final class Executions implements Leases.Listener {
         trade.isLate = remember(shard, fill);
         trade.priceTicks = fill.priceTicks();
         trade.feeUnits = shard.position().feesUnits() - feesBefore;
-        trade.realisedUnits = shard.position().realisedUnits() - realisedBefore; trade.feeAssetId = feeAssetId;
+        trade.realisedUnits = shard.position().realisedUnits() - realisedBefore;
+        trade.feeAssetId = feeAssetId;
         trades.attribute(shard, order, fill, trade);
         bookkeeper.rememberFill(shard, signedLots, fill, trade.isLate);
         out.fillApplied(shard, side, feeAssetId, fill);

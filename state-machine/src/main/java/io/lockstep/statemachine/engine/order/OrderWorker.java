@@ -352,6 +352,11 @@ public final class OrderWorker {
         listener.onOrder(order);
     }
 
+    /** Reports a new role or division to the log's readers. The order's strategy is not called. */
+    public void publishPurpose(SyntheticOrder order) {
+        out.orderChanged(order);
+    }
+
     /** Takes a resting attempt off the venue's book, and keeps its order open. */
     public void withdraw(SyntheticOrder order) {
         if (!order.attempt.state.isFinal() && !order.terms.isImmediate()) {

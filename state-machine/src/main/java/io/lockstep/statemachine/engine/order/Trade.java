@@ -34,8 +34,11 @@ public final class Trade {
     }
 
     public long costBefore() {
- return costBefore; }
+        return costBefore;
+    }
 
- /** Before fees. */
- public long realisedUnits() { return realisedUnits; }
+    /** Before fees. */
+    public long realisedUnits() {
+        return realisedUnits;
+    }
 }

@@ -238,7 +238,8 @@ final class ExitOrders {
     /** The levels now belong to the next position, so the current one is closed as persistently as by its stop. */
     private void closeBeforeReversal(PortfolioLeg leg) {
         final Target target = leg.target();
-        if (!target.isClosingOut()) {
+        if (!target.isClosingOut()
+                || (target.isForcedOut() && leg.shard().owners().areSeparate())) {
             cancelExcept(leg, triggered(leg));
             target.setCloseOut(Target.CloseOut.EXIT_TRIGGERED);
             target.setFailures(0);

@@ -43,9 +43,12 @@ public final class OwnPosition {
         state[UNITS] += units;
         state[COST] += instrument.valueUnits(priceTicks, units) + realised;
         state[REALISED] += realised - feeUnits;
-        countFees(feeUnits); }
+        countFees(feeUnits);
+    }
 
- void countFees(long feeUnits) { bookedFeesUnits += feeUnits; }
+    void countFees(long feeUnits) {
+        bookedFeesUnits += feeUnits;
+    }
 
     void bookFunding(long amountUnits) {
         state[REALISED] += amountUnits;

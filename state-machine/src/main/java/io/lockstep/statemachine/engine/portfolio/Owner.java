@@ -29,13 +29,15 @@ public final class Owner {
     private @Nullable PortfolioLeg leg;
     private OwnPosition position;
 
-    @Nullable Owner next;
+    @Nullable
+    Owner next;
 
     Owner(int id, Shard shard) {
         this.id = id;
         this.shard = shard;
         own = new OwnPosition(shard, state);
-        position = own; view = new StrategyPosition(shard, this);
+        position = own;
+        view = new StrategyPosition(shard, this);
     }
 
     /** The part of a signed change that reduces a position, at most to zero. */
@@ -56,9 +58,13 @@ public final class Owner {
 
     /** Null unless it is a portfolio strategy. */
     public @Nullable PortfolioLeg leg() {
-        return leg; }
+        return leg;
+    }
 
- void setLeg(@Nullable PortfolioLeg newLeg) { leg = newLeg; position = newLeg == null ? own : newLeg.position(); }
+    void setLeg(@Nullable PortfolioLeg newLeg) {
+        leg = newLeg;
+        position = newLeg == null ? own : newLeg.position();
+    }
 
     /** The operator's does not include the suspense account. */
     public OwnPosition position() {

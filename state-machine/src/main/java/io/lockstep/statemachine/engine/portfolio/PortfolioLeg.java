@@ -59,7 +59,8 @@ public final class PortfolioLeg {
                 target.setCloseOut(Target.CloseOut.OPERATOR);
             }
         }
-        if (!target.isPending() && !target.isClosingOut()) { target.setFailures(0);
+        if (!target.isPending() && !target.isClosingOut()) {
+            target.setFailures(0);
         }
         target.set(
                 value == 0 ? Target.Kind.LOTS : kind,
@@ -88,6 +89,15 @@ public final class PortfolioLeg {
                 && Protection.isNearer(
                         side, ticks, Protection.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
             requestExit(ExitKind.STOP_LOSS, ticks);
+        }
+    }
+
+    /** The levels of a pending reversal belong to the next position, so this one is then closed as persistently as by the stop. */
+    public void takeOverStop(Side side, long ticks) {
+        tightenStop(side, ticks);
+        if (Long.signum(target.value()) == side.sign() && !reliesOnStop()) {
+            target.setCloseOut(Target.CloseOut.EXIT_TRIGGERED);
+            markChanged();
         }
     }
 

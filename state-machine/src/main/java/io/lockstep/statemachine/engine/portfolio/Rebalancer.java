@@ -77,10 +77,10 @@ public final class Rebalancer {
                                     "the strategy answers each rejection with another order, without end"));
                 }
                 if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
-                    dropTargets(portfolio);
+                    CloseOuts.dropTargets(portfolio); CloseOuts.includeNewPositions(portfolio);
                 }
                 work(portfolio);
-                if (slot.state() == StrategyState.EXITING && !isClosingOut(portfolio)) {
+                if (slot.state() == StrategyState.EXITING && !CloseOuts.isClosingOut(portfolio)) {
                     slot.context().exited();
                 }
             }
@@ -94,7 +94,8 @@ public final class Rebalancer {
             leg.isInPass = leg.needsWork;
             leg.needsWork = false;
             if (leg.isInPass) {
-                keepRemainderDue(leg); settleOrder(leg);
+                CloseOuts.keepRemainderDue(leg);
+                settleOrder(leg);
                 final long orderId = leg.target().orderId();
                 exits.review(leg);
                 limitOrders.cancelSuperseded(leg);
@@ -120,31 +121,8 @@ public final class Rebalancer {
         }
     }
 
-    /** A target that waited behind a triggered exit would open a position after the strategy has exited. */
-    private static void dropTargets(StrategyPortfolio portfolio) {
-        for (PortfolioLeg leg : portfolio.legs()) {
-            if (!leg.target().isManual()) {
-                leg.target().drop();
-            }
-        }
-    }
 
-    private static boolean isClosingOut(StrategyPortfolio portfolio) {
-        for (PortfolioLeg leg : portfolio.legs()) {
-            if (leg.target().isClosingOut()) {
-                return true;
-            }
-        }
-        return false;
-    }
 
-    /** What a command to close everything leaves below the venue's minimum is closed as soon as it can be. */
-    private void keepRemainderDue(PortfolioLeg leg) {
-        final Target target = leg.target();
-        if (target.isManual() && target.value() == 0 && leg.lots() != 0 && leg.side() == 0 && has(leg, Behaviour.OWNED_POSITIONS)) {
-            leg.trade().setRemainder(true);
-        }
-    }
 
     /** Takes note of a market order that has ended. */
     private void settleOrder(PortfolioLeg leg) {

@@ -111,10 +111,12 @@ public final class ShardOwners {
 
     void put(int strategyId, PortfolioLeg leg) {
         legs.put(strategyId, leg);
-        get(strategyId).setLeg(leg); }
+        get(strategyId).setLeg(leg);
+    }
 
     void remove(int strategyId) {
-        legs.remove(strategyId); get(strategyId).setLeg(null);
+        legs.remove(strategyId);
+        get(strategyId).setLeg(null);
     }
 
     /** Whether an order is the stop-loss, take-profit or trailing stop of a portfolio strategy. */

@@ -287,7 +287,10 @@ public final class StrategyPortfolio {
     /** The strategy was stopped, paused or faulted: its targets lapse, but its exits and an operator's close go on working. */
     public void onInactive() {
         for (PortfolioLeg leg : legs) {
-            if (!leg.target().isManual() || !leg.shard().owners().areSeparate()) { leg.target().drop(); } if (leg.target().closeOut() == Target.CloseOut.OPERATOR) {
+            if (!leg.target().isManual() || !leg.shard().owners().areSeparate()) {
+                leg.target().drop();
+            }
+            if (leg.target().closeOut() == Target.CloseOut.OPERATOR) {
                 leg.target().setCloseOut(Target.CloseOut.NONE);
             }
             leg.markChanged();

@@ -20,7 +20,9 @@ final class StrategyPosition extends Position {
 
     @Override
     public long lots() {
-        return owner.position().units() == super.units() || !isOwn() ? shard.position().lots() : units() / shard.instrument().unitsPerLot();
+        return owner.position().units() == super.units() || !isOwn()
+                ? shard.position().lots()
+                : units() / shard.instrument().unitsPerLot();
     }
 
     @Override

@@ -180,7 +180,9 @@ public final class Protection {
         if (stop != null) {
             ticks = stop.terms().triggerTicks();
             state = unlessBlocked(
-                    stateOf(stop, lots), shard, ExitRules.governingId(stop),
+                    stateOf(stop, lots),
+                    shard,
+                    ExitRules.governingId(stop),
                     Long.signum(lots) * Math.min(Math.abs(lots), stop.leavesLots()),
                     ticks);
         } else if (leg != null && leg.reliesOnStop()) {
@@ -232,7 +234,7 @@ public final class Protection {
                 && stop.terms().algorithm() == Algorithm.NONE
                 && (stop.sliceTimerId() == Timers.NONE || stop.reason() == RejectReason.REDUCE_ONLY);
         final boolean isWithdrawn = stop.role() == OrderRole.STOP && stop.goal() == SyntheticOrder.Goal.REPLACE;
- if (awaitsOthers || isWithdrawn || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
+        if (awaitsOthers || isWithdrawn || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
             return StopState.BLOCKED;
         }
         final boolean isRetried =

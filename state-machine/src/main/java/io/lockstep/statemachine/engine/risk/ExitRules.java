@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.risk;
 
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
@@ -15,6 +14,7 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 
 /** Decides which orders the risk checks treat as exits, and how much of one is sent at once. */
 public final class ExitRules {
@@ -244,9 +244,12 @@ public final class ExitRules {
 
     /** Whether a kill holds back an order. That of a strategy includes the exits which an operator has placed for its position. */
     public boolean isSuspended(SyntheticOrder order) {
-        return areSuspended(order.shard(), governingId(order)) && !isOperatorClose(order.shard(), order.strategyId(), order.terms());
+        return areSuspended(order.shard(), governingId(order))
+                && !isOperatorClose(order.shard(), order.strategyId(), order.terms());
     }
 
     /** The strategy whose kill applies to an order: its owner, or else its sender. */
- public static int governingId(SyntheticOrder order) { return order.ownerId() < Owner.ANY ? order.ownerId() : order.strategyId(); }
+    public static int governingId(SyntheticOrder order) {
+        return order.ownerId() < Owner.ANY ? order.ownerId() : order.strategyId();
+    }
 }

@@ -1,0 +1,63 @@
+package io.lockstep.simulation.stops;
+
+import java.util.stream.Stream;
+import io.lockstep.codecs.log.PositionAssignedDecoder;
+import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.codecs.outbox.FillAppliedDecoder;
+import io.lockstep.codecs.outbox.FillOrigin;
+import io.lockstep.simulation.stops.Order.Role;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.Mark;
+import io.lockstep.simulation.world.TradedWorld;
+import java.util.List;
+
+/** Sets the record from which the rules begin to hold. */
+final class LevelRaise {
+    private static final long LOT = TradedWorld.UNITS_PER_LOT;
+
+ private LevelRaise() {}
+
+    /** Before level 9 the operator and the tick strategies shared a position. The raise divides it, and must keep its stops. */
+    static void apply(CellRecord cell, ShardRecord shard, UserView view) {
+        view.positions(shard.id).forEach(position -> shard.holding(position.owner()));
+        // Level 8 can sell a portfolio's coins for another owner, and the raise writes them off.
+        final boolean lacksCoins = shard.isSpot && shard.walletUnits < shard.ownedUnits();
+        for (Holding holding : shard.holdings) {
+            if (!holding.isPortfolio || lacksCoins) {
+                holding.units = Division.listedLots(holding, view) * LOT;
+            }
+            holding.toCloseLots = 0;
+            // Level 8 can drop the stop of an entry in flight, and the raise cannot bring it back.
+            holding.wantsStop &= holding.hadStop
+                    || view.positions(shard.id).stream()
+                            .noneMatch(each -> each.owner() == holding.owner
+                                    && each.state().equals("NONE"));
+        }
+        shard.suspenseUnits =
+                view.positions(shard.id).stream().anyMatch(each -> each.state().equals("UNOWNED"))
+                        ? shard.holding(Holding.OPERATOR).units
+                        : 0;
+        shard.dustUnits += shard.isSpot && cell.setup.rules().isBuyFeeInBase() ? shard.stepUnits() : 0;
+        for (Order order : shard.orders().toList()) {
+            order.readOwner(view);
+            order.terms = view.order(order.id);
+            order.role = order.terms.isForShard() ? Role.PLAIN : order.role;
+            order.isReleased |=
+                    (order.isCancelling || order.hasReason) && order.liveLots > 0; // the earlier level is ending it
+            order.isObsolete = false;
+            order.isOvertaken = true;
+            if (order.parent != null) {
+                order.isTriggered &= order.attempt > 0; // level 8 arms it only when its entry has ended
+                order.promisedLots = Math.min(order.leavesLots, Math.min(order.parent.filledLots, order.heldLots()));
+            } else if (order.isExit() && !order.terms.onlyReduces()) {
+                order.entryLots = order.wantedLots();
+                order.promisedLots = 0;
+            } else if (order.isExit() && !order.isEnded) {
+                order.entryLots = 0;
+                order.walletLots = order.terms.extraLots();
+                order.promisedLots = Math.max(0, order.wantedLots() - order.walletLots);
+            }
+        }
+    }
+}

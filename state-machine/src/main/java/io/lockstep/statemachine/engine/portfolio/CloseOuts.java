@@ -1,0 +1,45 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+/** Carries an operator's exit or close through to its end. */
+final class CloseOuts {
+ private CloseOuts() {}
+
+    /** A target that waited behind a triggered exit would open a position after the strategy has exited. */
+    static void dropTargets(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (!leg.target().isManual()) {
+                leg.target().drop();
+            }
+        }
+    }
+
+    static boolean isClosingOut(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (leg.target().isClosingOut()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What a command to close everything leaves below the venue's minimum is closed as soon as it can be. */
+    static void keepRemainderDue(PortfolioLeg leg) {
+        final Target target = leg.target();
+        if (target.isManual()
+                && target.value() == 0
+                && leg.lots() != 0
+                && leg.side() == 0
+                && leg.shard().owners().areSeparate()) {
+            leg.trade().setRemainder(true);
+        }
+    }
+
+    /** A recovered fill or an assignment can give a position to a strategy that is exiting. */
+    static void includeNewPositions(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (leg.side() != 0 && !leg.target().isClosingOut() && !leg.target().isManual() && leg.shard().owners().areSeparate()) {
+                leg.closeOut(Target.CloseOut.OPERATOR);
+            }
+        }
+    }
+}
