@@ -93,11 +93,11 @@ final class OwnerTables {
         final long[] target =
                 state.shards().get(row.shardId()).owners().get(row.ownerId()).state();
         final OwnerRowDecoder.ValuesDecoder values = row.values();
-        if (values.count() != target.length) {
+        if (values.count() > target.length) {
             throw new CorruptSnapshotException(
                     "an owner has " + values.count() + " values instead of " + target.length);
         }
-        for (int i = 0; i < target.length; i++) {
+        for (int i = 0; i < values.count(); i++) {
             target[i] = values.next().value();
         }
         return row.encodedLength();

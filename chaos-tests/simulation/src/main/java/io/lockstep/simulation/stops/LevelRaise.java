@@ -29,7 +29,7 @@ final class LevelRaise {
             }
             holding.toCloseLots = 0;
             // Level 8 can drop the stop of an entry in flight, and the raise cannot bring it back.
-            holding.wantsStop &= holding.hadStop
+            holding.isStopCancelled |= !holding.hadStop && holding.orders.stream().anyMatch(each -> each.liveLots > 0); holding.wantsStop &= holding.hadStop
                     || view.positions(shard.id).stream()
                             .noneMatch(each -> each.owner() == holding.owner
                                     && each.state().equals("NONE"));

@@ -153,7 +153,8 @@ record Ownership(CellRecord cell, Division division) {
                 : Math.min(lots, order.heldLots());
         final boolean sellsUnowned =
                 holding.shard.isSpot && order.side < 0 && (holding.isOperator() || order.role == Role.BACKSTOP);
-        order.deduct(ownLots, lots - ownLots);
+        order.isTriggered |= order.entryLots > 0; // its entry part goes on once it has filled in part
+ order.deduct(ownLots, lots - ownLots);
         if (order.partner != null) {
             order.partner.onPartnerFill(ownLots, lots - ownLots);
         }

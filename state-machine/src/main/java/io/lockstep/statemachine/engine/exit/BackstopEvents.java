@@ -106,7 +106,10 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
                 .setBackstopPlacedNs(parts.state().clock().nowNs());
     }
 
-    /** The lost part of a log may have cancelled an older backstop. */
+    @Override
+ public void onFailed(SyntheticOrder backstop) { backstop.shard().owners().get(backstop.ownerId()).onBackstopFailed(); }
+
+ /** The lost part of a log may have cancelled an older backstop. */
     @Override
     public void onCancelledOutside(SyntheticOrder backstop) {
         if (backstop.orderId() >= orders.firstSafeId()
