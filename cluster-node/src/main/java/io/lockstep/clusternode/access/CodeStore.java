@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.access;
 
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
@@ -31,8 +32,10 @@ public final class CodeStore {
     private final Path packages;
     private final Path dataDir;
     private final BackupPolls backupPolls;
+private final Supplier<DeployedBots> bots;
 
-    public CodeStore(StrategyFolder strategies, Path dataDir, boolean hasBackup) {
+    public CodeStore(StrategyFolder strategies, Path dataDir, boolean hasBackup, Supplier<DeployedBots> bots) {
+this.bots = bots;
         this.dataDir = dataDir;
         backupPolls = new BackupPolls(hasBackup);
         this.strategies = strategies;
@@ -47,9 +50,9 @@ public final class CodeStore {
                         MemberFiles.BOT_PACKAGES,
                         (zip, _, sender) -> backedUp(storePackage(zip, sender)),
                         MemberFiles.ATTACHMENTS,
-                        (path, role, _) -> attachment(MemberFiles.text(path), role),
+                        (path, principal, _) -> attachment(MemberFiles.text(path), principal.role()),
                         MemberFiles.BOT_DOWNLOADS,
-                        (digest, _, _) -> loadPackage(MemberFiles.text(digest)))
+                        (digest, principal, _) -> loadPackage(MemberFiles.text(digest), principal))
                 .entrySet()
                 .stream()
                 .collect(Collectors.toMap(
@@ -80,7 +83,10 @@ public final class CodeStore {
         return digest.getBytes(StandardCharsets.UTF_8);
     }
 
-    private byte[] loadPackage(String digest) throws IOException {
+    private byte[] loadPackage(String digest, Principals.Principal principal) throws IOException {
+if (principal.role() == Role.BOT && bots.get().bots().stream().noneMatch(bot -> bot.digest().equals(digest) && Principals.isOfBot(principal.name(), bot.name()))) {
+throw new IOException(principal.name() + " may download only the current version of its own bot");
+}
         if (!digest.matches("[0-9a-f]{64}") || Files.notExists(packages.resolve(digest + ".zip"))) {
             throw new IOException("it has no package with this digest");
         }

@@ -34,7 +34,7 @@ public final class FileEndpoint implements HttpHandler {
          * @param sender name and address, for the member's log
          * @throws IOException with the reason for the sender
          */
-        byte[] apply(byte[] body, Role role, String sender) throws IOException;
+        byte[] apply(byte[] body, Principals.Principal principal, String sender) throws IOException;
     }
 
     private final String route;
@@ -108,7 +108,7 @@ public final class FileEndpoint implements HttpHandler {
                         exchange,
                         HttpURLConnection.HTTP_UNAUTHORIZED,
                         "authentication failed: the principal or its secret is not in this member's principals file");
-            } else if (sender.role() != Role.OPERATOR && !route.equals(MemberFiles.ATTACHMENTS)) {
+            } else if (sender.role() != Role.OPERATOR && !route.equals(MemberFiles.ATTACHMENTS) && !(sender.role() == Role.BOT && route.equals(MemberFiles.BOT_DOWNLOADS))) {
                 refuse(
                         exchange,
                         HttpURLConnection.HTTP_FORBIDDEN,
@@ -141,7 +141,7 @@ public final class FileEndpoint implements HttpHandler {
         }
         final byte[] response;
         try {
-            response = action.apply(body, sender.role(), sender.name() + " at " + exchange.getRemoteAddress());
+            response = action.apply(body, sender, sender.name() + " at " + exchange.getRemoteAddress());
         } catch (IOException e) {
             respond(exchange, UNPROCESSABLE, String.valueOf(e.getMessage()));
             return;

@@ -238,7 +238,7 @@ public final class EngineService implements ClusteredService {
     public int doBackgroundWork(long nowNs) {
         final EngineHost engine = host;
         if (engine != null && nodeState.failure() == null) {
-            nodeState.tradingMetrics().serve(engine.state());
+            nodeState.serve(engine.state());
             if (alerts != null) {
                 alerts.reviewStops();
             }

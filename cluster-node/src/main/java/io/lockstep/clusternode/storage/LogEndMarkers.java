@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.storage;
 
+import java.util.List;
 import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.codecs.DurableFiles;
@@ -68,7 +69,16 @@ public final class LogEndMarkers {
         delete(INCOMPLETE);
     }
 
-    private Optional<String> read(String name) throws IOException {
+    /** For the copy of a stopped member, which is exactly as complete as its source. */
+public void copyFrom(Path source) throws IOException {
+clear();
+for (final String name : List.of(UNSYNCED, INCOMPLETE)) {
+final Optional<String> line = new LogEndMarkers(source).read(name);
+if (line.isPresent()) { write(name, line.get()); }
+}
+}
+
+private Optional<String> read(String name) throws IOException {
         final Path file = directory.resolve(name);
         return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }

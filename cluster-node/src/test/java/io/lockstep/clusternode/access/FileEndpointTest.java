@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.access;
 
+import io.lockstep.process.log.DeployedBots;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -63,7 +64,7 @@ final class FileEndpointTest {
         principals = principals("principals");
         folder = new StrategyFolder(directory.resolve("jars").toString(), new KeptStrategies(directory), _ -> {});
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        new CodeStore(folder, directory, false)
+        new CodeStore(folder, directory, false, () -> new DeployedBots("", true, 0, List.of(new DeployedBots.Bot("swing", 1, MemberFiles.digest(new byte[] {1}), true))))
                 .endpoints(() -> principals, () -> CELL)
                 .forEach(server::createContext);
         server.start();

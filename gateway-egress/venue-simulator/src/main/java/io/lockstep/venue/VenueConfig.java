@@ -97,7 +97,8 @@ public record VenueConfig(
                 config.getInt("http-port"));
     }
 
-    private static List<InstrumentKey> symbols(String source, List<String> names) {
+    /** The instruments of a live source for the names in the setting {@code symbols}. */
+public static List<InstrumentKey> symbols(String source, List<String> names) {
         final Exchange exchange = Objects.requireNonNullElse(LiveFeeds.exchange(source), VenueRegistry.DEFAULT);
         if (exchange.equals(VenueRegistry.DEFAULT)) {
             return Symbols.parse(names, exchange.venues());

@@ -1,5 +1,9 @@
 package io.lockstep.venue;
 
+import io.lockstep.gatewayingress.feed.ChangedFile;
+import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.gatewayingress.feed.LiveFeeds;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.process.WorkLoop;
@@ -116,7 +120,10 @@ public final class VenueMain implements Callable<Integer> {
         faults.forEach(fault -> settings.add("faults.ppm." + fault));
         return settings.run((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
-            return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
+            if (file != null && SettingsFile.read(file).isDeployment() && LiveFeeds.isLive(config.source())) {
+return new DeployedVenue(config, new ChangedFile<>(FirmFile.withoutCell(file), () -> VenueConfig.load(file, all)))::run;
+}
+return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
         });
     }
 }

@@ -33,4 +33,7 @@ public record SetShardLimits(
 
         @Doc("An order must reach the venue within this time") @Numeric
         String placeWithin)
-        implements OperatorCommand {}
+        implements OperatorCommand {
+/** In place of a quantity: the largest that the engine accepts. */
+public static final String UNLIMITED = "unlimited";
+}

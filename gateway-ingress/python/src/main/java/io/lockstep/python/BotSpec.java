@@ -167,6 +167,7 @@ public record BotSpec(
     }
 
     private static boolean isSame(String symbol, String other) {
-        return symbol.replaceAll("[-/_]", "").equalsIgnoreCase(other.replaceAll("[-/_]", ""));
+        final String ignored = "(?i)-SWAP(?=\\.)|[-/_]";
+return symbol.replaceAll(ignored, "").equalsIgnoreCase(other.replaceAll(ignored, ""));
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import java.util.function.Predicate;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineShard;
@@ -227,7 +228,7 @@ public final class CellApply {
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
         }
-        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) {
+        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell, this::isKnown).entrySet()) {
             setLimits(limit.getKey(), limit.getValue(), requests);
         }
         requests.requireNone();
@@ -241,14 +242,16 @@ public final class CellApply {
         }
     }
 
-    /** The limits of the whole cell that its file sets, by setting. */
-    static Map<String, SetLimit> cellLimitsOf(CellConfig cell) {
+    /** The optional limits that the file sets, by setting. */
+    static Map<String, SetLimit> cellLimitsOf(CellConfig cell, Predicate<CellConfig.Shard> isDefined) {
         final Map<String, SetLimit> limits = new TreeMap<>();
         limits.put("backstop", new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null));
         limits.put(
                 "backstop-owners",
                 new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
-        limits.values().removeIf(limit -> "".equals(limit.value()));
+        cell.shards().stream().filter(isDefined).forEach(shard -> limits.put("max-position-notional of shard " + shard.id(),
+new SetLimit(RiskLimit.GROSS_EXPOSURE_UNITS, shard.limits().maxPositionNotional(), false, Integer.toString(shard.id()), null, null)));
+limits.values().removeIf(limit -> "".equals(limit.value()));
         return limits;
     }
 

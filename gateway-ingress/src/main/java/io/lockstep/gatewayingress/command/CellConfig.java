@@ -72,7 +72,7 @@ public record CellConfig(
         }
     }
 
-    /** A shard's mandatory limits. */
+    /** @param maxPositionNotional empty leaves the shard's gross exposure limit as it is */
     public record Limits(
             String maxOrder,
             String maxOrderNotional,
@@ -81,7 +81,12 @@ public record CellConfig(
             long maxOrders,
             long windowNs,
             long staleAfterNs,
-            long placeWithinNs) {}
+            long placeWithinNs, String maxPositionNotional) {
+/** Only the mandatory limits. */
+public Limits(String maxOrder, String maxOrderNotional, long priceCollarPpm, String maxPosition, long maxOrders, long windowNs, long staleAfterNs, long placeWithinNs) {
+this(maxOrder, maxOrderNotional, priceCollarPpm, maxPosition, maxOrders, windowNs, staleAfterNs, placeWithinNs, "");
+}
+}
 
     /**
      * A strategy.
@@ -205,7 +210,7 @@ public record CellConfig(
                         limits.getLong("max-orders"),
                         durationNs(limits, "window"),
                         durationNs(limits, "stale-after"),
-                        durationNs(limits, "place-within")),
+                        durationNs(limits, "place-within"), limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : ""),
                 config.hasPath("position-side")
                         ? config.getEnum(PositionSide.class, "position-side")
                         : PositionSide.NET);

@@ -90,7 +90,7 @@ public final class Commands {
         validator = new CommandValidator(queries, CONVENTIONS, ProcessClock::epochNs);
     }
 
-    Desk desk() {
+    public Desk desk() {
         return desk;
     }
 
@@ -119,7 +119,7 @@ public final class Commands {
         }
     }
 
-    Directory directory() throws IOException {
+    public Directory directory() throws IOException {
         return query(ClusterQueries::directory);
     }
 

@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a file again only if its size or modification time has changed, because a cell file with hundreds of instruments takes tens of
+ * Parses a file again only if it or its directory has changed, because a cell file with hundreds of instruments takes tens of
  * milliseconds. Every tenth call parses it regardless, which finds changes in the files that it includes.
  */
-final class ChangedFile<T> implements Supplier<T> {
+public final class ChangedFile<T> implements Supplier<T> {
     static final int MAX_REUSES = 9;
 
     private final File file;
@@ -19,14 +19,14 @@ final class ChangedFile<T> implements Supplier<T> {
     private @Nullable T content;
     private int reuses;
 
-    ChangedFile(Path file, Supplier<T> parser) {
-        this.file = file.toFile();
+    public ChangedFile(Path file, Supplier<T> parser) {
+        this.file = file.toFile().getAbsoluteFile();
         this.parser = parser;
     }
 
     @Override
     public T get() {
-        final List<Long> current = List.of(file.lastModified(), file.length());
+        final List<Long> current = List.of(file.lastModified(), file.length(), file.getParentFile().lastModified());
         if (content == null || !current.equals(version) || reuses++ >= MAX_REUSES) {
             content = parser.get();
             version = current;

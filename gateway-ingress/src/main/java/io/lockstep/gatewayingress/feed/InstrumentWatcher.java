@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class InstrumentWatcher<T> {
     private static final Logger LOG = LoggerFactory.getLogger(InstrumentWatcher.class);
 
-    /** After a failure, such as a symbol that the venue does not list, the venue is asked again only after this many checks. */
+    /** After a failure, such as a symbol that the venue does not list, the pause before the next request doubles up to this many checks. */
     static final int RETRY_CHECKS = 60;
 
     /** Opens the market data of some instruments. */
@@ -31,6 +31,7 @@ final class InstrumentWatcher<T> {
     private List<InstrumentKey> lastRead;
     private String lastError = "";
     private int checksUntilRetry;
+private int retryDelay = 1;
 
     /** @param cellFile reads the current instruments, or throws if the file is invalid */
     InstrumentWatcher(List<InstrumentKey> initial, Supplier<List<InstrumentKey>> cellFile, Opener<T> opener) {
@@ -48,6 +49,7 @@ final class InstrumentWatcher<T> {
             if (!keys.equals(lastRead)) {
                 lastRead = keys;
                 checksUntilRetry = 0;
+retryDelay = 1;
                 warnOfOtherChanges(keys);
             }
             final List<InstrumentKey> added = keys.stream()
@@ -56,7 +58,8 @@ final class InstrumentWatcher<T> {
             if (added.isEmpty() || --checksUntilRetry > 0) {
                 return null;
             }
-            checksUntilRetry = RETRY_CHECKS;
+            retryDelay = Math.min(RETRY_CHECKS, 2 * retryDelay);
+checksUntilRetry = retryDelay;
             final T opened = opener.open(added);
             added.forEach(key -> running.put(key.instrumentId(), key));
             lastError = "";

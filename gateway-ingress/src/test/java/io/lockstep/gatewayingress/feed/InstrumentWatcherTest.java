@@ -45,12 +45,10 @@ final class InstrumentWatcherTest {
     }
 
     @Test
-    void shouldRetryAFailureRarelyButACorrectionAtOnce() {
-        file = List.of(BTC, TYPO);
-        for (int i = 0; i <= InstrumentWatcher.RETRY_CHECKS; i++) {
-            assertThat(watcher.check()).isNull();
-        }
-        assertThat(attempts).isEqualTo(2);
+    void shouldRetryAFailureWithBackOffButACorrectionAtOnce() {
+file = List.of(BTC, TYPO);
+for (int i = 0; i <= InstrumentWatcher.RETRY_CHECKS; i++) { assertThat(watcher.check()).isNull(); }
+assertThat(attempts).as("after 0, 2, 6, 14 and 30 checks").isEqualTo(5);
         file = List.of(BTC, SOL);
         assertThat(watcher.check()).containsExactly(SOL);
     }

@@ -1,5 +1,6 @@
 package io.lockstep.edge.api;
 
+import io.lockstep.process.log.DeployedBots;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.codecs.log.BotDeploymentChangedEncoder;
 import io.lockstep.codecs.log.DeploymentAction;
@@ -217,7 +218,7 @@ final class BotRoutes {
                         .orElseThrow(() -> conflict("no runner is connected", "Start one with ./lockstep bot runner."))
                         .name();
         final List<String> names = connected.stream().map(RunnerInfo::name).toList();
-        final List<String> warnings = names.contains(runner)
+        final List<String> warnings = names.contains(runner) || runner.equals(DeployedBots.ALL_RUNNERS)
                 ? List.of()
                 : List.of("The runner " + runner + " is not connected; the bot starts when it is. Connected runners: "
                         + (names.isEmpty() ? "none" : String.join(", ", names)) + ".");

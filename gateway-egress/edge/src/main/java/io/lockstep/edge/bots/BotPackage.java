@@ -101,7 +101,10 @@ public final class BotPackage {
                 + " MiB, or " + (MAX_BYTES >> 20) + " MiB compressed: leave data and libraries out of it");
     }
 
-    public Manifest manifest() {
+    /** Empty if there is no such file. */
+public byte[] file(String path) { return files.getOrDefault(path, new byte[0]).clone(); }
+
+public Manifest manifest() {
         return manifest;
     }
 

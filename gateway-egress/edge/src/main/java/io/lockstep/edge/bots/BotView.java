@@ -1,5 +1,6 @@
 package io.lockstep.edge.bots;
 
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.edge.bots.BotInfo.State;
 import io.lockstep.edge.model.Json;
 import io.lockstep.statemachine.engine.EngineState;
@@ -77,7 +78,9 @@ public final class BotView {
     private static State state(Deployment deployment, RunnerReport.@Nullable Bot reported, boolean isOnline) {
         if (!deployment.isStarted()) {
             return reported == null || reported.version() == null ? State.STOPPED : State.STOPPING;
-        } else if (reported == null) {
+        } else if (reported == null && deployment.runner().equals(DeployedBots.ALL_RUNNERS)) {
+return isOnline ? State.RUNNING : State.STARTING;
+} else if (reported == null) {
             return State.NO_RUNNER;
         } else if (!Objects.equals(reported.version(), deployment.current())) {
             return State.STARTING;

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps bot packages on the members, so that they survive the loss of an edge or of a minority of the members. */
-final class MemberPackages {
+public final class MemberPackages {
     private MemberPackages() {}
 
     /**
      * @return why some members did not store it
      * @throws IOException unless a majority did
      */
-    static List<String> store(ClusterAddress cluster, Principals.Principal principal, byte[] zip) throws IOException {
+    public static List<String> store(ClusterAddress cluster, Principals.Principal principal, byte[] zip) throws IOException {
         final List<String> failures = new ArrayList<>();
         for (int id = 0; id < cluster.members().size(); id++) {
             try {
@@ -32,7 +32,7 @@ final class MemberPackages {
     }
 
     /** @throws IOException if no member has an intact copy */
-    static byte[] load(ClusterAddress cluster, Principals.Principal principal, String digest) throws IOException {
+    public static byte[] load(ClusterAddress cluster, Principals.Principal principal, String digest) throws IOException {
         final List<String> failures = new ArrayList<>();
         for (int id = 0; id < cluster.members().size(); id++) {
             try {

@@ -169,7 +169,8 @@ public final class ConfigFiles {
                 unknown.add(name);
             } else if (entry.getValue() instanceof ConfigObject object
                     && standard instanceof ConfigObject standards
-                    && !standards.isEmpty()) { // an empty default is a map with keys of the user's choice
+                    && !name.equals("venue.balances") // any asset
+&& !standards.isEmpty()) { // an empty default is a map with keys of the user's choice
                 findUnknown(name, object, standards, unknown);
             }
         }

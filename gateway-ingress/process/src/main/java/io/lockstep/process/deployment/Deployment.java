@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param secrets a directory, or a secret reference
  * @param firmName of the whole file; the same as the name if the file has only this cell
  * @param firmDataDir for the processes that serve all cells
+ * @param mode null if the gateway's settings decide
  * @param processes in the order in which they start
  */
 public record Deployment(
@@ -37,15 +38,21 @@ public record Deployment(
         String strategies,
         String zookeeper,
         String firmName,
-        Path firmDataDir,
-        List<DeployedProcess> processes) {
+        Path firmDataDir, @Nullable Mode mode, boolean isCompact, List<DeployedProcess> processes) {
     public static final String SECTION = "deployment";
+
+/** The name of the JVM that several processes of a compact deployment share, and the command that starts it. */
+public static final String SHARED = "shared";
+
+/** The file in the secrets directory with the principal of each bot. */
+public static final String BOT_SECRETS = "bots";
 
     /** A gateway's source id is ten times its id, and that of operators is 200. */
     private static final int MAX_GATEWAY_ID = 19;
 
     private static final int MAX_FEED_ID = 9;
     private static final int MAX_RISK_ID = 3;
+private static final int MAX_RUNNER_ID = 9;
     private static final int MAX_PORT = 65_535;
     private static final Pattern SECRET_REFERENCE = Pattern.compile("(file|env|vault):.*");
 
@@ -87,7 +94,8 @@ public record Deployment(
                 isOneOfSeveral && !hasOwnDataDir(file) ? firmDataDir.resolve(config.getString("name")) : configured;
         final String secrets = config.getString("secrets");
         final String strategies = config.getString("strategies");
-        return new Deployment(
+        final Mode mode = Mode.parse(config.getString("mode"));
+return new Deployment(
                 absolute,
                 config.getString("name"),
                 CellIdentity.parse(config.getString("cell-identity")),
@@ -101,7 +109,7 @@ public record Deployment(
                 config.getString("zookeeper"),
                 firm.getString("name"),
                 firmDataDir,
-                processes(config));
+                mode, config.getBoolean("compact"), processes(config, mode));
     }
 
     private static boolean hasOwnDataDir(Path cell) {
@@ -122,10 +130,12 @@ public record Deployment(
         }
     }
 
-    private static List<DeployedProcess> processes(Config config) {
+    private static List<DeployedProcess> processes(Config config, @Nullable Mode mode) {
         final List<DeployedProcess> all = new ArrayList<>();
         all.addAll(listed(config, "members", ProcessKind.MEMBER, 0));
-        all.addAll(single(config, "paper-venue", ProcessKind.VENUE));
+        if (mode == null || mode == Mode.PAPER) {
+all.addAll(single(config, "paper-venue", ProcessKind.VENUE));
+}
         all.addAll(numbered(config, "feeds", ProcessKind.FEED, MAX_FEED_ID));
         all.addAll(numbered(config, "gateways", ProcessKind.GATEWAY, MAX_GATEWAY_ID));
         all.addAll(single(config, "backup", ProcessKind.BACKUP));
@@ -133,6 +143,7 @@ public record Deployment(
         all.addAll(single(config, "edge", ProcessKind.EDGE));
         all.addAll(numbered(config, "risk", ProcessKind.RISK, MAX_RISK_ID));
         all.addAll(listed(config, "connectors", ProcessKind.CONNECT, 1));
+all.addAll(numbered(config, "runners", ProcessKind.RUNNER, MAX_RUNNER_ID));
         return List.copyOf(all);
     }
 
@@ -198,7 +209,19 @@ public record Deployment(
         return processes.stream().filter(DeployedProcess::isLocal).toList();
     }
 
-    public List<String> hosts() {
+    /** Whether a process runs in its machine's shared JVM. Exchange keys and bots stay out of it. */
+public boolean isShared(DeployedProcess process) {
+return isCompact && FirmFile.cellOf(file) == null && switch (process.kind()) {
+case VENUE, FEED, EDGE -> true;
+case MEMBER -> all(ProcessKind.MEMBER).size() == 1;
+default -> false;
+};
+}
+
+/** The name of the operating system's process that runs a process. */
+public String serviceOf(DeployedProcess process) { return isShared(process) ? SHARED : process.name(); }
+
+public List<String> hosts() {
         return processes.stream().map(DeployedProcess::host).distinct().toList();
     }
 
@@ -227,11 +250,11 @@ public record Deployment(
 
     /** The subcommand that runs a process, and its options. */
     public List<String> arguments(DeployedProcess process) {
-        final List<String> arguments = new ArrayList<>(
-                List.of(process.kind().command(), "--config", fileOf(process).toString()));
+        final List<String> arguments = new ArrayList<>(List.of(process.kind().command().split(" ")));
+arguments.addAll(List.of("--config", fileOf(process).toString()));
         arguments.addAll(
                 switch (process.kind()) {
-                    case MEMBER, FEED, GATEWAY, RISK -> List.of("--id", Integer.toString(process.id()));
+                    case MEMBER, FEED, GATEWAY, RISK, RUNNER -> List.of("--id", Integer.toString(process.id()));
                     case BACKUP ->
                         List.of("--follow", "--to", dataDirOf(process).toString());
                     case CONNECT ->

@@ -1,5 +1,9 @@
 package io.lockstep.process.deployment;
 
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueMarket;
+import io.lockstep.codecs.venue.VenueRegistry;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.CellIdentity;
@@ -52,7 +56,8 @@ public final class DerivedSettings {
         if (settings.hasPath("egress-host") && !isExplicit.test("egress-host") && !derived.containsKey("egress-host")) {
             derived.put("egress-host", egressHost(kind != null));
         }
-        derived.keySet().removeIf(path -> !settings.hasPath(path));
+        if (kind == ProcessKind.VENUE) { deriveMarket(); }
+derived.keySet().removeIf(path -> !settings.hasPath(path));
         return ConfigFactory.parseMap(derived, deployment.file().toString());
     }
 
@@ -68,7 +73,7 @@ public final class DerivedSettings {
         derived.put("data-dir", deployment.dataDir().resolve(section).toString());
     }
 
-    /** Empty for an unlisted edge or connector, which can run anywhere. */
+    /** Empty for an unlisted connector or runner, which can run anywhere. */
     private Optional<DeployedProcess> select(ProcessKind kind) {
         final List<DeployedProcess> listed = deployment.all(kind);
         if (kind == ProcessKind.EDGE) {
@@ -81,7 +86,10 @@ public final class DerivedSettings {
                     .filter(process -> listed.size() == 1 || process.isLocal())
                     .findFirst();
         }
-        return kind.hasIdOption()
+        if (kind == ProcessKind.RUNNER) {
+return settings.getInt("id") == 0 ? Optional.empty() : Optional.of(selectById(kind, listed));
+}
+return kind.hasIdOption()
                 ? Optional.of(selectById(kind, listed))
                 : listed.stream().findFirst();
     }
@@ -120,7 +128,8 @@ public final class DerivedSettings {
         derived.put("http-host", process.host());
         derived.put("http-port", process.status().port());
         switch (process.kind()) {
-            case FEED -> deriveVenueClient(process, "source");
+            case FEED -> deriveFeed(process);
+case RUNNER -> deriveRunner();
             case GATEWAY -> deriveGateway(process);
             case VENUE -> {
                 derived.put("host", process.host());
@@ -146,7 +155,48 @@ public final class DerivedSettings {
             derived.remove("zookeeper");
         }
         derived.put("election.preferred", gateway.equals(gateways.getFirst()));
-    }
+final Mode mode = deployment.mode();
+if (mode != null) {
+final String environment = settings.getString("venue-environment");
+if (isExplicit.test("venue-environment") && !environment.equals(mode.name())) {
+throw new IllegalArgumentException("venue-environment is " + environment + ", but deployment.mode is " + mode.label() + ". Change the mode with ./lockstep go-live, which starts a new log");
+}
+derived.put("venue-environment", mode.name());
+}
+}
+
+private String exchange() { return ConfigFiles.loadPartly("trading", deployment.file()).getString("exchange"); }
+
+private void deriveFeed(DeployedProcess feed) {
+deriveVenueClient(feed, "source");
+final String exchange = exchange();
+if (!exchange.isEmpty()) {
+final Object paperVenue = derived.get("source");
+derived.put("source", paperVenue == null ? exchange : exchange.split(":", 2)[0] + ":" + paperVenue);
+derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
+}
+}
+
+/** On an exchange's prices, the paper venue lists the cell's instruments. */
+private void deriveMarket() {
+if (!exchange().isEmpty()) {
+derived.put("source", exchange());
+derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
+}
+final String source = isExplicit.test("source") ? settings.getString("source") : exchange();
+final Exchange exchange = source.startsWith("http") ? VenueRegistry.DEFAULT : VenueRegistry.find(source.split(":", 2)[0]);
+if (exchange != null && !isExplicit.test("symbols")) {
+derived.put("symbols", ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("instruments").stream()
+.filter(each -> VenueRegistry.market(each.getEnum(Venue.class, "venue")).kind() != VenueMarket.Kind.FUTURES)
+.map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:") + each.getString("symbol").replaceAll("-SWAP$|-", ""))
+.distinct().toList());
+}
+}
+
+private void deriveRunner() {
+deployment.secretsDirectory().ifPresent(directory -> derived.put("principals", directory.resolve(Deployment.BOT_SECRETS).toString()));
+derived.put("beside-gateway", deployment.mode() == Mode.PAPER);
+}
 
     private void deriveVenueClient(DeployedProcess process, String venuePath) {
         usePrincipal(process.name());
@@ -158,6 +208,7 @@ public final class DerivedSettings {
             derived.put("host", edge.host());
         }
         derived.put("port", edge.address().port());
+if (deployment.mode() == Mode.LIVE) { derived.put("mode", Mode.LIVE.name()); }
         derived.put("people", deployment.dataDirOf(edge).resolve("people").toString());
         derived.put("data-dir", deployment.dataDir().toString());
     }

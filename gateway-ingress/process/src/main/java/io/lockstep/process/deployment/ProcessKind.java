@@ -20,7 +20,8 @@ public enum ProcessKind {
     OFFSITE("offsite", "offsite", 0),
     EDGE("edge", "edge", 0),
     RISK("risk", "risk", 0),
-    CONNECT("connect", "connect", 0);
+    CONNECT("connect", "connect", 0),
+RUNNER("bot runner", "runner", 0);
 
     private final String command;
     private final String section;
@@ -46,7 +47,7 @@ public enum ProcessKind {
         return statusPortOffset;
     }
 
-    /** Whether its command takes {@code --id}. */
+    /** Whether its command needs {@code --id}, and it authenticates under its numbered name. */
     public boolean hasIdOption() {
         return this == MEMBER || this == FEED || this == GATEWAY || this == RISK;
     }

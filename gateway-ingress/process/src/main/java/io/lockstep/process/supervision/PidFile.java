@@ -14,7 +14,7 @@ public record PidFile(Path path) {
     private static final long START_TOLERANCE_MS = 5_000;
 
     public static PidFile of(Deployment deployment, DeployedProcess process) {
-        return new PidFile(directory(deployment).resolve(process.name() + ".pid"));
+        return new PidFile(directory(deployment).resolve(deployment.serviceOf(process) + ".pid"));
     }
 
     public static Path directory(Deployment deployment) {

@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.BotRegistry;
@@ -68,7 +69,7 @@ public record BotDefinition(BotSpec spec, String name, String kind, long shortes
         final List<Directory.Shard> shards = spec.select(
                 candidates,
                 shard -> shard.name().replaceFirst("\\.[^.]*$", ""),
-                shard -> shard.name().contains("spot#"));
+                shard -> isSpot(shard.name()));
         for (final Directory.Shard shard : shards) {
             final List<Directory.Shard> same = candidates.stream()
                     .filter(each -> each.instrumentId() == shard.instrumentId())
@@ -80,4 +81,9 @@ public record BotDefinition(BotSpec spec, String name, String kind, long shortes
         }
         return shards;
     }
+
+/** Where an exchange's markets share a suffix, a derivative's symbol has a third part, as in BTC-USDT-SWAP. */
+static boolean isSpot(String shardName) {
+return VenueRegistry.EXCHANGES.stream().anyMatch(exchange -> shardName.matches("[^-]*(-[^-]*)?\\." + VenueRegistry.market(exchange.spot()).suffix() + "#.*"));
+}
 }

@@ -24,20 +24,20 @@ import org.agrona.IoUtil;
 /** Starts {@code lockstep bot run} for an assignment. Each bot has a folder with its package, unpacked code, log and process ID. */
 final class BotLauncher {
     private static final Pattern INHERITED_OPTION = Pattern.compile(
-            "(--add-opens|--sun-misc|--enable-native-access|-Xmx|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache="
-                    + "|-Djava\\.io\\.tmpdir=|-Dlockstep\\.(home|log)=).*");
+            "(--add-opens|--sun-misc|--enable-native-access|-Xm[xsn]|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache="
+                    + "|-XX:(TrimNative|M..HeapFree)|-Djava\\.io\\.tmpdir=|-Dlockstep\\.(home|log)=).*");
     private static final String PID = "pid";
 
     private final RunnerConfig config;
-    private final EdgeClient edge;
+    private final AssignmentSource source;
 
     /** @throws IOException if bots cannot run with these settings */
-    BotLauncher(RunnerConfig config, EdgeClient edge) throws IOException {
+    BotLauncher(RunnerConfig config, AssignmentSource source) throws IOException {
         this.config = config;
-        this.edge = edge;
+        this.source = source;
         checkIsolation();
         final Principals principals = config.principals().read();
-        if (principals.all().stream().noneMatch(each -> each.role() == Role.BOT)) {
+        if (!config.isListed() && principals.all().stream().noneMatch(each -> each.role() == Role.BOT)) {
             principals.require(config.principal());
         }
     }
@@ -113,7 +113,7 @@ final class BotLauncher {
         }
         final byte[] zip;
         try {
-            zip = edge.download("/v1/bot-packages/" + bot.digest());
+            zip = source.download(bot);
         } catch (IOException e) {
             throw new IOException("cannot download version " + bot.version() + ": " + e.getMessage(), e);
         }

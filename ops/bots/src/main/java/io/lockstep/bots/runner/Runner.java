@@ -1,5 +1,6 @@
 package io.lockstep.bots.runner;
 
+import java.util.stream.Collectors;
 import io.lockstep.bots.supervisor.EdgeClient;
 import io.lockstep.edge.bots.Assignments;
 import io.lockstep.edge.bots.BotInfo;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class Runner implements WorkLoop.Worker {
     private static final Logger LOG = LoggerFactory.getLogger(Runner.class);
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_MILLIS = 200;
 
     /** @param problem why the last report failed; empty if it succeeded */
     record Status(String name, String problem, List<RunnerReport.Bot> bots) {}
@@ -40,18 +41,21 @@ final class Runner implements WorkLoop.Worker {
     private final String name;
     private final String instance = UUID.randomUUID().toString();
     private final List<AutoCloseable> resources = new ArrayList<>();
-    private final EdgeClient edge;
+    private final AssignmentSource source;
+private final String sourceName;
     private final Supervisor supervisor;
     private final Thread reporter;
-    private volatile String problem = "no response from the edge yet";
+    private volatile String problem;
     private volatile boolean isReporting = true;
 
     /** @throws IOException if the settings are unusable */
     Runner(RunnerConfig config) throws IOException {
         name = config.name();
+sourceName = config.isListed() ? "the leader" : "the edge";
+problem = "no response from " + sourceName + " yet";
         try {
-            edge = new EdgeClient(config.edgeUrl(), config.apiKey(), new Route(Trust.of(config.caFile()), null));
-            final BotLauncher launcher = new BotLauncher(config, edge);
+            source = config.isListed() ? new MemberAssignments(config.cluster(), config.principals(), line -> LOG.info("{}", line)) : new AssignmentSource.FromEdge(new EdgeClient(config.edgeUrl(), config.apiKey(), new Route(Trust.of(config.caFile()), null)));
+            final BotLauncher launcher = new BotLauncher(config, source);
             final FileChannel lock = own(FileChannel.open(
                     Files.createDirectories(config.dataDir()).resolve("lock"),
                     StandardOpenOption.CREATE,
@@ -70,7 +74,7 @@ final class Runner implements WorkLoop.Worker {
                             metrics,
                             () -> new Status(name, problem, supervisor.states()),
                             () -> problem.isEmpty()))
-                    .warnOf(() -> problem);
+                    .warnOf(this::warnings);
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(resources);
             throw e;
@@ -83,7 +87,11 @@ final class Runner implements WorkLoop.Worker {
         return resource;
     }
 
-    private void reportUntilClosed() {
+    private String warnings() {
+return problem + supervisor.states().stream().filter(bot -> bot.state() == BotInfo.State.BACKOFF).map(bot -> "\n" + bot.name() + " failed (" + bot.failure() + "): see the runner's log").collect(Collectors.joining());
+}
+
+private void reportUntilClosed() {
         while (isReporting) {
             report();
             LockSupport.parkNanos(REPORT_NS);
@@ -95,9 +103,9 @@ final class Runner implements WorkLoop.Worker {
         final List<RunnerReport.Bot> bots = supervisor.report();
         try {
             supervisor.onResponse(
-                    bots, edge.post("/v1/runner-reports", new RunnerReport(name, instance, bots), Assignments.class));
+                    bots, source.exchange(new RunnerReport(name, instance, bots)));
             if (!problem.isEmpty()) {
-                LOG.info("the runner {} is connected to the edge", name);
+                LOG.info("the runner {} is connected to {}", name, sourceName);
             }
             problem = "";
         } catch (IOException | RuntimeException e) {
@@ -106,7 +114,7 @@ final class Runner implements WorkLoop.Worker {
                 supervisor.onReplaced();
             }
             if (!problem.equals(e.getMessage())) {
-                LOG.warn("cannot report to the edge, retrying every second: {}", e.getMessage());
+                LOG.warn("cannot report to {}, retrying every second: {}", sourceName, e.getMessage());
             }
             problem = String.valueOf(e.getMessage());
         }

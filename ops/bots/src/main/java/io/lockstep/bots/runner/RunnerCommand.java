@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description =
                 "Runs the bots that are assigned to this machine, and restarts them, until it is stopped (SIGTERM, Ctrl-C)."
-                        + " Needs an API key with the right run.",
+                        + " Without --id it needs an API key with the right run.",
         footer = {
             "",
             "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 wrong settings, 3 stopped by an error (see the log).",
@@ -34,9 +34,13 @@ public final class RunnerCommand implements Callable<Integer> {
             description = "The name to which bots are assigned (default: the host name).")
     private @Nullable String name;
 
-    @Override
+    @Option(names = "--id", paramLabel = "N", description = "Run the deployment's bots, as this entry of deployment.runners.")
+private @Nullable Integer id;
+
+@Override
     public Integer call() {
         settings.set("name", name);
+settings.set("id", id);
         // The other bot commands log only warnings, but a service's log should show when bots start and stop.
         if (System.getenv("LOCKSTEP_LOG") == null
                 && LoggerFactory.getLogger(getClass().getPackageName()) instanceof Logger logger) {

@@ -14,7 +14,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A runner's settings; {@code ops/config/runner.conf} documents them. */
-record RunnerConfig(
+record RunnerConfig(boolean isListed,
         String name,
         String edgeUrl,
         Secret apiKey,
@@ -44,8 +44,9 @@ record RunnerConfig(
         final Config config = ConfigFiles.load("runner", file, settings);
         final Secrets secrets = Secrets.of(config);
         final String caFile = config.getString("ca-file");
-        return new RunnerConfig(
-                config.getString("name").isEmpty() ? hostName() : config.getString("name"),
+        final int id = config.getInt("id");
+return new RunnerConfig(
+                id != 0, id != 0 ? Integer.toString(id) : config.getString("name").isEmpty() ? hostName() : config.getString("name"),
                 config.getString("edge-url"),
                 secrets.value(config.getString("api-key")),
                 caFile.isEmpty() ? null : Path.of(caFile),

@@ -71,22 +71,7 @@ public final class PushCommand extends ChangeCommand {
         return bot;
     }
 
-    /** Imports the unpacked package, not the sources, so that a file missing from it is found now. */
-    private void check(BotPackage content) throws IOException {
-        final Path directory = Files.createTempDirectory("bot-");
-        try {
-            content.unpack(directory);
-            try (BotProcess bot =
-                    BotProcess.start(directory.resolve(content.manifest().entry()))) {
-                BotSettings.of(bot.spec(), params, Map.of());
-            }
-        } catch (IOException | IllegalArgumentException e) {
-            throw new IOException(
-                    String.valueOf(e.getMessage()).replace(directory + "/", "")
-                            + "\nNothing was pushed. --no-check skips this check.",
-                    e);
-        } finally {
-            IoUtil.delete(directory.toFile(), true);
-        }
-    }
+    private static void check(BotPackage content) throws IOException {
+try { CheckedBot.of(content); } catch (IOException e) { throw new IOException(e.getMessage() + "\nNothing was pushed. --no-check skips this check.", e); }
+}
 }

@@ -1,5 +1,6 @@
 package io.lockstep.cell.account;
 
+import io.lockstep.commands.SetShardLimits;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayegress.venue.AccountInspector;
@@ -69,7 +70,7 @@ final class CellFit {
     private static void compare(
             String setting, String value, @Nullable BigDecimal max, String unit, List<String> warnings)
             throws IOException {
-        if (max != null && number(setting, value).compareTo(max) > 0) {
+        if (max != null && !value.equals(SetShardLimits.UNLIMITED) && number(setting, value).compareTo(max) > 0) {
             warnings.add(setting + " is " + value + ", but the venue allows this account "
                     + max.stripTrailingZeros().toPlainString() + " " + unit + ": lower it in cell.conf");
         }
@@ -77,7 +78,7 @@ final class CellFit {
 
     private static BigDecimal number(String setting, String text) throws IOException {
         try {
-            return new BigDecimal(text);
+            return text.equals(SetShardLimits.UNLIMITED) ? BigDecimal.valueOf(Long.MAX_VALUE) : new BigDecimal(text);
         } catch (NumberFormatException e) {
             throw new IOException(setting + " in cell.conf must be a number, but is " + text, e);
         }

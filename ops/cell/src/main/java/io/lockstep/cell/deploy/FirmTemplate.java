@@ -57,13 +57,7 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                   daily-loss = 500
                 }
 
-                # Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md.
-                cell.backstop = "1%%"
-                # Owners with backstops on one derivative position. With more, one's backstop can close another's part in an outage.
-                cell.backstop-owners = 1
-
-                # Log only the market data that the cell uses: ops/docs/operations/storage.md.
-                feed.full-recording = false
+                %s
 
                 # Coins that the paper accounts begin with would count towards those limits.
                 venue.balances { BTC = "0", ETH = "0" }
@@ -77,7 +71,7 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                         ConfigUtil.quoteString(dataDir),
                         cells.firstEntry().getValue().firmText().indent(2).stripTrailing(),
                         ConfigUtil.quoteString(zookeeper),
-                        VenueRegistry.DEFAULT.name(),
+                        VenueRegistry.DEFAULT.name(), SafeDefaults.text().strip(),
                         sections);
     }
 

@@ -1,5 +1,10 @@
 package io.lockstep.cell.deploy;
 
+import picocli.CommandLine.ArgGroup;
+import io.lockstep.cell.deploy.trading.DerivedCell;
+import io.lockstep.process.deployment.Mode;
+import java.nio.charset.StandardCharsets;
+import io.lockstep.cell.deploy.trading.Trading;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.CellIdentity;
@@ -40,11 +45,13 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = "Creates lockstep.conf for a new cell on the paper venue, with the cell's identity, and a secret"
-                + " file for each process and person. It overwrites nothing.",
+                + " file for each process and person. With --bot or --strategy, the cell is a dry run of that strategy on an exchange's prices. It overwrites nothing.",
         footer = {
             "",
             "Examples:",
-            "  ./lockstep init",
+            "  ./lockstep init --bot MyStrategy.py --freqtrade-config config.json",
+"  ./lockstep init --strategy trend.jar --pairs BTC/USDT,ETH/USDT",
+"  ./lockstep init",
             "  ./lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
             "  ./lockstep init --cells majors,alts",
             "",
@@ -110,7 +117,10 @@ public final class InitMain implements Callable<Integer> {
             description = "Your ZooKeeper servers, separated by commas (default: none).")
     private String zookeeper = "";
 
-    @Spec
+    @ArgGroup(exclusive = false, heading = "A dry run of one strategy:%n")
+private @Nullable StrategyOptions strategy;
+
+@Spec
     private CommandSpec spec;
 
     public static void main(String[] args) {
@@ -131,14 +141,16 @@ public final class InitMain implements Callable<Integer> {
     }
 
     private Firm create(Path file, Path secrets) throws IOException {
-        for (final Path path : List.of(file, secrets)) {
+        final Path derived = file.resolveSibling(DerivedCell.FILE);
+for (final Path path : strategy == null ? List.of(file, secrets) : List.of(file, secrets, derived)) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException(
                         path + " already exists, and a running cell may depend on it. Choose another directory");
             }
         }
         final List<String> people = people();
-        if (!cells.isEmpty() && cell != null) {
+        if (strategy != null) { return createDryRun(strategy, file, secrets, people); }
+if (!cells.isEmpty() && cell != null) {
             throw new IllegalArgumentException(
                     "--cell and --cells cannot be combined: edit each cell's section afterwards");
         }
@@ -159,7 +171,33 @@ public final class InitMain implements Callable<Integer> {
         return firm;
     }
 
-    /** All cells of a file share them. */
+    private Firm createDryRun(StrategyOptions options, Path file, Path secrets, List<String> people) throws IOException {
+if (cell != null || !cells.isEmpty()) { throw new IllegalArgumentException("--bot and --strategy derive the cell, and cannot be combined with --cell or --cells"); }
+final PrintWriter out = spec.commandLine().getOut();
+final String addresses = new Layout(hosts, basePort).withRunners().entrySet().stream().map(each -> each.getKey() + " = " + each.getValue()).collect(Collectors.joining("\n"));
+final StrategyTemplate template = options.resolve(file, Prompt.standard(out::println));
+final String text = String.join("\n", template.trading(), text(ConfigUtil.quoteString(dataDir + "/") + "${deployment.mode}", "# lockstep go-live changes it.\nmode = paper\ncompact = true\n" + addresses, hosts.size() == 1), template.paperAccount());
+final Path derived = file.resolveSibling(DerivedCell.FILE);
+DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8));
+DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
+final Trading trading;
+try {
+trading = Trading.load(file);
+new DerivedCell(trading).write();
+} catch (IOException | RuntimeException e) {
+Files.delete(file);
+Files.delete(derived);
+throw e;
+}
+final Firm firm = Firm.load(file);
+createSecrets(firm, secrets, people);
+trading.createBotSecrets();
+out.println(Mode.PAPER.banner() + ", with a wallet of " + StrategyTemplate.plain(template.wallet()) + " " + template.quote());
+trading.summary().forEach(out::println);
+return firm;
+}
+
+/** All cells of a file share them. */
     public static void createSecrets(Firm firm, Path secrets, List<String> people) throws IOException {
         Files.createDirectory(
                 secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -196,6 +234,11 @@ public final class InitMain implements Callable<Integer> {
     }
 
     private String text() throws IOException {
+return text(ConfigUtil.quoteString(dataDir), new Layout(hosts, basePort).text(), false) + "\n" + (cell == null ? "# Instruments, limits and strategies are those of ops/config/cell.conf, unless you add a section cell { … }.\n" : Files.readString(cell));
+}
+
+/** @param isOnlyCopy whether no other machine has the log after a power cut */
+private String text(String dataDirValue, String processes, boolean isOnlyCopy) {
         return """
                 # This file describes the whole cell, and is the same on every machine. Its settings: ops/config/deployment.conf.
                 deployment {
@@ -212,27 +255,15 @@ public final class InitMain implements Callable<Integer> {
                   zookeeper = %s
                 }
 
-                # Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md.
-                cell.backstop = "1%%"
-                # Owners with backstops on one derivative position. With more, one's backstop can close another's part in an outage.
-                cell.backstop-owners = 1
-
-                # Log only the market data that the cell uses: ops/docs/operations/storage.md.
-                feed.full-recording = false
+                %s
 
                 # Any other setting goes into its process's section: ops/docs/reference/settings.md.
-                # node.durability = forced
-
-                %s""".formatted(
+                %snode.durability = forced
+                """.formatted(
                         ConfigUtil.quoteString(name),
                         newIdentity(),
-                        creationDeadline(),
-                        ConfigUtil.quoteString(dataDir),
-                        new Layout(hosts, basePort).text().indent(2).stripTrailing(),
-                        ConfigUtil.quoteString(zookeeper),
-                        cell == null
-                                ? "# Instruments, limits and strategies are those of ops/config/cell.conf, unless you add a section cell { … }.\n"
-                                : Files.readString(cell));
+                        creationDeadline(), dataDirValue, processes.indent(2).stripTrailing(),
+                        ConfigUtil.quoteString(zookeeper), SafeDefaults.text().strip(), isOnlyCopy ? "" : "# ");
     }
 
     private void printNextSteps(Firm firm) {
@@ -251,6 +282,6 @@ public final class InitMain implements Callable<Integer> {
         out.println(
                 hosts.size() == 1
                         ? "Start the cell within 24 hours: " + up
-                        : "Copy both to each machine, keeping their permissions. Within 24 hours, run on each: " + up);
+                        : "Copy these files to each machine, keeping their permissions. Within 24 hours, run on each: " + up);
     }
 }

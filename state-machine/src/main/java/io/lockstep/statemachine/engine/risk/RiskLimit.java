@@ -39,7 +39,7 @@ public enum RiskLimit {
     public static final long NONE = -1;
 
     /** Far from where sums of two of them overflow. */
-    private static final long MOST = 1L << 60;
+    public static final long MOST = 1L << 60;
 
     /** What a window can count. */
     private static final long MOST_COUNTED = 10_000;

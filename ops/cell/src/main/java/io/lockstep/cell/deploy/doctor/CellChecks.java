@@ -242,7 +242,8 @@ final class CellChecks {
                         Deployment.SECTION, process.kind().section())
                 .filter(section -> !Objects.equals(running.get(section), own.get(section)))
                 .toList();
-        if (!differing.isEmpty()) {
+        // A runner of another user does not read the file.
+if (!differing.isEmpty() && !(process.kind() == ProcessKind.RUNNER && running.isEmpty())) {
             findings.warn(
                     MISMATCH,
                     process.name() + " was started with other settings in " + String.join(" and ", differing),

@@ -75,7 +75,7 @@ final class FileChecks {
             case EDGE -> EdgeConfig.load(file, List.of(egress));
             case RISK -> RiskConfig.load(file, List.of("id=" + process.id(), egress));
             case OFFSITE -> ConfigFiles.load(process.kind().section(), file, List.of());
-            case CONNECT -> ConfigFiles.load(process.kind().section(), file, List.of(egress));
+            case CONNECT, RUNNER -> ConfigFiles.load(process.kind().section(), file, List.of(egress));
         }
     }
 

@@ -151,7 +151,8 @@ public record CellStatus(
                         + status.path("books").size() + " books in sync";
             case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
             case RISK -> status.path("active").asBoolean() ? "active" : "standby";
-            case VENUE, EDGE -> "";
+            case RUNNER -> String.join(", ", status.path("bots").findValuesAsText("name"));
+case VENUE, EDGE -> "";
         };
     }
 

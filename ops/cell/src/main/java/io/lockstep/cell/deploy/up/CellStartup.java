@@ -66,7 +66,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
     }
 
     /**
-     * Only the machine of member 0 applies the section {@code cell}. Strategies that trade at an exchange are always started by a person.
+     * Only the machine of member 0 applies the section {@code cell}. Strategies that trade at an exchange are started by a person, with apply or go-live.
      *
      * @return false if the cell needs a person before it can trade
      */
@@ -76,7 +76,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             return true;
         }
         try {
-            if (!isOnPaper(deployment)) {
+            if (deployment.mode() == null && !isOnPaper(deployment)) {
                 lines.accept(
                         "the cell is not on the paper venue, so its strategies are started only by ./lockstep command apply");
                 return false;

@@ -29,7 +29,7 @@ final class Supervisor implements AutoCloseable {
     private final FileChannel lock;
     private final Map<DeployedProcess, SupervisedProcess> children = new LinkedHashMap<>();
 
-    Supervisor(Launcher launcher, Consumer<String> lines) throws IOException {
+    Supervisor(Launcher launcher, boolean hasSeparateRunner, Consumer<String> lines) throws IOException {
         final Deployment deployment = launcher.deployment();
         final Path run = Files.createDirectories(PidFile.directory(deployment));
         final Path logs = Files.createDirectories(deployment.dataDir().resolve("logs"));
@@ -41,19 +41,18 @@ final class Supervisor implements AutoCloseable {
             throw new IOException(
                     "./lockstep up is already running for " + deployment.dataDir() + ": see ./lockstep status");
         }
-        for (final DeployedProcess process : deployment.local()) {
+        for (final DeployedProcess process : launcher.services()) {
+if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) { continue; }
             final List<String> command = new ArrayList<>(launcher.of(process));
             if (Files.isExecutable(SETSID)) {
                 command.addFirst(SETSID.toString());
             }
-            children.put(
-                    process,
-                    new SupervisedProcess(
-                            new ProcessBuilder(command)
-                                    .directory(launcher.workingDirectory().toFile()),
+            final ProcessBuilder builder = new ProcessBuilder(command).directory(launcher.workingDirectory().toFile());
+builder.environment().putAll(launcher.environment());
+children.put(process, new SupervisedProcess(builder,
                             PidFile.of(deployment, process),
-                            new LogFile(logs.resolve(process.name() + ".log"), MAX_LOG_LENGTH),
-                            line -> lines.accept("%-9s | %s".formatted(deployment.qualifiedName(process), line))));
+                            new LogFile(logs.resolve(deployment.serviceOf(process) + ".log"), MAX_LOG_LENGTH),
+                            line -> lines.accept("%-9s | %s".formatted(launcher.nameOf(process), line))));
         }
     }
 

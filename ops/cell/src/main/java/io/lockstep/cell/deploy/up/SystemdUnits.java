@@ -1,5 +1,8 @@
 package io.lockstep.cell.deploy.up;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -19,6 +22,8 @@ import java.util.stream.Stream;
 
 /** Installs and starts one systemd service for each process of this machine. */
 public final class SystemdUnits {
+static final Path DIRECTORY = Path.of("/etc/systemd/system");
+
     @SuppressWarnings("InlineFormatString") // it would hide the method that fills it in
     private static final String TEMPLATE = """
             # Written by lockstep up --systemd, which overwrites it. For your own changes: systemctl edit %s
@@ -32,11 +37,10 @@ public final class SystemdUnits {
             ConditionFileIsExecutable=%s
 
             [Service]
-            User=%s
-            WorkingDirectory=%s
+            %s
             # Optional: HTTPS_PROXY, NO_PROXY and SSL_CERT_FILE.
             EnvironmentFile=-/etc/default/lockstep
-            ExecStart=%s
+            Environment=%s
             Restart=always
             RestartSec=3
             # Exit code 2 means invalid settings, and 143 a stop by SIGTERM.
@@ -44,9 +48,8 @@ public final class SystemdUnits {
             SuccessExitStatus=143
             NoNewPrivileges=yes
             ProtectSystem=strict
-            ProtectHome=read-only
             PrivateTmp=yes
-            ReadWritePaths=%s /dev/shm
+            ReadWritePaths=/dev/shm
             LimitNOFILE=65536
 
             [Install]
@@ -64,33 +67,50 @@ public final class SystemdUnits {
     }
 
     public static String name(Deployment deployment, DeployedProcess process) {
-        return "lockstep-" + deployment.qualifiedName(process) + ".service";
-    }
+        return "lockstep-" + new Launcher(deployment).nameOf(process) + ".service"; }
 
-    String text(DeployedProcess process) {
-        final String earlier = deployment.local().stream()
+/** The user of the Debian package, or else the person who ran init. */
+static String defaultUser(Deployment deployment) throws IOException {
+try { return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName("lockstep").getName(); }
+catch (UserPrincipalNotFoundException _) { return Files.getOwner(deployment.file()).getName(); }
+}
+
+/** The names of this machine's services for a deployment; empty unless they are enabled, and for this file. */
+public static List<String> enabled(Deployment deployment) throws IOException {
+final List<String> names = deployment.local().stream().map(process -> name(deployment, process)).distinct().toList();
+for (final String name : names) {
+final Path link = DIRECTORY.resolve("multi-user.target.wants").resolve(name);
+if (Files.exists(link) && Files.readString(link).contains(commandLine(List.of("--config", deployment.file().toString())))) { return names; }
+}
+return List.of();
+}
+
+    String text(DeployedProcess process) throws IOException {
+final String earlier = launcher.services().stream()
                 .filter(other -> other.kind().compareTo(process.kind()) < 0)
                 .map(other -> " " + name(launcher.deployment(), other))
                 .collect(Collectors.joining());
-        final String coldDir = ConfigFiles.loadFor(ProcessKind.BACKUP, deployment.file(), List.of())
-                .getString("retain.cold-dir");
-        return TEMPLATE.formatted(
-                name(launcher.deployment(), process),
-                process.name(),
-                earlier,
-                launcher.of(process).getFirst().replace("%", "%%"),
-                user,
-                launcher.workingDirectory().toString().replace("%", "%%"),
-                launcher.of(process).stream()
-                        .map(word -> quote(word).replace("$", "$$"))
-                        .collect(Collectors.joining(" ")),
-                quote(deployment.dataDir().toString())
-                        + (coldDir.isEmpty()
-                                ? ""
-                                : " " + quote("-" + launcher.workingDirectory().resolve(coldDir))));
-    }
+        final Map<String, String> environment = new TreeMap<>(launcher.environment());
+environment.put("JAVA_HOME", System.getProperty("java.home"));
+return TEMPLATE.formatted(name(deployment, process), deployment.serviceOf(process), earlier, launcher.of(process).getFirst().replace("%", "%%"),
+process.kind() == ProcessKind.RUNNER ? new RunnerUnit(deployment, process).directives(Shell.withTimeout(Duration.ofMinutes(1))) : directives(process),
+environment.entrySet().stream().map(each -> quote(each.toString())).collect(Collectors.joining(" ")));
+}
 
-    private static String quote(String word) {
+private String directives(DeployedProcess process) {
+final String coldDir = ConfigFiles.loadFor(ProcessKind.BACKUP, deployment.file(), List.of()).getString("retain.cold-dir");
+return """
+    User=%s
+    WorkingDirectory=%s
+    ExecStart=%s
+    ProtectHome=read-only
+    ReadWritePaths=%s""".formatted(user, launcher.workingDirectory().toString().replace("%", "%%"), commandLine(launcher.of(process)),
+quote(deployment.dataDir().toString()) + (coldDir.isEmpty() ? "" : " " + quote("-" + launcher.workingDirectory().resolve(coldDir))));
+}
+
+static String commandLine(List<String> words) { return words.stream().map(word -> quote(word).replace("$", "$$")).collect(Collectors.joining(" ")); }
+
+static String quote(String word) {
         return word.matches("[\\w./=:-]+")
                 ? word
                 : "\"" + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%") + "\"";
@@ -112,7 +132,7 @@ public final class SystemdUnits {
             }
         }
         final List<String> enable = new ArrayList<>(List.of("systemctl", "enable", "--now"));
-        for (final DeployedProcess process : deployment.local()) {
+        for (final DeployedProcess process : launcher.services()) {
             lines.accept("wrote "
                     + Files.writeString(unitDirectory.resolve(name(launcher.deployment(), process)), text(process)));
             enable.add(name(launcher.deployment(), process));

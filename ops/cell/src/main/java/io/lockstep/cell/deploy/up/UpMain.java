@@ -1,5 +1,11 @@
 package io.lockstep.cell.deploy.up;
 
+import com.typesafe.config.ConfigException;
+import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
+import picocli.CommandLine.Mixin;
+import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
@@ -31,7 +37,7 @@ import picocli.CommandLine.Option;
         description = {
             "Runs the processes that the deployment file places on this machine, and restarts any that exits, until it is"
                     + " stopped (SIGTERM, Ctrl-C). Their data is kept.",
-            "A new cell on the paper venue also gets its shards and strategies."
+            "A new cell also gets its shards and strategies, on the paper venue or after go-live."
         },
         footer = {
             "",
@@ -42,7 +48,7 @@ import picocli.CommandLine.Option;
 public final class UpMain extends DeploymentCommand {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Duration SYSTEMD_TIMEOUT = Duration.ofMinutes(10);
-    private static final Path UNIT_DIRECTORY = Path.of("/etc/systemd/system");
+    
 
     @Option(
             names = "--systemd",
@@ -53,10 +59,12 @@ public final class UpMain extends DeploymentCommand {
             names = "--user",
             paramLabel = "NAME",
             description =
-                    "With --systemd, the user of the services, who becomes the owner of the data and the secrets (default: lockstep).")
+                    "With --systemd, the user of the services, who becomes the owner of the data and the secrets (default: lockstep if it exists, or else the owner of the deployment file).")
     private @Nullable String user;
 
-    public static void main(String[] args) {
+    @Mixin private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
+
+public static void main(String[] args) {
         System.exit(new CommandLine(new UpMain()).execute(args));
     }
 
@@ -83,13 +91,30 @@ public final class UpMain extends DeploymentCommand {
             throw new IllegalArgumentException("nothing was started, because a check failed");
         }
         final List<Launcher> launchers = cells.stream().map(Launcher::new).toList();
-        return usesSystemd ? install(launchers) : supervise(launchers);
-    }
+        cells.forEach(this::announce);
+final ModeWatch watch = new ModeWatch(cells.getFirst());
+return usesSystemd ? install(launchers) : supervise(launchers, watch);
+}
+
+private void announce(Deployment cell) {
+final Mode mode = cell.mode() != null ? cell.mode() : environmentOf(cell);
+final boolean sharesKeys = mode != Mode.PAPER && !usesSystemd && !separateRunner.isSet() && cell.local().stream().map(DeployedProcess::kind).toList().containsAll(List.of(ProcessKind.GATEWAY, ProcessKind.RUNNER));
+if (sharesKeys && !ConfigFiles.loadPartly("runner", cell.file()).getBoolean("beside-gateway")) {
+throw new IllegalArgumentException("the bots would run as this user, and could read the exchange keys. Use up --systemd, or accept that with runner.beside-gateway = true");
+}
+if (mode != null) { print("starting " + cell.name() + " in " + mode.banner()); }
+if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) { print("to keep it running after a logout or reboot: sudo lockstep up --systemd"); }
+}
+
+/** Null if only the gateway's machine can resolve it. */
+private static @Nullable Mode environmentOf(Deployment cell) {
+try { return ConfigFiles.loadPartly("gateway", cell.file()).getEnum(Mode.class, "venue-environment"); } catch (ConfigException _) { return null; }
+}
 
     private int install(List<Launcher> launchers) throws IOException {
         for (final Launcher launcher : launchers) {
-            new SystemdUnits(launcher, user == null ? "lockstep" : user)
-                    .install(UNIT_DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
+            if (LocalProcess.isUnderUp(launcher.deployment())) { throw new IOException("./lockstep up is running: stop it first"); }
+new SystemdUnits(launcher, user == null ? SystemdUnits.defaultUser(launcher.deployment()) : user).install(SystemdUnits.DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
         }
         print("waiting for all machines. Ctrl-C ends the wait, and the services keep running");
         final long deadlineNs = System.nanoTime() + SYSTEMD_TIMEOUT.toNanos();
@@ -101,21 +126,24 @@ public final class UpMain extends DeploymentCommand {
         return 0;
     }
 
-    private int supervise(List<Launcher> launchers) throws IOException {
+    private int supervise(List<Launcher> launchers, ModeWatch watch) throws IOException {
         final AtomicBoolean isStopping = new AtomicBoolean();
         final List<Supervisor> supervisors = new ArrayList<>();
         try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isStopping.set(true));
                 Closeable _ = () -> CloseHelper.closeAll(supervisors)) {
             for (final Launcher launcher : launchers) {
-                supervisors.add(new Supervisor(launcher, this::print));
+                supervisors.add(new Supervisor(launcher, separateRunner.isSet(), this::print));
                 Thread.ofPlatform().daemon().start(() -> new CellStartup(launcher, this::print).await(isStopping::get));
             }
-            while (!isStopping.get() && pollAll(supervisors)) {
+            while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
                 LockSupport.parkNanos(POLL_NS);
             }
-            return isStopping.get() ? 0 : 2;
-        }
-    }
+            if (isStopping.get() || !watch.isReplaced()) { return isStopping.get() ? 0 : 2; }
+isStopping.set(true);
+print("go-live has replaced the cell: stopping the old one");
+}
+return run();
+}
 
     /** @return false if no process is left to run */
     private static boolean pollAll(List<Supervisor> supervisors) {

@@ -1,0 +1,77 @@
+package io.lockstep.venue;
+
+import io.lockstep.codecs.DurableFiles;
+import java.util.concurrent.Executors;
+import java.io.IOException;
+import org.agrona.concurrent.IdleStrategy;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.nio.file.Path;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.process.WorkLoop;
+/** The paper venue of a lasting dry run. It reopens when the deployment has gained a pair, and fsyncs its ledger every second. */
+final class DeployedVenue {
+private static final Logger LOG = LoggerFactory.getLogger(DeployedVenue.class);
+
+private final Supplier<VenueConfig> file;
+private volatile VenueConfig config;
+private volatile boolean isOutdated;
+private long syncedBytes;
+private String problem = "";
+
+DeployedVenue(VenueConfig config, Supplier<VenueConfig> file) { this.config = config; this.file = file; }
+
+/** @return the exit code */
+int run() {
+try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("venue-file").factory())) {
+final var _ = timer.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+int exitCode;
+do {
+isOutdated = false;
+exitCode = WorkLoop.run("venue-simulator", () -> new UntilOutdated(new VenueProcess(config)));
+} while (exitCode == 0 && isOutdated);
+return exitCode;
+}
+}
+
+private void check() {
+try {
+final Path ledger = config.dataDir().resolve(VenueLedger.FILE_NAME);
+final long bytes = ledger.toFile().length();
+if (bytes != syncedBytes) { DurableFiles.forceCreated(ledger); syncedBytes = bytes; }
+final VenueConfig next = file.get();
+if (next.dataDir().equals(config.dataDir()) && !names(config).containsAll(names(next))) {
+LOG.info("reopening the paper venue with {} instruments", next.symbols().size());
+config = next;
+isOutdated = true;
+}
+problem = "";
+} catch (IOException | RuntimeException e) {
+if (!problem.equals(e.toString())) { LOG.warn("the paper venue continues unchanged: {}", e.getMessage()); }
+problem = e.toString();
+}
+}
+
+private static List<String> names(VenueConfig config) {
+return config.symbols().stream().map(key -> VenueRegistry.instrumentName(key.venue(), key.symbol())).toList();
+}
+
+private final class UntilOutdated implements WorkLoop.Worker {
+private final VenueProcess venue;
+
+UntilOutdated(VenueProcess venue) { this.venue = venue; }
+
+@Override public int poll() { return venue.poll(); }
+
+@Override public boolean isFinished() { return isOutdated; }
+
+@Override public IdleStrategy idle() { return venue.idle(); }
+
+@Override public void close() { venue.close(); }
+}
+}
