@@ -5,7 +5,7 @@
 # shellcheck source=ops/launcher/lint.sh
 . "$home/ops/launcher/lint.sh"
 
-long_parts=(components cells demos members recovery simulation benchmarks python drills wheels package upgrade)
+long_parts=(components cells demos members recovery simulation benchmarks python drills wheels package month upgrade)
 
 test_usage() {
     cat <<EOF
@@ -131,7 +131,12 @@ run_long_part() {
         wheels) "$home/lockstep" package && "$home/gateway-ingress/python/check" pytest -m package ;;
         package)
             "$home/lockstep" package && "$home/ops/package/check-three-machines" "$archive" &&
-                "$home/ops/package/check-restore" "$archive"
+                "$home/ops/package/check-restore" "$archive" && "$home/ops/package/check-bot-failover" "$archive"
+            ;;
+        month)
+            each=$home/target/lockstep-$version-image.tar
+            "$home/lockstep" package && "$home/lockstep" package --image && "$home/ops/package/check-month" "$each" &&
+                "$home/ops/package/check-month" "$each" "$home"/target/lockstep_trading-*linux*.whl
             ;;
         upgrade) "$home/lockstep" check-upgrade --from c04bf2de ;;
     esac || status=1

@@ -6,6 +6,7 @@ work=$(mktemp -d)
 ledger=''
 children=()
 namespaces=()
+systemd_image=lockstep-systemd:bookworm
 
 fail() {
     echo "$*" >&2
@@ -75,6 +76,18 @@ require_no_duplicate_order() {
     local repeated
     repeated=$(grep '"fact":"order"' "$ledger" | grep -o '"clientOrderId":"[^"]*"' | sort | uniq -d)
     [ -z "$repeated" ] || fail "the venue received these orders twice: $repeated"
+}
+
+require_systemd_image() {
+    ! docker image inspect $systemd_image >/dev/null 2>&1 || return 0
+    debootstrap --variant=minbase --include=ca-certificates,systemd,systemd-sysv,dbus,openssh-server,sudo bookworm "$work/debian" >"$work/debootstrap.log"
+    tar -C "$work/debian" -c . | docker import - $systemd_image
+}
+
+# boot_systemd DOCKER_OPTION…   Docker mounts the container's cgroups read-only, but systemd must create one for each service.
+boot_systemd() {
+    docker run --detach "$@" --cgroupns private --cap-add SYS_ADMIN --env container=docker --tmpfs /run --shm-size 1g \
+        $systemd_image sh -c 'umount -R /sys/fs/cgroup && mount -t cgroup2 none /sys/fs/cgroup && mount --make-rshared / && exec /lib/systemd/systemd' >/dev/null
 }
 
 # run_steps FUNCTION…

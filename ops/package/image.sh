@@ -7,6 +7,7 @@
 image_programs=(awk bash cat chmod cmp cp cut dirname env getent grep head id locale ls mkdir mktemp mv openssl readlink rm sed sleep
     sort tar timeout touch uname)
 image_user=10001
+image_python=(python=3.14 pandas ta-lib pip)
 
 # build_image [--no-training]
 build_image() {
@@ -16,6 +17,7 @@ build_image() {
         progress "the image can be built only on Debian or Ubuntu for x64"
         exit 2
     fi
+    command -v micromamba >/dev/null || { progress "the image's Python comes from conda-forge: install micromamba"; exit 2; }
     rm -rf "$work"
     stage "$installation"
     rm -r "$installation"/{lib/benchmarks,ops/docs/images}
@@ -25,19 +27,32 @@ build_image() {
         progress "creating the AOT caches in a training run (about a minute) …"
         train_in "$installation"
     fi
+    progress "installing Python …"
+    add_python "$root"
     add_system "$root"
     write_image "$root" "lockstep:$version" "$file" '{
       "User": "'$image_user:$image_user'", "Entrypoint": ["lockstep"], "Cmd": ["--help"], "WorkingDir": "/var/lib/lockstep",
-      "Env": ["PATH=/usr/bin", "LANG=C.UTF-8", "TMPDIR=/var/tmp"],
+      "Env": ["PATH=/usr/bin", "LANG=C.UTF-8", "TMPDIR=/var/tmp", "LOCKSTEP_PYTHON=/opt/python/bin/python3"],
       "Labels": {"org.opencontainers.image.version": "'"$version"'", "org.opencontainers.image.licenses": "Apache-2.0"}}'
     rm -rf "$work"
     (cd "$out" && ls -sh "${file##*/}")
 }
 
+add_python() {
+    local prefix=$1/opt/python
+    micromamba create -y -p "$prefix" --relocate-prefix /opt/python --always-copy --no-pyc -c conda-forge "${image_python[@]}" \
+        >"$work/python.log" 2>&1 || { cat "$work/python.log" >&2; exit 1; }
+    rm -rf "${prefix:?}"/{include,man,share/{doc,man,terminfo}} "$prefix"/lib/python3.*/site-packages/pandas/tests
+    # The image is read-only, so this is the only chance to cache the byte code. Its file times change, so it must not depend on them.
+    "$prefix/bin/python3" -m compileall -q -x '/(tests|pip|idlelib)/' --invalidation-mode unchecked-hash -s "$1" -p / \
+        "$prefix"/lib/python3.??
+    make_readable "$prefix"
+}
+
 add_system() {
     local root=$1 copied=()
     copy_programs "$root" "${image_programs[@]}"
-    copy_libraries "$root" "$root"/usr/lib/lockstep/runtime/lib/{server/libjvm,libjli,libnet,libzip}.so
+    copy_libraries "$root" "$root"/usr/lib/lockstep/runtime/lib/{server/libjvm,libjli,libnet,libzip}.so "$root/opt/python/bin/python3"
     mkdir -p "$root"/{etc/lockstep,usr/lib/locale,var/lib/lockstep,var/tmp}
     cp -r /usr/lib/locale/C.utf8 "$root/usr/lib/locale/"
     cp -L /etc/os-release "$root/etc/"

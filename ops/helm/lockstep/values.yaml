@@ -20,6 +20,14 @@ settings: ""
 # A ConfigMap with your strategy jars. Each pod that runs the engine copies them to its volume when it starts. Empty: none.
 strategiesConfigMap: ""
 
+# A ConfigMap with the files of the bots in the section `trading` of `settings`. The console has it at /etc/lockstep/bots, and
+# runner.replicas pods run the bots. Empty: none.
+botsConfigMap: ""
+
+# Whether the deployment file has the settings of files/safe-defaults.conf, such as backstops. auto: a new release has them, and an
+# upgrade changes nothing. To `helm template`, every release is new.
+safeDefaults: auto
+
 image:
   repository: lockstep
   tag: "" # empty: the chart's appVersion
@@ -171,11 +179,11 @@ offsite:
   javaOptions: -Xmx256m
   resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 640Mi}}
 
-# Runs supervised Python bots if pythonImage is set. Pod N is the runner runner-N.
+# Runs the bots of botsConfigMap, with the key `bots` of the Secret. With pythonImage it runs pushed bots instead, and pod N is runner-N.
 runner:
   # Any Linux image with glibc, Bash, Python 3.10 or newer, NumPy and your libraries. The chart adds Lockstep.
   pythonImage: ""
-  # Required. Its keys: api-key, with the right run, and ca.crt, the authority of the edge's certificate.
+  # Required with pythonImage. Its keys: api-key, with the right run, and ca.crt, the authority of the edge's certificate.
   keysSecret: ""
   replicas: 1
   javaOptions: -Xmx256m

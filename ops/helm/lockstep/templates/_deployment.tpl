@@ -21,6 +21,9 @@ deployment {
   members = {{ values $addresses.member | sortAlpha | toJson }}
   gateways = {{ toJson $addresses.gateway }}
   feeds = {{ toJson $addresses.feed }}
+  {{- if $values.botsConfigMap }}
+  runners = {{ toJson $addresses.runner }}
+  {{- end }}
   paper-venue = {{ dig "venue" "0" "" $addresses | quote }}
   edge = {{ dig "edge" "0" "" $addresses | quote }}
   risk = {{ $addresses.risk | default dict | toJson }}
@@ -92,6 +95,13 @@ connect.redis.url = {{ quote . }}
 {{- end }}
 {{- with $values.connect.traces.endpoint }}
 connect.traces { endpoint = {{ quote . }}, sample-rate = {{ $values.connect.traces.sampleRate }} }
+{{- end }}
+
+{{- $marker := "# The safe defaults of a new cell." }}
+{{- $installed := dig "data" "lockstep.conf" "" (lookup "v1" "ConfigMap" .Release.Namespace (include "lockstep.name" (list . "config"))) }}
+{{- if eq (toString $values.safeDefaults) "auto" | ternary (or .Release.IsInstall (contains $marker $installed)) $values.safeDefaults }}
+{{ $marker }}
+{{ .Files.Get "files/safe-defaults.conf" }}
 {{- end }}
 
 {{- with $values.offsite }}

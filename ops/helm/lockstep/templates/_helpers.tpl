@@ -41,6 +41,10 @@ console: {}
       "--set=api-key=file:/etc/lockstep/keys/api-key"
       "--set=ca-file=/etc/lockstep/keys/ca.crt"
       (print "--set=principal=" (first $values.runner.principals)))) -}}
+{{- if $values.botsConfigMap -}}
+  {{- $_ = mergeOverwrite $table.runner (dict "first" 1 "args" (list "bot" "runner" "--id" "$(POD_INDEX)") "principals" (list "bots")) -}}
+  {{- $_ = set $table.console "botsConfigMap" $values.botsConfigMap -}}
+{{- end -}}
 {{- $_ = set $table.calc "args" (append $table.calc.args (print "--worker=" $values.calc.worker)) -}}
 {{- /* The connector and the backup may reach the servers that the values name. */ -}}
 {{- range $name, $url := dict "connect" $connect.traces.endpoint "backup" $offsite.endpoint -}}
@@ -54,7 +58,7 @@ console: {}
       "risk" $values.risk.enabled
       "connect" (or $connect.enabled $connect.kafka $connect.postgres $connect.redis $connect.traces.endpoint)
       "backup" (or $values.backup.enabled $offsite.url)
-      "runner" $values.runner.pythonImage
+      "runner" (or $values.runner.pythonImage $values.botsConfigMap)
       "calc" $values.calc.pythonImage -}}
 {{- $components := dict -}}
 {{- range $name, $fixed := $table -}}

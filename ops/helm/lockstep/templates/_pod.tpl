@@ -67,6 +67,9 @@ volumeMounts:
   {{- if hasKey $component "principals" }}
   - {name: secrets, mountPath: /etc/lockstep/secrets, readOnly: true}
   {{- end }}
+  {{- if $component.botsConfigMap }}
+  - {name: bots, mountPath: /etc/lockstep/bots, readOnly: true}
+  {{- end }}
   {{- if $component.keysSecret }}
   - {name: keys, mountPath: /etc/lockstep/keys, readOnly: true}
   {{- end }}
@@ -107,6 +110,9 @@ volumeMounts:
       {{- end }}
     {{- end }}
   {{- end }}
+{{- end }}
+{{- with $component.botsConfigMap }}
+- {name: bots, configMap: {name: {{ . }}}}
 {{- end }}
 {{- with $component.keysSecret }}
 - {name: keys, secret: {secretName: {{ . }}, defaultMode: 0440}}

@@ -12,6 +12,9 @@
 {{- if and (ne .Values.stage "prod") (regexMatch `testnet"?\s*[.{:=]` .Values.settings) }}
   {{- fail (printf "only stage prod may change the testnet endpoints, which could then be live ones, but stage is %s: remove them from settings" .Values.stage) }}
 {{- end }}
+{{- if and .Values.runner.pythonImage .Values.botsConfigMap }}
+  {{- fail "botsConfigMap and runner.pythonImage cannot be combined: to add libraries, build an image from Lockstep's" }}
+{{- end }}
 {{- if and .Values.runner.pythonImage (not (and .Values.edge.enabled .Values.edge.tlsSecret)) }}
   {{- fail "a runner connects to the edge over TLS: enable the edge, and set edge.tlsSecret" }}
 {{- end }}

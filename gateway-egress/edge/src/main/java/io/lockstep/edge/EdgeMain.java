@@ -186,7 +186,7 @@ public final class EdgeMain implements Callable<Integer> {
             followers.add(follower);
 
             final ClusterDesk desk = new ClusterDesk(
-                    config.cluster(), follower.aeronDirectory(), history, follower, config.principals());
+                    config.cluster(), follower.aeronDirectory(), history, follower, config.principals()).waking(follower::wakeDriver);
             return new EdgeCell(config, follower, history, desk, contents);
         }
 

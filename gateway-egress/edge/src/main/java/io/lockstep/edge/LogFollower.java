@@ -1,5 +1,7 @@
 package io.lockstep.edge;
 
+import io.lockstep.process.wake.Bell;
+import io.lockstep.process.wake.SocketSleeper;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.view.CellHistory;
@@ -28,8 +30,8 @@ import org.slf4j.LoggerFactory;
 final class LogFollower implements Replica, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
 
-    /** Adds to the latency of every event on the stream. */
-    private static final long DRIVER_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private final Bell bell = new Bell();
+private final SocketSleeper sleeper;
 
     private final long startNs = ProcessClock.epochNs();
     private final RuntimeDirectory runtime;
@@ -44,10 +46,11 @@ final class LogFollower implements Replica, AutoCloseable {
     LogFollower(EdgeConfig config, CellHistory history, int index) throws IOException {
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
         runtime = new RuntimeDirectory(index == 0 ? "edge" : "edge-" + index);
-        driver = EmbeddedDriver.launchCalm(runtime, DRIVER_SLEEP_NS);
+        sleeper = bell.socketSleeper();
+driver = EmbeddedDriver.launchWaking(runtime, sleeper);
         stream = new LiveEventStream(
                 source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);
-        stream.start(history);
+        stream.start(history, bell.sleeper());
     }
 
     /** The included strategies and those from jars, of which the edge keeps its own copies. */
@@ -76,12 +79,14 @@ final class LogFollower implements Replica, AutoCloseable {
         return stream.failure() != null;
     }
 
-    String aeronDirectory() {
+    void wakeDriver() { bell.ring(); }
+
+String aeronDirectory() {
         return driver.aeronDirectoryName();
     }
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(stream, driver, runtime);
+        CloseHelper.quietCloseAll(stream, driver, sleeper, runtime);
     }
 }

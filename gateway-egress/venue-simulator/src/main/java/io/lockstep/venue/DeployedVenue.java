@@ -1,5 +1,7 @@
 package io.lockstep.venue;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.DurableFiles;
 import java.util.concurrent.Executors;
 import java.io.IOException;
@@ -18,13 +20,15 @@ import io.lockstep.process.WorkLoop;
 final class DeployedVenue {
 private static final Logger LOG = LoggerFactory.getLogger(DeployedVenue.class);
 
-private final Supplier<VenueConfig> file;
+private final Supplier<Config> file;
+private final Supplier<VenueConfig> loader;
+private Config loaded = ConfigFactory.empty();
 private volatile VenueConfig config;
 private volatile boolean isOutdated;
 private long syncedBytes;
 private String problem = "";
 
-DeployedVenue(VenueConfig config, Supplier<VenueConfig> file) { this.config = config; this.file = file; }
+DeployedVenue(VenueConfig config, Supplier<Config> file, Supplier<VenueConfig> loader) { this.loader = loader; this.config = config; this.file = file; }
 
 /** @return the exit code */
 int run() {
@@ -44,7 +48,9 @@ try {
 final Path ledger = config.dataDir().resolve(VenueLedger.FILE_NAME);
 final long bytes = ledger.toFile().length();
 if (bytes != syncedBytes) { DurableFiles.forceCreated(ledger); syncedBytes = bytes; }
-final VenueConfig next = file.get();
+final Config content = file.get();
+final VenueConfig next = content.equals(loaded) ? config : loader.get();
+loaded = content;
 if (next.dataDir().equals(config.dataDir()) && !names(config).containsAll(names(next))) {
 LOG.info("reopening the paper venue with {} instruments", next.symbols().size());
 config = next;

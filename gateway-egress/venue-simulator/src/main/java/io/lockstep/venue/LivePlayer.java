@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class LivePlayer implements Player, LiveListener {
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Connections have timers of their own. */
-    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(4);
+    
 
     /** What it plays, and for whom. */
     record Parts(FeedFactory.Opened opened, PaperVenue venue, MarketStreams streams) {}
@@ -62,7 +61,7 @@ final class LivePlayer implements Player, LiveListener {
 
     @Override
     public long restNs(long nowNs) {
-        return REST_NS;
+        return TIMER_NS; // each frame rings the bell
     }
 
     @Override

@@ -121,7 +121,7 @@ public final class VenueMain implements Callable<Integer> {
         return settings.run((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
             if (file != null && SettingsFile.read(file).isDeployment() && LiveFeeds.isLive(config.source())) {
-return new DeployedVenue(config, new ChangedFile<>(FirmFile.withoutCell(file), () -> VenueConfig.load(file, all)))::run;
+return new DeployedVenue(config, new ChangedFile<>(FirmFile.withoutCell(file), () -> SettingsFile.read(file).content()), () -> VenueConfig.load(file, all))::run;
 }
 return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
         });

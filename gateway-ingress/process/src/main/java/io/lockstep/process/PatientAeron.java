@@ -25,13 +25,16 @@ public final class PatientAeron {
     /** Fits IPv6's minimum MTU, so clients' datagrams pass any tunnel unfragmented. Members have a setting instead. */
     private static final int PORTABLE_MTU = 1_216;
 
-    private PatientAeron() {}
+    /** Room for 8,192 counters. Aeron's default takes 40 MB of memory in every process. */
+private static final int COUNTER_VALUES_BYTES = 1 << 20;
+
+private PatientAeron() {}
 
     /** How such a driver is to be launched. */
     public static MediaDriver.Context driver() {
         return ExecutorQueue.install(new MediaDriver.Context())
                 .epochClock(ProcessClock::epochMs)
-                .mtuLength(PORTABLE_MTU)
+                .mtuLength(PORTABLE_MTU).counterValuesBufferLength(COUNTER_VALUES_BYTES)
                 .clientLivenessTimeoutNs(PATIENCE_NS)
                 .publicationUnblockTimeoutNs(2 * PATIENCE_NS);
     }

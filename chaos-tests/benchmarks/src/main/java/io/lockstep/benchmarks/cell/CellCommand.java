@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks.cell;
 
+import java.io.IOException;
 import io.lockstep.benchmarks.cell.CellRun.Outcome;
 import io.lockstep.benchmarks.cell.CellRun.Pace;
 import io.lockstep.benchmarks.cluster.ClusterRun;
@@ -70,7 +71,10 @@ public final class CellCommand implements Callable<Integer> {
             description = "Also list the N busiest threads (default: ${DEFAULT-VALUE}).")
     private int threads;
 
-    @Spec
+    @Option(names = "--small", description = "Measure only one person's cell: its memory, its idle CPU use and the failover of its bot.")
+private boolean isOnlySmall;
+
+@Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
@@ -81,7 +85,13 @@ public final class CellCommand implements Callable<Integer> {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         say(figures, length);
         final Path directory = Files.createTempDirectory("lockstep-bench-");
-        final var echo = ClusterRun.run(
+        if (isOnlySmall) {
+addSmallCell(figures, directory, Math.max(1, idleLength));
+figures.print();
+IoUtil.delete(directory.toFile(), true);
+return 0;
+}
+final var echo = ClusterRun.run(
                 Service.ECHO,
                 new Load(ECHO_RATE, options.orDefault(null, 10, 1)),
                 List.of(),
@@ -98,6 +108,7 @@ public final class CellCommand implements Callable<Integer> {
             final Outcome still = CellRun.run(Pace.STILL, directory.resolve("idle"), 2 * warmUpLength, idleLength);
             figures.add("cell.idle.cores", still.cores(), "cores");
             isGood &= isGood(still);
+addSmallCell(figures, directory, idleLength);
         }
         figures.print();
         if (!isGood) {
@@ -108,7 +119,17 @@ public final class CellCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static boolean isGood(Outcome outcome) {
+    private void addSmallCell(Figures figures, Path directory, int seconds) throws IOException {
+if (!SmallCell.canRun()) {
+System.err.println("skipped cell.small and cell.botFailoverSeconds: they need Linux, and Python with pandas");
+return;
+}
+figures.say("small", "A dry run from init --bot and up, with 20 pairs of 5m bars, the dashboard and a pandas bot, on a still market. Memory is the PSS of all its processes. Bot failover: from freezing one of three machines, which are loopback addresses, until the successor handles a current bar.");
+SmallCell.measureFootprint(directory.resolve("small"), 2 * options.orDefault(warmUp, 60, 1), seconds, figures);
+SmallCell.measureFailover(directory.resolve("failover"), figures);
+}
+
+private static boolean isGood(Outcome outcome) {
         if (!outcome.report().isGood()) {
             System.err.println(outcome.report().summary());
         }

@@ -25,6 +25,7 @@ public final class ClusterDesk implements Desk {
     private final List<String> names;
 
     private final Map<String, OperatorQueue> desks = new HashMap<>();
+private Runnable wakeDriver = () -> {};
 
     /**
      * Opens nothing yet.
@@ -56,7 +57,10 @@ public final class ClusterDesk implements Desk {
         }
     }
 
-    @Override
+    /** See {@link CommandSender#waking}. */
+public ClusterDesk waking(Runnable wake) { wakeDriver = wake; return this; }
+
+@Override
     public List<String> principals() {
         return names;
     }
@@ -83,7 +87,7 @@ public final class ClusterDesk implements Desk {
         final int source = history.firstSource() + names.indexOf(principal);
         try {
             final CommandSender sender =
-                    new CommandSender(cluster, principals.require(principal), aeronDirectory, source);
+                    new CommandSender(cluster, principals.require(principal), aeronDirectory, source).waking(wakeDriver);
             return new OperatorQueue(principal, sender, source, history.outcomes(), replica);
         } catch (IOException e) {
             throw new IllegalStateException(

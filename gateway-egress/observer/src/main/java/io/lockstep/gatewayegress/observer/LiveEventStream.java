@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.observer;
 
+import org.agrona.concurrent.IdleStrategy;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.EventKind;
@@ -53,7 +54,10 @@ public final class LiveEventStream implements EventStream {
     }
 
     /** Like {@link #run}, but returns at once. A failure is logged, and ends the delivery of events. */
-    public synchronized void start(EventListener listener) {
+    public void start(EventListener listener) { start(listener, Observer.polling()); }
+
+/** @param idle how it waits for the next entry */
+public synchronized void start(EventListener listener, IdleStrategy idle) {
         if (observer != null) {
             throw new IllegalStateException("the stream was already started");
         }
@@ -77,8 +81,7 @@ public final class LiveEventStream implements EventStream {
                 aeronDirectory,
                 strategies,
                 follower,
-                (_, _, _) -> {},
-                follower);
+                (_, _, _) -> {}, follower, idle);
     }
 
     /** The listener is called on the observer's thread. */

@@ -150,7 +150,7 @@ public final class Observer implements AutoCloseable {
                 sink,
                 checkpoints,
                 listener,
-                new BackoffIdleStrategy(0, 0, SLEEP_NS, 2 * SLEEP_NS));
+                polling());
     }
 
     /** @param idle how the observer waits for the next entry */
@@ -179,7 +179,9 @@ public final class Observer implements AutoCloseable {
         thread.start();
     }
 
-    /** A member that is starting does not know its cell's identity yet, and is tried again. */
+    static IdleStrategy polling() { return new BackoffIdleStrategy(0, 0, SLEEP_NS, 2 * SLEEP_NS); }
+
+/** A member that is starting does not know its cell's identity yet, and is tried again. */
     private void checkCell(long identity) {
         if (identity == CellIdentity.NONE && cell.identity() != CellIdentity.NONE) {
             throw new AeronException("the member has no cell identity yet");

@@ -37,6 +37,7 @@ public final class CommandSender implements AutoCloseable {
     private RejectReason reason = RejectReason.NONE;
     private long changeId;
     private long firstOrderId;
+private Runnable wakeDriver = () -> {};
 
     /** Connects when the first input is sent. */
     public CommandSender(ClusterAddress cluster, Principals.Principal principal, String aeronDirectory, int sourceId) {
@@ -74,6 +75,7 @@ public final class CommandSender implements AutoCloseable {
                 commit(own, input);
             }
             own.poll(nowNs, open);
+wakeDriver.run();
             LockSupport.parkNanos(PAUSE_NS);
         }
         return reason == RejectReason.NUMBER_FORGOTTEN
@@ -81,7 +83,10 @@ public final class CommandSender implements AutoCloseable {
                 : new SendResult.Answered(reason, changeId, firstOrderId);
     }
 
-    private void commit(LogWriter own, LogInput input) {
+    /** For a media driver that sleeps until it is woken. */
+public CommandSender waking(Runnable wake) { wakeDriver = wake; return this; }
+
+private void commit(LogWriter own, LogInput input) {
         reason = RejectReason.NONE;
         changeId = 0;
         firstOrderId = 0;

@@ -89,7 +89,7 @@ final class BotSession implements BotFollower.Host {
                     new BotFollower(python, strategy, options.settings().params(), grant, this);
             final Observer observer = link.follow(grant.position(), options.jars(), (_, _, _, _) -> {}, follower);
             try {
-                withRegistry(registry -> prepare(registry, strategy.kind(), shards, known == null));
+                withRegistry(registry -> prepare(registry, strategy.kind(), shards, grant.epoch() == 1));
                 print("running as strategy " + id + " on " + BotRegistry.names(shards) + ", in epoch " + grant.epoch()
                         + (grant.checkpoint().length == 0
                                 ? ""

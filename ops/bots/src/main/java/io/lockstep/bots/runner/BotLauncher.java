@@ -25,7 +25,7 @@ import org.agrona.IoUtil;
 final class BotLauncher {
     private static final Pattern INHERITED_OPTION = Pattern.compile(
             "(--add-opens|--sun-misc|--enable-native-access|-Xm[xsn]|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache="
-                    + "|-XX:(TrimNative|M..HeapFree)|-Djava\\.io\\.tmpdir=|-Dlockstep\\.(home|log)=).*");
+                    + "|-XX:(TrimNative|M..HeapFree)|-Djava\\.io\\.tmpdir=|-Dlockstep\\.(home|log|nap\\.millis)=).*");
     private static final String PID = "pid";
 
     private final RunnerConfig config;

@@ -23,7 +23,7 @@ MemberAssignments(ClusterAddress cluster, PrincipalsSource principals, Consumer<
 
 @Override public Assignments exchange(RunnerReport report) throws IOException {
 final DeployedBots response = DeployedBots.query(cluster, http);
-report.bots().forEach(bot -> bot.log().forEach(line -> output.accept(line.text().startsWith(bot.name() + ": ") ? line.text() : bot.name() + ": " + line.text())));
+report.bots().forEach(bot -> bot.log().stream().filter(line -> !line.text().startsWith(Supervisor.EVENT_PREFIX)).forEach(line -> output.accept(line.text().startsWith(bot.name() + ": ") ? line.text() : bot.name() + ": " + line.text())));
 final boolean isOtherCell = latest.isCurrent() && !response.cellIdentity().equals(latest.cellIdentity());
 if (isOtherCell || response.timeNs() >= latest.timeNs()) { latest = response; }
 // A bot's process is bound to its cell, so all restart when another cell takes its address.

@@ -22,7 +22,10 @@ final class Supervisor {
     /** With the bots' states, a report stays below the edge's limit of 64 KB. */
     private static final int LOG_BYTES_PER_REPORT = 30_000;
 
-    private record Entry(SupervisedBot bot, BotLog log) {}
+    /** Marks the lines of a bot's log that the runner's own log has too. */
+static final String EVENT_PREFIX = "[runner] ";
+
+private record Entry(SupervisedBot bot, BotLog log) {}
 
     private final BiFunction<Assignments.Bot, BotLog, Child> launcher;
     private final Function<String, Path> folders;
@@ -49,7 +52,7 @@ final class Supervisor {
         return new Entry(
                 new SupervisedBot(name, assignment -> launcher.apply(assignment, log), event -> {
                     LOG.info("{}: {}", name, event);
-                    log.add("[runner] " + event);
+                    log.add(EVENT_PREFIX + event);
                 }),
                 log);
     }

@@ -14,7 +14,7 @@ new Setting("feed.full-recording", "false", "Log only the market data that the c
 
 private SafeDefaults() {}
 
-static String text() {
+public static String text() {
 return ALL.stream().map(each -> "# " + each.reason + "\n" + each.path + " = " + each.value + "\n").collect(Collectors.joining());
 }
 }

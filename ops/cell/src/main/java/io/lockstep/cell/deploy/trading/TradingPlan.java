@@ -61,5 +61,6 @@ output.accept("copy " + DerivedCell.FILE + " to the other machines now: their fe
 }
 }
 
-@Override public void finish() throws IOException { bots.send(); }
+@Override public void finish() throws IOException { bots.send();
+if (!bots.packages().isEmpty()) { output.accept("deployed " + bots.packages().size() + " bot(s), which the runners start now"); } }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The command lines that start a deployment's processes. */
 public record Launcher(Deployment deployment) {
     /** The launcher script, so that a restart runs the version that is installed then. Without one, as in an IDE, this JVM's build. */
-    static List<String> lockstep(List<String> arguments) {
+    public static List<String> lockstep(List<String> arguments) {
         final String home = System.getProperty("lockstep.home", "");
         if (home.isEmpty()) {
             return ChildProcess.command("-Xmx512m", LockstepMain.class.getName(), arguments);
