@@ -1,7 +1,5 @@
 package io.lockstep.clusternode;
 
-import io.lockstep.process.log.DeployedBots;
-import io.lockstep.process.status.StatusJson;
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
@@ -21,8 +19,10 @@ import io.lockstep.clusternode.storage.LogLayout;
 import io.lockstep.clusternode.storage.LogTerms;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.status.MemberStatus;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.strategies.KeptStrategies;
@@ -103,11 +103,12 @@ public final class Member implements AutoCloseable {
         statusServer.warnOf(upkeep.forecast()::warning);
         statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
         statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
-        new CodeStore(strategies, config.dataDir(), config.backup() != null, state::deployedBots).endpoints(node.principals()::current, state::cellIdentity)
+        new CodeStore(strategies, config.dataDir(), config.backup() != null, state::deployedBots)
+                .endpoints(node.principals()::current, state::cellIdentity)
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
         statusServer.show(DeployedBots.ROUTE, _ -> StatusJson.write(state.deployedBots()));
-statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
+        statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());

@@ -1,14 +1,14 @@
 package io.lockstep.clusternode;
 
-import io.lockstep.clusternode.monitoring.BotSampler;
-import io.lockstep.process.log.DeployedBots;
-import io.lockstep.statemachine.engine.EngineState;
 import io.aeron.cluster.service.Cluster;
+import io.lockstep.clusternode.monitoring.BotSampler;
 import io.lockstep.clusternode.monitoring.RejectionCounters;
 import io.lockstep.clusternode.monitoring.TradingMetrics;
 import io.lockstep.clusternode.service.LogLossGuard;
 import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.process.log.DeployedBots;
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +33,7 @@ public final class NodeState {
     private volatile DiskSpace diskOfCell = DiskSpace.ENOUGH;
     private volatile @Nullable DiskSpace diskHeard;
     private final TradingMetrics tradingMetrics = new TradingMetrics();
-private final BotSampler bots = new BotSampler();
+    private final BotSampler bots = new BotSampler();
     private final LogLossGuard logLoss = new LogLossGuard();
     private final EntryMarker entryMarker = new EntryMarker();
     private boolean hasResponded;
@@ -128,15 +128,17 @@ private final BotSampler bots = new BotSampler();
         return tradingMetrics;
     }
 
-    public DeployedBots deployedBots() { return bots.sample(); }
+    public DeployedBots deployedBots() {
+        return bots.sample();
+    }
 
-/** Responds to the status server's requests, on the engine's thread. */
-public void serve(EngineState engine) {
-tradingMetrics.serve(engine);
-bots.serve(engine, cellIdentity(), caughtUp && role == Cluster.Role.LEADER);
-}
+    /** Responds to the status server's requests, on the engine's thread. */
+    public void serve(EngineState engine) {
+        tradingMetrics.serve(engine);
+        bots.serve(engine, cellIdentity(), caughtUp && role == Cluster.Role.LEADER);
+    }
 
-public void role(Cluster.Role newRole) {
+    public void role(Cluster.Role newRole) {
         role = newRole;
     }
 

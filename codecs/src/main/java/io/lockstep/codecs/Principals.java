@@ -184,11 +184,12 @@ public final class Principals {
     }
 
     /** Appends in place, so that a container that has mounted the file sees the new line. */
-public static void append(Path file, String name) throws IOException {
-DurableFiles.append(file, ("\n" + lineWithNewSecret(name, roleOf(name)) + "\n").getBytes(StandardCharsets.US_ASCII));
-}
+    public static void append(Path file, String name) throws IOException {
+        DurableFiles.append(
+                file, ("\n" + lineWithNewSecret(name, roleOf(name)) + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
 
-static String lineWithNewSecret(String name, Role role) {
+    static String lineWithNewSecret(String name, Role role) {
         final byte[] secret = new byte[SECRET_LENGTH];
         new SecureRandom().nextBytes(secret);
         return name + " " + role + " " + HexFormat.of().formatHex(secret);

@@ -1,10 +1,10 @@
 package io.lockstep.chaostests.kubernetes;
 
-import io.lockstep.cell.deploy.SafeDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import io.lockstep.cell.deploy.SafeDefaults;
 import io.lockstep.codecs.Release;
 import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -147,20 +147,28 @@ final class HelmChartTest {
         assertThat(helm("template", "prod", vault)).contains("port: 8200").doesNotContain("secretName");
     }
 
-    @Test void shouldGiveOnlyANewReleaseTheSafeDefaults() throws IOException {
-assertThat(CHART.resolve("files/safe-defaults.conf")).hasContent(SafeDefaults.text());
-assertThat(ConfigFiles.load("cell", deploymentFile("prod", LIVE), List.of()).getString("backstop")).isEqualTo("1%");
-assertThat(helm("template", "prod", "--is-upgrade")).doesNotContain("cell.backstop =");
-assertThat(helm("template", "prod", "--set=safeDefaults=false")).doesNotContain("cell.backstop =");
-}
+    @Test
+    void shouldGiveOnlyANewReleaseTheSafeDefaults() throws IOException {
+        assertThat(CHART.resolve("files/safe-defaults.conf")).hasContent(SafeDefaults.text());
+        assertThat(ConfigFiles.load("cell", deploymentFile("prod", LIVE), List.of())
+                        .getString("backstop"))
+                .isEqualTo("1%");
+        assertThat(helm("template", "prod", "--is-upgrade")).doesNotContain("cell.backstop =");
+        assertThat(helm("template", "prod", "--set=safeDefaults=false")).doesNotContain("cell.backstop =");
+    }
 
-@Test void shouldRunTheDeploymentsBotsWithOnlyTheirPrincipals() throws IOException {
-final String bots = "--set=botsConfigMap=my-bots,runner.replicas=2";
-assertThat(ConfigFiles.load("runner", deploymentFile("prod", bots), List.of("id=2")).getString("principals")).isEqualTo("/etc/lockstep/secrets/bots");
-assertThat(helm("template", "prod", bots)).contains("{key: bots, path: bots}", "configMap: {name: my-bots}").doesNotContain("operator-bots", "--set=api-key");
-}
+    @Test
+    void shouldRunTheDeploymentsBotsWithOnlyTheirPrincipals() throws IOException {
+        final String bots = "--set=botsConfigMap=my-bots,runner.replicas=2";
+        assertThat(ConfigFiles.load("runner", deploymentFile("prod", bots), List.of("id=2"))
+                        .getString("principals"))
+                .isEqualTo("/etc/lockstep/secrets/bots");
+        assertThat(helm("template", "prod", bots))
+                .contains("{key: bots, path: bots}", "configMap: {name: my-bots}")
+                .doesNotContain("operator-bots", "--set=api-key");
+    }
 
-@Test
+    @Test
     void shouldIncludeTheRulesAndDashboards() throws IOException {
         assertThat(helm(
                         "template",
@@ -195,8 +203,9 @@ assertThat(helm("template", "prod", bots)).contains("{key: bots, path: bots}", "
     @Test
     void shouldNameTheImageOfThisBuild() throws IOException {
         assertThat(helm("template", "test")).contains("image: \"lockstep:" + Release.VERSION + "\"");
-        assertThat(Files.readString(OPS.resolve("compose/strategy.yaml"))).contains("lockstep:" + Release.VERSION + "}");
-assertThat(Files.readString(OPS.resolve("compose/compose.yaml"))).contains("lockstep:" + Release.VERSION + "}");
+        assertThat(Files.readString(OPS.resolve("compose/strategy.yaml")))
+                .contains("lockstep:" + Release.VERSION + "}");
+        assertThat(Files.readString(OPS.resolve("compose/compose.yaml"))).contains("lockstep:" + Release.VERSION + "}");
     }
 
     /** The file as the gateway's pod sees it. */

@@ -1,9 +1,9 @@
 package io.lockstep.clusternode.access;
 
-import io.lockstep.process.log.DeployedBots;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
@@ -32,10 +32,10 @@ public final class CodeStore {
     private final Path packages;
     private final Path dataDir;
     private final BackupPolls backupPolls;
-private final Supplier<DeployedBots> bots;
+    private final Supplier<DeployedBots> bots;
 
     public CodeStore(StrategyFolder strategies, Path dataDir, boolean hasBackup, Supplier<DeployedBots> bots) {
-this.bots = bots;
+        this.bots = bots;
         this.dataDir = dataDir;
         backupPolls = new BackupPolls(hasBackup);
         this.strategies = strategies;
@@ -84,9 +84,12 @@ this.bots = bots;
     }
 
     private byte[] loadPackage(String digest, Principals.Principal principal) throws IOException {
-if (principal.role() == Role.BOT && bots.get().bots().stream().noneMatch(bot -> bot.digest().equals(digest) && Principals.isOfBot(principal.name(), bot.name()))) {
-throw new IOException(principal.name() + " may download only the current version of its own bot");
-}
+        if (principal.role() == Role.BOT
+                && bots.get().bots().stream()
+                        .noneMatch(bot ->
+                                bot.digest().equals(digest) && Principals.isOfBot(principal.name(), bot.name()))) {
+            throw new IOException(principal.name() + " may download only the current version of its own bot");
+        }
         if (!digest.matches("[0-9a-f]{64}") || Files.notExists(packages.resolve(digest + ".zip"))) {
             throw new IOException("it has no package with this digest");
         }

@@ -108,7 +108,9 @@ public final class FileEndpoint implements HttpHandler {
                         exchange,
                         HttpURLConnection.HTTP_UNAUTHORIZED,
                         "authentication failed: the principal or its secret is not in this member's principals file");
-            } else if (sender.role() != Role.OPERATOR && !route.equals(MemberFiles.ATTACHMENTS) && !(sender.role() == Role.BOT && route.equals(MemberFiles.BOT_DOWNLOADS))) {
+            } else if (sender.role() != Role.OPERATOR
+                    && !route.equals(MemberFiles.ATTACHMENTS)
+                    && !(sender.role() == Role.BOT && route.equals(MemberFiles.BOT_DOWNLOADS))) {
                 refuse(
                         exchange,
                         HttpURLConnection.HTTP_FORBIDDEN,

@@ -1,12 +1,12 @@
 package io.lockstep.clusternode.storage;
 
-import java.util.List;
 import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Two files in a member's directory, from which its next start learns whether the log may have lost its end. */
@@ -70,15 +70,17 @@ public final class LogEndMarkers {
     }
 
     /** For the copy of a stopped member, which is exactly as complete as its source. */
-public void copyFrom(Path source) throws IOException {
-clear();
-for (final String name : List.of(UNSYNCED, INCOMPLETE)) {
-final Optional<String> line = new LogEndMarkers(source).read(name);
-if (line.isPresent()) { write(name, line.get()); }
-}
-}
+    public void copyFrom(Path source) throws IOException {
+        clear();
+        for (final String name : List.of(UNSYNCED, INCOMPLETE)) {
+            final Optional<String> line = new LogEndMarkers(source).read(name);
+            if (line.isPresent()) {
+                write(name, line.get());
+            }
+        }
+    }
 
-private Optional<String> read(String name) throws IOException {
+    private Optional<String> read(String name) throws IOException {
         final Path file = directory.resolve(name);
         return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }

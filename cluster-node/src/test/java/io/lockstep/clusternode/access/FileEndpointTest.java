@@ -1,6 +1,5 @@
 package io.lockstep.clusternode.access;
 
-import io.lockstep.process.log.DeployedBots;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
@@ -64,7 +64,15 @@ final class FileEndpointTest {
         principals = principals("principals");
         folder = new StrategyFolder(directory.resolve("jars").toString(), new KeptStrategies(directory), _ -> {});
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        new CodeStore(folder, directory, false, () -> new DeployedBots("", true, 0, List.of(new DeployedBots.Bot("swing", 1, MemberFiles.digest(new byte[] {1}), true))))
+        new CodeStore(
+                        folder,
+                        directory,
+                        false,
+                        () -> new DeployedBots(
+                                "",
+                                true,
+                                0,
+                                List.of(new DeployedBots.Bot("swing", 1, MemberFiles.digest(new byte[] {1}), true))))
                 .endpoints(() -> principals, () -> CELL)
                 .forEach(server::createContext);
         server.start();
@@ -77,7 +85,7 @@ final class FileEndpointTest {
     }
 
     private Principals principals(String name) throws IOException {
-        Principals.create(directory.resolve(name), List.of("operator", "feed", "member-0"));
+        Principals.create(directory.resolve(name), List.of("operator", "feed", "member-0", "bot-swing", "bot-other"));
         return Principals.read(directory.resolve(name));
     }
 
@@ -102,6 +110,17 @@ final class FileEndpointTest {
         assertThat(download("operator", digest)).isEqualTo(jar);
         assertThatThrownBy(() -> download("feed", digest)).hasMessageContaining("needs OPERATOR");
         assertThatThrownBy(() -> download("operator", "../principals")).hasMessageContaining("has no package");
+    }
+
+    @Test
+    void shouldReturnToABotOnlyItsOwnPackage() throws IOException {
+        final byte[] zip = {1};
+        MemberFiles.send(address, MemberFiles.BOT_PACKAGES, CELL, principals.require("operator"), zip);
+        assertThat(download("bot-swing", MemberFiles.digest(zip))).isEqualTo(zip);
+        assertThatThrownBy(() -> download("bot-other", MemberFiles.digest(zip))).hasMessageContaining("its own bot");
+        assertThatThrownBy(() ->
+                        MemberFiles.send(address, MemberFiles.BOT_PACKAGES, CELL, principals.require("bot-swing"), zip))
+                .hasMessageContaining("needs OPERATOR");
     }
 
     @Test

@@ -186,7 +186,8 @@ public final class EdgeMain implements Callable<Integer> {
             followers.add(follower);
 
             final ClusterDesk desk = new ClusterDesk(
-                    config.cluster(), follower.aeronDirectory(), history, follower, config.principals()).waking(follower::wakeDriver);
+                            config.cluster(), follower.aeronDirectory(), history, follower, config.principals())
+                    .waking(follower::wakeDriver);
             return new EdgeCell(config, follower, history, desk, contents);
         }
 

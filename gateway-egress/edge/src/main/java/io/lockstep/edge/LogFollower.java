@@ -1,7 +1,5 @@
 package io.lockstep.edge;
 
-import io.lockstep.process.wake.Bell;
-import io.lockstep.process.wake.SocketSleeper;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.view.CellHistory;
@@ -12,6 +10,8 @@ import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.process.wake.Bell;
+import io.lockstep.process.wake.SocketSleeper;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.strategies.KeptStrategies;
@@ -19,7 +19,6 @@ import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ final class LogFollower implements Replica, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
 
     private final Bell bell = new Bell();
-private final SocketSleeper sleeper;
+    private final SocketSleeper sleeper;
 
     private final long startNs = ProcessClock.epochNs();
     private final RuntimeDirectory runtime;
@@ -47,7 +46,7 @@ private final SocketSleeper sleeper;
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
         runtime = new RuntimeDirectory(index == 0 ? "edge" : "edge-" + index);
         sleeper = bell.socketSleeper();
-driver = EmbeddedDriver.launchWaking(runtime, sleeper);
+        driver = EmbeddedDriver.launchWaking(runtime, sleeper);
         stream = new LiveEventStream(
                 source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);
         stream.start(history, bell.sleeper());
@@ -79,9 +78,11 @@ driver = EmbeddedDriver.launchWaking(runtime, sleeper);
         return stream.failure() != null;
     }
 
-    void wakeDriver() { bell.ring(); }
+    void wakeDriver() {
+        bell.ring();
+    }
 
-String aeronDirectory() {
+    String aeronDirectory() {
         return driver.aeronDirectoryName();
     }
 

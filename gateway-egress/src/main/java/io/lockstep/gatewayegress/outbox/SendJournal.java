@@ -88,7 +88,14 @@ public final class SendJournal implements SentAttempts, AutoCloseable {
         channel = open();
         read(file);
         bootMarker = directory.resolve("sent-" + gatewayId + ".boot");
-        incarnation = bootId.isEmpty() ? "" : " " + bootId + " " + knowsSinceNs;
+        incarnation = bootId.isEmpty()
+                ? ""
+                : " " + bootId + " " + knowsSinceNs + " " + identity(directory.resolve("sent-" + gatewayId + ".lock"));
+    }
+
+    /** Differs for a copy, also one over the original, because no program can preserve a file's change time. A copy may lack records. */
+    private static String identity(Path unwritten) throws IOException {
+        return Files.getAttribute(unwritten, "unix:ino") + "@" + Files.getAttribute(unwritten, "unix:ctime");
     }
 
     /** The marker needs no fsync: one that is missing or incomplete counts as a reboot. */

@@ -10,7 +10,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,5 +194,22 @@ final class SendJournalTest {
 
     private String file() {
         return directory.resolve("sent-1.journal").toString();
+    }
+
+    @Test
+    void shouldProveNothingFromBeforeItWasCopied(@TempDir Path copy) throws IOException {
+        final long committedNs;
+        try (SendJournal journal = open();
+                Stream<Path> files = Files.list(directory)) {
+            for (final Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+            committedNs = ProcessClock.epochNs();
+            journal.beforeSend(id(1));
+        }
+        try (SendJournal journal = new SendJournal(copy, 1, ProcessClock::epochNs, bootId)) {
+            journal.onLease(ProcessClock.epochNs());
+            assertThat(journal.provesNotSent(id(1), committedNs)).isFalse();
+        }
     }
 }

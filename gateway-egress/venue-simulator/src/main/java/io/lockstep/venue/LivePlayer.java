@@ -16,8 +16,6 @@ import java.util.concurrent.TimeUnit;
 final class LivePlayer implements Player, LiveListener {
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    
-
     /** What it plays, and for whom. */
     record Parts(FeedFactory.Opened opened, PaperVenue venue, MarketStreams streams) {}
 

@@ -98,7 +98,7 @@ public record VenueConfig(
     }
 
     /** The instruments of a live source for the names in the setting {@code symbols}. */
-public static List<InstrumentKey> symbols(String source, List<String> names) {
+    public static List<InstrumentKey> symbols(String source, List<String> names) {
         final Exchange exchange = Objects.requireNonNullElse(LiveFeeds.exchange(source), VenueRegistry.DEFAULT);
         if (exchange.equals(VenueRegistry.DEFAULT)) {
             return Symbols.parse(names, exchange.venues());

@@ -1,12 +1,12 @@
 package io.lockstep.venue;
 
-import io.lockstep.gatewayingress.feed.ChangedFile;
-import io.lockstep.process.deployment.FirmFile;
-import io.lockstep.gatewayingress.feed.LiveFeeds;
-import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
+import io.lockstep.gatewayingress.feed.ChangedFile;
+import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,9 +121,14 @@ public final class VenueMain implements Callable<Integer> {
         return settings.run((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
             if (file != null && SettingsFile.read(file).isDeployment() && LiveFeeds.isLive(config.source())) {
-return new DeployedVenue(config, new ChangedFile<>(FirmFile.withoutCell(file), () -> SettingsFile.read(file).content()), () -> VenueConfig.load(file, all))::run;
-}
-return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
+                return new DeployedVenue(
+                        config,
+                        new ChangedFile<>(
+                                FirmFile.withoutCell(file),
+                                () -> SettingsFile.read(file).content()),
+                        () -> VenueConfig.load(file, all))::run;
+            }
+            return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
         });
     }
 }

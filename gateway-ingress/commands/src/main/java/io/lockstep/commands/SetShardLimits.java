@@ -34,6 +34,6 @@ public record SetShardLimits(
         @Doc("An order must reach the venue within this time") @Numeric
         String placeWithin)
         implements OperatorCommand {
-/** In place of a quantity: the largest that the engine accepts. */
-public static final String UNLIMITED = "unlimited";
+    /** In place of a quantity: the largest that the engine accepts. */
+    public static final String UNLIMITED = "unlimited";
 }

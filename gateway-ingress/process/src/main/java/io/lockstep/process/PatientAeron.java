@@ -26,15 +26,16 @@ public final class PatientAeron {
     private static final int PORTABLE_MTU = 1_216;
 
     /** Room for 8,192 counters. Aeron's default takes 40 MB of memory in every process. */
-private static final int COUNTER_VALUES_BYTES = 1 << 20;
+    private static final int COUNTER_VALUES_BYTES = 1 << 20;
 
-private PatientAeron() {}
+    private PatientAeron() {}
 
     /** How such a driver is to be launched. */
     public static MediaDriver.Context driver() {
         return ExecutorQueue.install(new MediaDriver.Context())
                 .epochClock(ProcessClock::epochMs)
-                .mtuLength(PORTABLE_MTU).counterValuesBufferLength(COUNTER_VALUES_BYTES)
+                .mtuLength(PORTABLE_MTU)
+                .counterValuesBufferLength(COUNTER_VALUES_BYTES)
                 .clientLivenessTimeoutNs(PATIENCE_NS)
                 .publicationUnblockTimeoutNs(2 * PATIENCE_NS);
     }

@@ -168,6 +168,6 @@ public record BotSpec(
 
     private static boolean isSame(String symbol, String other) {
         final String ignored = "(?i)-SWAP(?=\\.)|[-/_]";
-return symbol.replaceAll(ignored, "").equalsIgnoreCase(other.replaceAll(ignored, ""));
+        return symbol.replaceAll(ignored, "").equalsIgnoreCase(other.replaceAll(ignored, ""));
     }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.command;
 
-import java.util.function.Predicate;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineShard;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -228,7 +228,8 @@ public final class CellApply {
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
         }
-        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell, this::isKnown).entrySet()) {
+        for (final Map.Entry<String, SetLimit> limit :
+                cellLimitsOf(cell, this::isKnown).entrySet()) {
             setLimits(limit.getKey(), limit.getValue(), requests);
         }
         requests.requireNone();
@@ -249,9 +250,18 @@ public final class CellApply {
         limits.put(
                 "backstop-owners",
                 new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
-        cell.shards().stream().filter(isDefined).forEach(shard -> limits.put("max-position-notional of shard " + shard.id(),
-new SetLimit(RiskLimit.GROSS_EXPOSURE_UNITS, shard.limits().maxPositionNotional(), false, Integer.toString(shard.id()), null, null)));
-limits.values().removeIf(limit -> "".equals(limit.value()));
+        cell.shards().stream()
+                .filter(isDefined)
+                .forEach(shard -> limits.put(
+                        "max-position-notional of shard " + shard.id(),
+                        new SetLimit(
+                                RiskLimit.GROSS_EXPOSURE_UNITS,
+                                shard.limits().maxPositionNotional(),
+                                false,
+                                Integer.toString(shard.id()),
+                                null,
+                                null)));
+        limits.values().removeIf(limit -> "".equals(limit.value()));
         return limits;
     }
 

@@ -4,6 +4,7 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.io.IOException;
@@ -95,36 +96,49 @@ final class CellCommands {
         private int apply(Dispatch.Call call) {
             final CellConfig cell;
             final HistorySource history;
-final ListedStrategies listed;
-try {
+            final ListedStrategies listed;
+            try {
                 deploymentFile = call.cell().deploymentFile();
                 cell = CellConfig.load(parent.cellFile(call.cell()), List.of());
-listed = ListedStrategies.in(parent.cellFile(call.cell()));
-download |= listed != null && listed.downloadsHistory();
-history = history();
-} catch (IOException | RuntimeException e) {
+                if (Deployment.isStrict(deploymentFile)) {
+                    StrictChecks.require(cell);
+                }
+                listed = ListedStrategies.in(parent.cellFile(call.cell()));
+                download |= listed != null && listed.downloadsHistory();
+                history = history();
+            } catch (IOException | RuntimeException e) {
                 return call.fail(2, e);
             }
             return parent.run(
                     call,
                     commands -> ifNew && !commands.directory().shards().isEmpty()
                             ? "the cell already has shards: nothing was applied"
-                            : apply(call, commands, listed == null ? new ListedStrategies.OnlyCell(cell) : listed.plan(commands, call.config(), prune, startsStopped, call.out()::println), history));
+                            : apply(
+                                    call,
+                                    commands,
+                                    listed == null
+                                            ? new ListedStrategies.OnlyCell(cell)
+                                            : listed.plan(
+                                                    commands, call.config(), prune, startsStopped, call.out()::println),
+                                    history));
         }
 
-        private String apply(Dispatch.Call call, Commands commands, ListedStrategies.Plan listed, HistorySource history) throws IOException {
-final CellConfig cell = listed.cell();
-final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
-plan.addAll(listed.changes());
-plan.forEach(line -> call.out().println("to change: " + line));
-if (isDryRun) { return "dry run: " + plan.size() + " change(s), nothing was applied"; }
-listed.prepare();
-// A feed has only just learned of a derived pair, and the paper venue must reopen for it.
-final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
-final String summary = new CellApply(commands.desk(), cell, timeoutNs, history).apply(prune, startsStopped);
-listed.finish();
-return summary;
-}
+        private String apply(Dispatch.Call call, Commands commands, ListedStrategies.Plan listed, HistorySource history)
+                throws IOException {
+            final CellConfig cell = listed.cell();
+            final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
+            plan.addAll(listed.changes());
+            plan.forEach(line -> call.out().println("to change: " + line));
+            if (isDryRun) {
+                return "dry run: " + plan.size() + " change(s), nothing was applied";
+            }
+            listed.prepare();
+            // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
+            final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
+            final String summary = new CellApply(commands.desk(), cell, timeoutNs, history).apply(prune, startsStopped);
+            listed.finish();
+            return summary;
+        }
     }
 
     @Command(

@@ -81,12 +81,30 @@ public record CellConfig(
             long maxOrders,
             long windowNs,
             long staleAfterNs,
-            long placeWithinNs, String maxPositionNotional) {
-/** Only the mandatory limits. */
-public Limits(String maxOrder, String maxOrderNotional, long priceCollarPpm, String maxPosition, long maxOrders, long windowNs, long staleAfterNs, long placeWithinNs) {
-this(maxOrder, maxOrderNotional, priceCollarPpm, maxPosition, maxOrders, windowNs, staleAfterNs, placeWithinNs, "");
-}
-}
+            long placeWithinNs,
+            String maxPositionNotional) {
+        /** Only the mandatory limits. */
+        public Limits(
+                String maxOrder,
+                String maxOrderNotional,
+                long priceCollarPpm,
+                String maxPosition,
+                long maxOrders,
+                long windowNs,
+                long staleAfterNs,
+                long placeWithinNs) {
+            this(
+                    maxOrder,
+                    maxOrderNotional,
+                    priceCollarPpm,
+                    maxPosition,
+                    maxOrders,
+                    windowNs,
+                    staleAfterNs,
+                    placeWithinNs,
+                    "");
+        }
+    }
 
     /**
      * A strategy.
@@ -210,7 +228,8 @@ this(maxOrder, maxOrderNotional, priceCollarPpm, maxPosition, maxOrders, windowN
                         limits.getLong("max-orders"),
                         durationNs(limits, "window"),
                         durationNs(limits, "stale-after"),
-                        durationNs(limits, "place-within"), limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : ""),
+                        durationNs(limits, "place-within"),
+                        limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : ""),
                 config.hasPath("position-side")
                         ? config.getEnum(PositionSide.class, "position-side")
                         : PositionSide.NET);

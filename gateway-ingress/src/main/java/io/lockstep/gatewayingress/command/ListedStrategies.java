@@ -1,53 +1,69 @@
 package io.lockstep.gatewayingress.command;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.util.ServiceLoader;
 import io.lockstep.process.deployment.SettingsFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** The part of {@code apply} that handles the section {@code trading}. It needs Python and jars, so it is outside the core class path. */
 public interface ListedStrategies {
-String SECTION = "trading";
+    String SECTION = "trading";
 
-/** Found by {@link ServiceLoader}. */
-interface Provider {
-ListedStrategies read(Path deploymentFile) throws IOException;
-}
+    /** Found by {@link ServiceLoader}. */
+    interface Provider {
+        ListedStrategies read(Path deploymentFile) throws IOException;
+    }
 
-/** What applying would do. Creating it changes nothing. */
-interface Plan {
-/** The section {@code cell}, with what the strategies need. */
-CellConfig cell();
+    /** What applying would do. Creating it changes nothing. */
+    interface Plan {
+        /** The section {@code cell}, with what the strategies need. */
+        CellConfig cell();
 
-/** A line for each change that {@link CellChanges} does not list. */
-List<String> changes();
+        /** A line for each change that {@link CellChanges} does not list. */
+        List<String> changes();
 
-/** Before {@link CellApply}: uploads the code, and makes the feeds publish new pairs. */
-void prepare() throws IOException;
+        /** Before {@link CellApply}: uploads the code, and makes the feeds publish new pairs. */
+        void prepare() throws IOException;
 
-/** After {@link CellApply}: starts and updates the bots. */
-void finish() throws IOException;
-}
+        /** After {@link CellApply}: starts and updates the bots. */
+        void finish() throws IOException;
+    }
 
-/** For a file without the section. */
-record OnlyCell(CellConfig cell) implements Plan {
-@Override public List<String> changes() { return List.of(); }
+    /** For a file without the section. */
+    record OnlyCell(CellConfig cell) implements Plan {
+        @Override
+        public List<String> changes() {
+            return List.of();
+        }
 
-@Override public void prepare() {}
+        @Override
+        public void prepare() {}
 
-@Override public void finish() {}
-}
+        @Override
+        public void finish() {}
+    }
 
-/** Imports the strategies, which can take longer than an idle session lasts. Null if the file has no such section. */
-static @Nullable ListedStrategies in(@Nullable Path file) throws IOException {
-if (file == null || SettingsFile.ifDeployment(file) == null || !SettingsFile.read(file).sections().contains(SECTION)) { return null; }
-return ServiceLoader.load(Provider.class).findFirst().orElseThrow(() -> new IOException("the section trading needs the module cell, which this installation lacks")).read(file);
-}
+    /** Imports the strategies, which can take longer than an idle session lasts. Null if the file has no such section. */
+    static @Nullable ListedStrategies in(@Nullable Path file) throws IOException {
+        if (file == null
+                || SettingsFile.ifDeployment(file) == null
+                || !SettingsFile.read(file).sections().contains(SECTION)) {
+            return null;
+        }
+        return ServiceLoader.load(Provider.class)
+                .findFirst()
+                .orElseThrow(() ->
+                        new IOException("the section trading needs the module cell, which this installation lacks"))
+                .read(file);
+    }
 
-/** Whether Java strategies download their warm-up, as the bots do. */
-boolean downloadsHistory();
+    /** Whether Java strategies download their warm-up, as the bots do. */
+    boolean downloadsHistory();
 
-Plan plan(Commands commands, OperatorConfig operator, boolean prunes, boolean startsStopped, Consumer<String> output) throws IOException;
+    Plan plan(
+            Commands commands, OperatorConfig operator, boolean prunes, boolean startsStopped, Consumer<String> output)
+            throws IOException;
 }

@@ -26,7 +26,8 @@ public final class ChangedFile<T> implements Supplier<T> {
 
     @Override
     public T get() {
-        final List<Long> current = List.of(file.lastModified(), file.length(), file.getParentFile().lastModified());
+        final List<Long> current =
+                List.of(file.lastModified(), file.length(), file.getParentFile().lastModified());
         if (content == null || !current.equals(version) || reuses++ >= MAX_REUSES) {
             content = parser.get();
             version = current;

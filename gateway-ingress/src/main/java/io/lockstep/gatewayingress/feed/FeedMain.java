@@ -1,10 +1,13 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.options.SettingsOptions;
@@ -79,6 +82,9 @@ public final class FeedMain implements Callable<Integer> {
             final FeedConfig config = FeedConfig.load(file, all);
             cell = cell == null ? SettingsFile.ifDeployment(file) : cell;
             final List<InstrumentKey> keys = instruments();
+            if (file != null && Deployment.isStrict(file)) {
+                requireLivePrices(file, config, keys);
+            }
             return () -> WorkLoop.run(
                     "feed",
                     () -> new FeedProcess(
@@ -94,5 +100,13 @@ public final class FeedMain implements Callable<Integer> {
         return CellConfig.instruments(cell).stream()
                 .map(CellConfig.Instrument::key)
                 .toList();
+    }
+
+    /** The engine rejects new risk on other prices, but they would still trigger a live account's stops. */
+    static void requireLivePrices(Path file, FeedConfig config, List<InstrumentKey> keys) {
+        if (Deployment.load(file).environment() == Mode.LIVE && FeedOrigin.of(config, keys) != MarketOrigin.EXCHANGE) {
+            throw new IllegalArgumentException("the account is LIVE, but source " + config.source()
+                    + " is not the exchange. Correct it, or for your own relay set relays-exchange = true");
+        }
     }
 }

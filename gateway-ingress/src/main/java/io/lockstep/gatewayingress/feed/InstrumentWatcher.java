@@ -31,7 +31,7 @@ final class InstrumentWatcher<T> {
     private List<InstrumentKey> lastRead;
     private String lastError = "";
     private int checksUntilRetry;
-private int retryDelay = 1;
+    private int retryDelay = 1;
 
     /** @param cellFile reads the current instruments, or throws if the file is invalid */
     InstrumentWatcher(List<InstrumentKey> initial, Supplier<List<InstrumentKey>> cellFile, Opener<T> opener) {
@@ -49,7 +49,7 @@ private int retryDelay = 1;
             if (!keys.equals(lastRead)) {
                 lastRead = keys;
                 checksUntilRetry = 0;
-retryDelay = 1;
+                retryDelay = 1;
                 warnOfOtherChanges(keys);
             }
             final List<InstrumentKey> added = keys.stream()
@@ -59,7 +59,7 @@ retryDelay = 1;
                 return null;
             }
             retryDelay = Math.min(RETRY_CHECKS, 2 * retryDelay);
-checksUntilRetry = retryDelay;
+            checksUntilRetry = retryDelay;
             final T opened = opener.open(added);
             added.forEach(key -> running.put(key.instrumentId(), key));
             lastError = "";

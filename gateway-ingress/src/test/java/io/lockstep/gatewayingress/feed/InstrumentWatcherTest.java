@@ -46,9 +46,11 @@ final class InstrumentWatcherTest {
 
     @Test
     void shouldRetryAFailureWithBackOffButACorrectionAtOnce() {
-file = List.of(BTC, TYPO);
-for (int i = 0; i <= InstrumentWatcher.RETRY_CHECKS; i++) { assertThat(watcher.check()).isNull(); }
-assertThat(attempts).as("after 0, 2, 6, 14 and 30 checks").isEqualTo(5);
+        file = List.of(BTC, TYPO);
+        for (int i = 0; i <= InstrumentWatcher.RETRY_CHECKS; i++) {
+            assertThat(watcher.check()).isNull();
+        }
+        assertThat(attempts).as("after 0, 2, 6, 14 and 30 checks").isEqualTo(5);
         file = List.of(BTC, SOL);
         assertThat(watcher.check()).containsExactly(SOL);
     }

@@ -1,6 +1,5 @@
 package io.lockstep.benchmarks.cell;
 
-import java.io.IOException;
 import io.lockstep.benchmarks.cell.CellRun.Outcome;
 import io.lockstep.benchmarks.cell.CellRun.Pace;
 import io.lockstep.benchmarks.cluster.ClusterRun;
@@ -11,6 +10,7 @@ import io.lockstep.benchmarks.measure.CpuUsage;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.codecs.Release;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -71,10 +71,12 @@ public final class CellCommand implements Callable<Integer> {
             description = "Also list the N busiest threads (default: ${DEFAULT-VALUE}).")
     private int threads;
 
-    @Option(names = "--small", description = "Measure only one person's cell: its memory, its idle CPU use and the failover of its bot.")
-private boolean isOnlySmall;
+    @Option(
+            names = "--small",
+            description = "Measure only one person's cell: its memory, its idle CPU use and the failover of its bot.")
+    private boolean isOnlySmall;
 
-@Spec
+    @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
@@ -86,12 +88,12 @@ private boolean isOnlySmall;
         say(figures, length);
         final Path directory = Files.createTempDirectory("lockstep-bench-");
         if (isOnlySmall) {
-addSmallCell(figures, directory, Math.max(1, idleLength));
-figures.print();
-IoUtil.delete(directory.toFile(), true);
-return 0;
-}
-final var echo = ClusterRun.run(
+            addSmallCell(figures, directory, Math.max(1, idleLength));
+            figures.print();
+            IoUtil.delete(directory.toFile(), true);
+            return 0;
+        }
+        final var echo = ClusterRun.run(
                 Service.ECHO,
                 new Load(ECHO_RATE, options.orDefault(null, 10, 1)),
                 List.of(),
@@ -108,7 +110,7 @@ final var echo = ClusterRun.run(
             final Outcome still = CellRun.run(Pace.STILL, directory.resolve("idle"), 2 * warmUpLength, idleLength);
             figures.add("cell.idle.cores", still.cores(), "cores");
             isGood &= isGood(still);
-addSmallCell(figures, directory, idleLength);
+            addSmallCell(figures, directory, idleLength);
         }
         figures.print();
         if (!isGood) {
@@ -120,16 +122,19 @@ addSmallCell(figures, directory, idleLength);
     }
 
     private void addSmallCell(Figures figures, Path directory, int seconds) throws IOException {
-if (!SmallCell.canRun()) {
-System.err.println("skipped cell.small and cell.botFailoverSeconds: they need Linux, and Python with pandas");
-return;
-}
-figures.say("small", "A dry run from init --bot and up, with 20 pairs of 5m bars, the dashboard and a pandas bot, on a still market. Memory is the PSS of all its processes. Bot failover: from freezing one of three machines, which are loopback addresses, until the successor handles a current bar.");
-SmallCell.measureFootprint(directory.resolve("small"), 2 * options.orDefault(warmUp, 60, 1), seconds, figures);
-SmallCell.measureFailover(directory.resolve("failover"), figures);
-}
+        if (!SmallCell.canRun()) {
+            System.err.println(
+                    "skipped cell.small and cell.botFailoverSeconds: they need Linux, and Python with pandas");
+            return;
+        }
+        figures.say(
+                "small",
+                "A dry run from init --bot and up, with 20 pairs of 5m bars, the dashboard and a pandas bot, on a still market. Memory is the PSS of all its processes. Bot failover: from freezing one of three machines, which are loopback addresses, until the successor handles a current bar.");
+        SmallCell.measureFootprint(directory.resolve("small"), 2 * options.orDefault(warmUp, 60, 1), seconds, figures);
+        SmallCell.measureFailover(directory.resolve("failover"), figures);
+    }
 
-private static boolean isGood(Outcome outcome) {
+    private static boolean isGood(Outcome outcome) {
         if (!outcome.report().isGood()) {
             System.err.println(outcome.report().summary());
         }

@@ -1,6 +1,5 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.process.log.DeployedBots;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.codecs.log.BotDeploymentChangedEncoder;
 import io.lockstep.codecs.log.DeploymentAction;
@@ -21,6 +20,7 @@ import io.lockstep.edge.model.Result;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Strategies;
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;

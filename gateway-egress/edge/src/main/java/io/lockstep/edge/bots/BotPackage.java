@@ -102,9 +102,11 @@ public final class BotPackage {
     }
 
     /** Empty if there is no such file. */
-public byte[] file(String path) { return files.getOrDefault(path, new byte[0]).clone(); }
+    public byte[] file(String path) {
+        return files.getOrDefault(path, new byte[0]).clone();
+    }
 
-public Manifest manifest() {
+    public Manifest manifest() {
         return manifest;
     }
 

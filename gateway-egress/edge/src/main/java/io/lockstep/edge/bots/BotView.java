@@ -1,8 +1,8 @@
 package io.lockstep.edge.bots;
 
-import io.lockstep.process.log.DeployedBots;
 import io.lockstep.edge.bots.BotInfo.State;
 import io.lockstep.edge.model.Json;
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
@@ -79,8 +79,8 @@ public final class BotView {
         if (!deployment.isStarted()) {
             return reported == null || reported.version() == null ? State.STOPPED : State.STOPPING;
         } else if (reported == null && deployment.runner().equals(DeployedBots.ALL_RUNNERS)) {
-return isOnline ? State.RUNNING : State.STARTING;
-} else if (reported == null) {
+            return isOnline ? State.RUNNING : State.STARTING;
+        } else if (reported == null) {
             return State.NO_RUNNER;
         } else if (!Objects.equals(reported.version(), deployment.current())) {
             return State.STARTING;

@@ -25,7 +25,7 @@ public final class ClusterDesk implements Desk {
     private final List<String> names;
 
     private final Map<String, OperatorQueue> desks = new HashMap<>();
-private Runnable wakeDriver = () -> {};
+    private Runnable wakeDriver = () -> {};
 
     /**
      * Opens nothing yet.
@@ -58,9 +58,12 @@ private Runnable wakeDriver = () -> {};
     }
 
     /** See {@link CommandSender#waking}. */
-public ClusterDesk waking(Runnable wake) { wakeDriver = wake; return this; }
+    public ClusterDesk waking(Runnable wake) {
+        wakeDriver = wake;
+        return this;
+    }
 
-@Override
+    @Override
     public List<String> principals() {
         return names;
     }
@@ -86,8 +89,9 @@ public ClusterDesk waking(Runnable wake) { wakeDriver = wake; return this; }
     private OperatorQueue open(String principal) {
         final int source = history.firstSource() + names.indexOf(principal);
         try {
-            final CommandSender sender =
-                    new CommandSender(cluster, principals.require(principal), aeronDirectory, source).waking(wakeDriver);
+            final CommandSender sender = new CommandSender(
+                            cluster, principals.require(principal), aeronDirectory, source)
+                    .waking(wakeDriver);
             return new OperatorQueue(principal, sender, source, history.outcomes(), replica);
         } catch (IOException e) {
             throw new IllegalStateException(

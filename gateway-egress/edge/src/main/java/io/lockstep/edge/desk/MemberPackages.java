@@ -16,7 +16,8 @@ public final class MemberPackages {
      * @return why some members did not store it
      * @throws IOException unless a majority did
      */
-    public static List<String> store(ClusterAddress cluster, Principals.Principal principal, byte[] zip) throws IOException {
+    public static List<String> store(ClusterAddress cluster, Principals.Principal principal, byte[] zip)
+            throws IOException {
         final List<String> failures = new ArrayList<>();
         for (int id = 0; id < cluster.members().size(); id++) {
             try {
@@ -32,7 +33,8 @@ public final class MemberPackages {
     }
 
     /** @throws IOException if no member has an intact copy */
-    public static byte[] load(ClusterAddress cluster, Principals.Principal principal, String digest) throws IOException {
+    public static byte[] load(ClusterAddress cluster, Principals.Principal principal, String digest)
+            throws IOException {
         final List<String> failures = new ArrayList<>();
         for (int id = 0; id < cluster.members().size(); id++) {
             try {

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.observer;
 
-import org.agrona.concurrent.IdleStrategy;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.EventKind;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** Reads events from the committed log of a running cell. It moves to another member when one fails, and ends only when closed. */
@@ -54,10 +54,12 @@ public final class LiveEventStream implements EventStream {
     }
 
     /** Like {@link #run}, but returns at once. A failure is logged, and ends the delivery of events. */
-    public void start(EventListener listener) { start(listener, Observer.polling()); }
+    public void start(EventListener listener) {
+        start(listener, Observer.polling());
+    }
 
-/** @param idle how it waits for the next entry */
-public synchronized void start(EventListener listener, IdleStrategy idle) {
+    /** @param idle how it waits for the next entry */
+    public synchronized void start(EventListener listener, IdleStrategy idle) {
         if (observer != null) {
             throw new IllegalStateException("the stream was already started");
         }
@@ -81,7 +83,9 @@ public synchronized void start(EventListener listener, IdleStrategy idle) {
                 aeronDirectory,
                 strategies,
                 follower,
-                (_, _, _) -> {}, follower, idle);
+                (_, _, _) -> {},
+                follower,
+                idle);
     }
 
     /** The listener is called on the observer's thread. */

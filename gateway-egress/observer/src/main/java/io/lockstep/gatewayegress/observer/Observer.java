@@ -143,14 +143,7 @@ public final class Observer implements AutoCloseable {
             OutputSink sink,
             EngineHost.CheckpointListener checkpoints,
             Listener listener) {
-        this(
-                source,
-                aeronDirectory,
-                strategies,
-                sink,
-                checkpoints,
-                listener,
-                polling());
+        this(source, aeronDirectory, strategies, sink, checkpoints, listener, polling());
     }
 
     /** @param idle how the observer waits for the next entry */
@@ -179,9 +172,11 @@ public final class Observer implements AutoCloseable {
         thread.start();
     }
 
-    static IdleStrategy polling() { return new BackoffIdleStrategy(0, 0, SLEEP_NS, 2 * SLEEP_NS); }
+    static IdleStrategy polling() {
+        return new BackoffIdleStrategy(0, 0, SLEEP_NS, 2 * SLEEP_NS);
+    }
 
-/** A member that is starting does not know its cell's identity yet, and is tried again. */
+    /** A member that is starting does not know its cell's identity yet, and is tried again. */
     private void checkCell(long identity) {
         if (identity == CellIdentity.NONE && cell.identity() != CellIdentity.NONE) {
             throw new AeronException("the member has no cell identity yet");

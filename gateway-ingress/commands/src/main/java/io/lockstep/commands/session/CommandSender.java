@@ -37,7 +37,7 @@ public final class CommandSender implements AutoCloseable {
     private RejectReason reason = RejectReason.NONE;
     private long changeId;
     private long firstOrderId;
-private Runnable wakeDriver = () -> {};
+    private Runnable wakeDriver = () -> {};
 
     /** Connects when the first input is sent. */
     public CommandSender(ClusterAddress cluster, Principals.Principal principal, String aeronDirectory, int sourceId) {
@@ -75,7 +75,7 @@ private Runnable wakeDriver = () -> {};
                 commit(own, input);
             }
             own.poll(nowNs, open);
-wakeDriver.run();
+            wakeDriver.run();
             LockSupport.parkNanos(PAUSE_NS);
         }
         return reason == RejectReason.NUMBER_FORGOTTEN
@@ -84,9 +84,12 @@ wakeDriver.run();
     }
 
     /** For a media driver that sleeps until it is woken. */
-public CommandSender waking(Runnable wake) { wakeDriver = wake; return this; }
+    public CommandSender waking(Runnable wake) {
+        wakeDriver = wake;
+        return this;
+    }
 
-private void commit(LogWriter own, LogInput input) {
+    private void commit(LogWriter own, LogInput input) {
         reason = RejectReason.NONE;
         changeId = 0;
         firstOrderId = 0;

@@ -94,7 +94,7 @@ final class Arguments {
     long setting(String field, String name, String text, Unit unit, long min, long max) {
         final Unit assumed = unit.kind() == Unit.Kind.DURATION ? conventions.settingDurations() : unit;
         final long value = parse(field, name, text, assumed, min, max);
-        assumed.warning(name, text).ifPresent(warnings::add);
+        checkUnit(field, name, text, assumed);
         return value;
     }
 
@@ -105,9 +105,22 @@ final class Arguments {
         }
         final Unit assumed = conventions.orderDurations();
         if (!assumed.equals(Unit.SECONDS)) {
-            assumed.warning(label(field), text).ifPresent(warnings::add);
+            checkUnit(field, label(field), text, assumed);
         }
         return parse(field, text, assumed, 1, maxNs);
+    }
+
+    private void checkUnit(String field, String name, String text, Unit assumed) {
+        assumed.warning(name, text).ifPresent(warning -> {
+            if (conventions.isStrict()) {
+                throw new InvalidCommandException(
+                        Kind.INVALID_VALUE,
+                        field,
+                        name + " must have a unit, but is " + text,
+                        "Write it as in 500ms or 2s.");
+            }
+            warnings.add(warning);
+        });
     }
 
     /** Queries the directory only for a name, so that halting everything needs no query. */

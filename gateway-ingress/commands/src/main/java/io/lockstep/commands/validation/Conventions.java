@@ -10,9 +10,18 @@ import java.util.Map;
  * @param orderDurations the unit of a bare number in an order's expiry or TWAP duration
  * @param labels how errors name a record component, if the interface spells it differently
  */
-public record Conventions(Unit settingDurations, Unit orderDurations, Map<String, String> labels) {
+public record Conventions(Unit settingDurations, Unit orderDurations, Map<String, String> labels, boolean isStrict) {
     /** The HTTP API and other JSON interfaces. */
     public static final Conventions JSON = new Conventions(Unit.MILLISECONDS, Unit.MILLISECONDS, Map.of());
+
+    public Conventions(Unit settingDurations, Unit orderDurations, Map<String, String> labels) {
+        this(settingDurations, orderDurations, labels, false);
+    }
+
+    /** With {@code deployment.strict}, a duration needs its unit. */
+    public Conventions strict(boolean strict) {
+        return new Conventions(settingDurations, orderDurations, labels, strict);
+    }
 
     public String label(String field) {
         return labels.getOrDefault(field, field);

@@ -142,8 +142,11 @@ final class LimitValidator {
     }
 
     private long value(String field, String text, RiskLimit limit, Unit unit) {
-        if (text.equals(SetShardLimits.UNLIMITED) && (limit == RiskLimit.MAX_ORDER_LOTS || limit == RiskLimit.MAX_POSITION_LOTS)) { return RiskLimit.MOST; }
-final long value = arguments.setting(field, limit.name(), text, unit, 0, Long.MAX_VALUE);
+        if (text.equals(SetShardLimits.UNLIMITED)
+                && (limit == RiskLimit.MAX_ORDER_LOTS || limit == RiskLimit.MAX_POSITION_LOTS)) {
+            return RiskLimit.MOST;
+        }
+        final long value = arguments.setting(field, limit.name(), text, unit, 0, Long.MAX_VALUE);
         if (limit == RiskLimit.BACKSTOP_PPM && !limit.permits(value)) {
             throw arguments.invalid(
                     field,

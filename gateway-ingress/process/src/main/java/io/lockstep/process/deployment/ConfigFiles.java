@@ -170,7 +170,7 @@ public final class ConfigFiles {
             } else if (entry.getValue() instanceof ConfigObject object
                     && standard instanceof ConfigObject standards
                     && !name.equals("venue.balances") // any asset
-&& !standards.isEmpty()) { // an empty default is a map with keys of the user's choice
+                    && !standards.isEmpty()) { // an empty default is a map with keys of the user's choice
                 findUnknown(name, object, standards, unknown);
             }
         }

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 public record DeployedProcess(ProcessKind kind, int id, HostPort address) {
     /** Such as {@code member-0} or {@code edge}. Members, feeds and gateways authenticate under this name. */
     public String name() {
-        return kind.label() + (kind.hasIdOption() || kind == ProcessKind.CONNECT || kind == ProcessKind.RUNNER ? "-" + id : "");
+        return kind.label()
+                + (kind.hasIdOption() || kind == ProcessKind.CONNECT || kind == ProcessKind.RUNNER ? "-" + id : "");
     }
 
     public String host() {

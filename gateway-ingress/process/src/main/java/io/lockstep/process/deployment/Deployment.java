@@ -1,6 +1,7 @@
 package io.lockstep.process.deployment;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.CellIdentity;
@@ -38,21 +39,24 @@ public record Deployment(
         String strategies,
         String zookeeper,
         String firmName,
-        Path firmDataDir, @Nullable Mode mode, boolean isCompact, List<DeployedProcess> processes) {
+        Path firmDataDir,
+        @Nullable Mode mode,
+        boolean isCompact,
+        List<DeployedProcess> processes) {
     public static final String SECTION = "deployment";
 
-/** The name of the JVM that several processes of a compact deployment share, and the command that starts it. */
-public static final String SHARED = "shared";
+    /** The name of the JVM that several processes of a compact deployment share, and the command that starts it. */
+    public static final String SHARED = "shared";
 
-/** The file in the secrets directory with the principal of each bot. */
-public static final String BOT_SECRETS = "bots";
+    /** The file in the secrets directory with the principal of each bot. */
+    public static final String BOT_SECRETS = "bots";
 
     /** A gateway's source id is ten times its id, and that of operators is 200. */
     private static final int MAX_GATEWAY_ID = 19;
 
     private static final int MAX_FEED_ID = 9;
     private static final int MAX_RISK_ID = 3;
-private static final int MAX_RUNNER_ID = 9;
+    private static final int MAX_RUNNER_ID = 9;
     private static final int MAX_PORT = 65_535;
     private static final Pattern SECRET_REFERENCE = Pattern.compile("(file|env|vault):.*");
 
@@ -95,7 +99,7 @@ private static final int MAX_RUNNER_ID = 9;
         final String secrets = config.getString("secrets");
         final String strategies = config.getString("strategies");
         final Mode mode = Mode.parse(config.getString("mode"));
-return new Deployment(
+        return new Deployment(
                 absolute,
                 config.getString("name"),
                 CellIdentity.parse(config.getString("cell-identity")),
@@ -109,7 +113,16 @@ return new Deployment(
                 config.getString("zookeeper"),
                 firm.getString("name"),
                 firmDataDir,
-                mode, config.getBoolean("compact"), processes(config, mode));
+                mode,
+                config.getBoolean("compact"),
+                processes(config, mode));
+    }
+
+    /** Whether a settings file is a deployment with {@code strict = true}. */
+    public static boolean isStrict(@Nullable Path file) {
+        return file != null
+                && SettingsFile.read(file).isDeployment()
+                && ConfigFiles.loadPartly(SECTION, file).getBoolean("strict");
     }
 
     private static boolean hasOwnDataDir(Path cell) {
@@ -134,8 +147,8 @@ return new Deployment(
         final List<DeployedProcess> all = new ArrayList<>();
         all.addAll(listed(config, "members", ProcessKind.MEMBER, 0));
         if (mode == null || mode == Mode.PAPER) {
-all.addAll(single(config, "paper-venue", ProcessKind.VENUE));
-}
+            all.addAll(single(config, "paper-venue", ProcessKind.VENUE));
+        }
         all.addAll(numbered(config, "feeds", ProcessKind.FEED, MAX_FEED_ID));
         all.addAll(numbered(config, "gateways", ProcessKind.GATEWAY, MAX_GATEWAY_ID));
         all.addAll(single(config, "backup", ProcessKind.BACKUP));
@@ -143,7 +156,7 @@ all.addAll(single(config, "paper-venue", ProcessKind.VENUE));
         all.addAll(single(config, "edge", ProcessKind.EDGE));
         all.addAll(numbered(config, "risk", ProcessKind.RISK, MAX_RISK_ID));
         all.addAll(listed(config, "connectors", ProcessKind.CONNECT, 1));
-all.addAll(numbered(config, "runners", ProcessKind.RUNNER, MAX_RUNNER_ID));
+        all.addAll(numbered(config, "runners", ProcessKind.RUNNER, MAX_RUNNER_ID));
         return List.copyOf(all);
     }
 
@@ -210,18 +223,33 @@ all.addAll(numbered(config, "runners", ProcessKind.RUNNER, MAX_RUNNER_ID));
     }
 
     /** Whether a process runs in its machine's shared JVM. Exchange keys and bots stay out of it. */
-public boolean isShared(DeployedProcess process) {
-return isCompact && FirmFile.cellOf(file) == null && switch (process.kind()) {
-case VENUE, FEED, EDGE -> true;
-case MEMBER -> all(ProcessKind.MEMBER).size() == 1;
-default -> false;
-};
-}
+    public boolean isShared(DeployedProcess process) {
+        return isCompact
+                && FirmFile.cellOf(file) == null
+                && switch (process.kind()) {
+                    case VENUE, FEED, EDGE -> true;
+                    case MEMBER -> all(ProcessKind.MEMBER).size() == 1;
+                    default -> false;
+                };
+    }
 
-/** The name of the operating system's process that runs a process. */
-public String serviceOf(DeployedProcess process) { return isShared(process) ? SHARED : process.name(); }
+    /** The name of the operating system's process that runs a process. */
+    public String serviceOf(DeployedProcess process) {
+        return isShared(process) ? SHARED : process.name();
+    }
 
-public List<String> hosts() {
+    /** The mode, or else the gateways' setting. Null if only their machines can resolve that. */
+    public @Nullable Mode environment() {
+        try {
+            return mode != null
+                    ? mode
+                    : ConfigFiles.loadPartly("gateway", file).getEnum(Mode.class, "venue-environment");
+        } catch (ConfigException _) {
+            return null;
+        }
+    }
+
+    public List<String> hosts() {
         return processes.stream().map(DeployedProcess::host).distinct().toList();
     }
 
@@ -250,8 +278,9 @@ public List<String> hosts() {
 
     /** The subcommand that runs a process, and its options. */
     public List<String> arguments(DeployedProcess process) {
-        final List<String> arguments = new ArrayList<>(List.of(process.kind().command().split(" ")));
-arguments.addAll(List.of("--config", fileOf(process).toString()));
+        final List<String> arguments =
+                new ArrayList<>(List.of(process.kind().command().split(" ")));
+        arguments.addAll(List.of("--config", fileOf(process).toString()));
         arguments.addAll(
                 switch (process.kind()) {
                     case MEMBER, FEED, GATEWAY, RISK, RUNNER -> List.of("--id", Integer.toString(process.id()));

@@ -1,12 +1,12 @@
 package io.lockstep.process.deployment;
 
-import io.lockstep.codecs.venue.Exchange;
-import io.lockstep.codecs.log.Venue;
-import io.lockstep.codecs.venue.VenueMarket;
-import io.lockstep.codecs.venue.VenueRegistry;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueMarket;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.process.HostPort;
 import java.time.Duration;
 import java.util.Arrays;
@@ -56,8 +56,14 @@ public final class DerivedSettings {
         if (settings.hasPath("egress-host") && !isExplicit.test("egress-host") && !derived.containsKey("egress-host")) {
             derived.put("egress-host", egressHost(kind != null));
         }
-        if (kind == ProcessKind.VENUE) { deriveMarket(); }
-derived.keySet().removeIf(path -> !settings.hasPath(path));
+        if (kind == ProcessKind.VENUE) {
+            deriveMarket();
+        } else if (kind == ProcessKind.CONNECT
+                && derived.containsKey("http-port")
+                && deployment.all(kind).size() > 1) {
+            derived.put("notify.instances", deployment.addresses(kind));
+        }
+        derived.keySet().removeIf(path -> !settings.hasPath(path));
         return ConfigFactory.parseMap(derived, deployment.file().toString());
     }
 
@@ -87,9 +93,9 @@ derived.keySet().removeIf(path -> !settings.hasPath(path));
                     .findFirst();
         }
         if (kind == ProcessKind.RUNNER) {
-return settings.getInt("id") == 0 ? Optional.empty() : Optional.of(selectById(kind, listed));
-}
-return kind.hasIdOption()
+            return settings.getInt("id") == 0 ? Optional.empty() : Optional.of(selectById(kind, listed));
+        }
+        return kind.hasIdOption()
                 ? Optional.of(selectById(kind, listed))
                 : listed.stream().findFirst();
     }
@@ -129,7 +135,7 @@ return kind.hasIdOption()
         derived.put("http-port", process.status().port());
         switch (process.kind()) {
             case FEED -> deriveFeed(process);
-case RUNNER -> deriveRunner();
+            case RUNNER -> deriveRunner();
             case GATEWAY -> deriveGateway(process);
             case VENUE -> {
                 derived.put("host", process.host());
@@ -155,48 +161,61 @@ case RUNNER -> deriveRunner();
             derived.remove("zookeeper");
         }
         derived.put("election.preferred", gateway.equals(gateways.getFirst()));
-final Mode mode = deployment.mode();
-if (mode != null) {
-final String environment = settings.getString("venue-environment");
-if (isExplicit.test("venue-environment") && !environment.equals(mode.name())) {
-throw new IllegalArgumentException("venue-environment is " + environment + ", but deployment.mode is " + mode.label() + ". Change the mode with ./lockstep go-live, which starts a new log");
-}
-derived.put("venue-environment", mode.name());
-}
-}
+        final Mode mode = deployment.mode();
+        if (mode != null) {
+            final String environment = settings.getString("venue-environment");
+            if (isExplicit.test("venue-environment") && !environment.equals(mode.name())) {
+                throw new IllegalArgumentException("venue-environment is " + environment + ", but deployment.mode is "
+                        + mode.label() + ". Change the mode with ./lockstep go-live, which starts a new log");
+            }
+            derived.put("venue-environment", mode.name());
+        }
+    }
 
-private String exchange() { return ConfigFiles.loadPartly("trading", deployment.file()).getString("exchange"); }
+    private String exchange() {
+        return ConfigFiles.loadPartly("trading", deployment.file()).getString("exchange");
+    }
 
-private void deriveFeed(DeployedProcess feed) {
-deriveVenueClient(feed, "source");
-final String exchange = exchange();
-if (!exchange.isEmpty()) {
-final Object paperVenue = derived.get("source");
-derived.put("source", paperVenue == null ? exchange : exchange.split(":", 2)[0] + ":" + paperVenue);
-derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
-}
-}
+    private void deriveFeed(DeployedProcess feed) {
+        deriveVenueClient(feed, "source");
+        final String exchange = exchange();
+        if (!exchange.isEmpty()) {
+            final Object paperVenue = derived.get("source");
+            derived.put("source", paperVenue == null ? exchange : exchange.split(":", 2)[0] + ":" + paperVenue);
+            derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
+        }
+    }
 
-/** On an exchange's prices, the paper venue lists the cell's instruments. */
-private void deriveMarket() {
-if (!exchange().isEmpty()) {
-derived.put("source", exchange());
-derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
-}
-final String source = isExplicit.test("source") ? settings.getString("source") : exchange();
-final Exchange exchange = source.startsWith("http") ? VenueRegistry.DEFAULT : VenueRegistry.find(source.split(":", 2)[0]);
-if (exchange != null && !isExplicit.test("symbols")) {
-derived.put("symbols", ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("instruments").stream()
-.filter(each -> VenueRegistry.market(each.getEnum(Venue.class, "venue")).kind() != VenueMarket.Kind.FUTURES)
-.map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:") + each.getString("symbol").replaceAll("-SWAP$|-", ""))
-.distinct().toList());
-}
-}
+    /** On an exchange's prices, the paper venue lists the cell's instruments. */
+    private void deriveMarket() {
+        if (!exchange().isEmpty()) {
+            derived.put("source", exchange());
+            derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
+        }
+        final String source = isExplicit.test("source") ? settings.getString("source") : exchange();
+        final Exchange exchange =
+                source.startsWith("http") ? VenueRegistry.DEFAULT : VenueRegistry.find(source.split(":", 2)[0]);
+        if (exchange != null && !isExplicit.test("symbols")) {
+            derived.put(
+                    "symbols",
+                    ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("instruments").stream()
+                            .filter(each -> VenueRegistry.market(each.getEnum(Venue.class, "venue"))
+                                            .kind()
+                                    != VenueMarket.Kind.FUTURES)
+                            .map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:")
+                                    + each.getString("symbol").replaceAll("-SWAP$|-", ""))
+                            .distinct()
+                            .toList());
+        }
+    }
 
-private void deriveRunner() {
-deployment.secretsDirectory().ifPresent(directory -> derived.put("principals", directory.resolve(Deployment.BOT_SECRETS).toString()));
-derived.put("beside-gateway", deployment.mode() == Mode.PAPER);
-}
+    private void deriveRunner() {
+        deployment
+                .secretsDirectory()
+                .ifPresent(directory -> derived.put(
+                        "principals", directory.resolve(Deployment.BOT_SECRETS).toString()));
+        derived.put("beside-gateway", deployment.mode() == Mode.PAPER);
+    }
 
     private void deriveVenueClient(DeployedProcess process, String venuePath) {
         usePrincipal(process.name());
@@ -208,7 +227,9 @@ derived.put("beside-gateway", deployment.mode() == Mode.PAPER);
             derived.put("host", edge.host());
         }
         derived.put("port", edge.address().port());
-if (deployment.mode() == Mode.LIVE) { derived.put("mode", Mode.LIVE.name()); }
+        if (deployment.mode() == Mode.LIVE) {
+            derived.put("mode", Mode.LIVE.name());
+        }
         derived.put("people", deployment.dataDirOf(edge).resolve("people").toString());
         derived.put("data-dir", deployment.dataDir().toString());
     }

@@ -21,7 +21,7 @@ public enum ProcessKind {
     EDGE("edge", "edge", 0),
     RISK("risk", "risk", 0),
     CONNECT("connect", "connect", 0),
-RUNNER("bot runner", "runner", 0);
+    RUNNER("bot runner", "runner", 0);
 
     private final String command;
     private final String section;

@@ -1,12 +1,12 @@
 package io.lockstep.process.log;
 
-import io.lockstep.process.driver.PacketCheck;
-import io.lockstep.process.wake.SocketSleeper;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.PatientAeron;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.driver.PacketCheck;
+import io.lockstep.process.wake.SocketSleeper;
 import io.lockstep.process.wake.YoungSleeper;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -31,12 +31,14 @@ public final class EmbeddedDriver {
 
     /** For people who give commands or watch: a few milliseconds more or less are nothing to them, but load is. */
     public static MediaDriver launchCalm(RuntimeDirectory runtime) {
-        return MediaDriver.launch(context(runtime).sharedIdleStrategy(new YoungSleeper(CALM_SLEEP_NS))); }
+        return MediaDriver.launch(context(runtime).sharedIdleStrategy(new YoungSleeper(CALM_SLEEP_NS)));
+    }
 
-/** One that wakes for each packet. What its clients send waits for its next turn, unless they ring the sleeper's bell. */
-public static MediaDriver launchWaking(RuntimeDirectory runtime, SocketSleeper sleeper) {
-return MediaDriver.launch(sleeper.listenTo(context(runtime), PacketCheck.NONE).sharedIdleStrategy(sleeper));
-}
+    /** One that wakes for each packet. What its clients send waits for its next turn, unless they ring the sleeper's bell. */
+    public static MediaDriver launchWaking(RuntimeDirectory runtime, SocketSleeper sleeper) {
+        return MediaDriver.launch(
+                sleeper.listenTo(context(runtime), PacketCheck.NONE).sharedIdleStrategy(sleeper));
+    }
 
     /** As it would be launched. */
     public static MediaDriver.Context context(RuntimeDirectory runtime) {

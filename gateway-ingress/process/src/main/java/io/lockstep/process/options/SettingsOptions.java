@@ -1,6 +1,7 @@
 package io.lockstep.process.options;
 
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.RunningDeployment;
@@ -86,6 +87,10 @@ public final class SettingsOptions {
                     chosen != null && kind.isFirmWide() ? Firm.homeOf(chosen) : chosen,
                     all,
                     preparation.prepare(chosen, all));
+            // Only under the launcher is the JVM the service's own.
+            if (System.getProperty("lockstep.home") != null && Deployment.isStrict(chosen)) {
+                ClockWatch.start();
+            }
             return () -> {
                 try (RuntimeDirectory _ = RunningDeployment.announce(chosen)) {
                     return process.getAsInt();

@@ -7,7 +7,7 @@ import org.agrona.concurrent.IdleStrategy;
 /** Sleeps until the bell rings or a timer may be due. */
 abstract class Sleeper implements IdleStrategy {
     /** After work: what follows from it rings, or comes as a packet. A compact deployment trades the precision of timers for idle CPU. */
-private static final long FIRST_NAP_NS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("lockstep.nap.millis", 8));
+    private static final long FIRST_NAP_NS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("lockstep.nap.millis", 8));
 
     /** In the middle of work, for those who wait for an answer. */
     private static final long SHORT_NAP_NS = TimeUnit.MILLISECONDS.toNanos(4);

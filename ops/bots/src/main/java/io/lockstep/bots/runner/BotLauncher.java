@@ -1,6 +1,5 @@
 package io.lockstep.bots.runner;
 
-import io.lockstep.bots.supervisor.EdgeClient;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;

@@ -1,8 +1,6 @@
 package io.lockstep.bots.runner;
 
-import java.util.stream.Collectors;
 import io.lockstep.bots.supervisor.EdgeClient;
-import io.lockstep.edge.bots.Assignments;
 import io.lockstep.edge.bots.BotInfo;
 import io.lockstep.edge.bots.RunnerReport;
 import io.lockstep.process.WorkLoop;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -42,7 +41,7 @@ final class Runner implements WorkLoop.Worker {
     private final String instance = UUID.randomUUID().toString();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final AssignmentSource source;
-private final String sourceName;
+    private final String sourceName;
     private final Supervisor supervisor;
     private final Thread reporter;
     private volatile String problem;
@@ -51,10 +50,13 @@ private final String sourceName;
     /** @throws IOException if the settings are unusable */
     Runner(RunnerConfig config) throws IOException {
         name = config.name();
-sourceName = config.isListed() ? "the leader" : "the edge";
-problem = "no response from " + sourceName + " yet";
+        sourceName = config.isListed() ? "the leader" : "the edge";
+        problem = "no response from " + sourceName + " yet";
         try {
-            source = config.isListed() ? new MemberAssignments(config.cluster(), config.principals(), line -> LOG.info("{}", line)) : new AssignmentSource.FromEdge(new EdgeClient(config.edgeUrl(), config.apiKey(), new Route(Trust.of(config.caFile()), null)));
+            source = config.isListed()
+                    ? new MemberAssignments(config.cluster(), config.principals(), line -> LOG.info("{}", line))
+                    : new AssignmentSource.FromEdge(new EdgeClient(
+                            config.edgeUrl(), config.apiKey(), new Route(Trust.of(config.caFile()), null)));
             final BotLauncher launcher = new BotLauncher(config, source);
             final FileChannel lock = own(FileChannel.open(
                     Files.createDirectories(config.dataDir()).resolve("lock"),
@@ -88,10 +90,14 @@ problem = "no response from " + sourceName + " yet";
     }
 
     private String warnings() {
-return problem + supervisor.states().stream().filter(bot -> bot.state() == BotInfo.State.BACKOFF).map(bot -> "\n" + bot.name() + " failed (" + bot.failure() + "): see the runner's log").collect(Collectors.joining());
-}
+        return problem
+                + supervisor.states().stream()
+                        .filter(bot -> bot.state() == BotInfo.State.BACKOFF)
+                        .map(bot -> "\n" + bot.name() + " failed (" + bot.failure() + "): see the runner's log")
+                        .collect(Collectors.joining());
+    }
 
-private void reportUntilClosed() {
+    private void reportUntilClosed() {
         while (isReporting) {
             report();
             LockSupport.parkNanos(REPORT_NS);
@@ -102,8 +108,7 @@ private void reportUntilClosed() {
     private void report() {
         final List<RunnerReport.Bot> bots = supervisor.report();
         try {
-            supervisor.onResponse(
-                    bots, source.exchange(new RunnerReport(name, instance, bots)));
+            supervisor.onResponse(bots, source.exchange(new RunnerReport(name, instance, bots)));
             if (!problem.isEmpty()) {
                 LOG.info("the runner {} is connected to {}", name, sourceName);
             }

@@ -34,13 +34,16 @@ public final class RunnerCommand implements Callable<Integer> {
             description = "The name to which bots are assigned (default: the host name).")
     private @Nullable String name;
 
-    @Option(names = "--id", paramLabel = "N", description = "Run the deployment's bots, as this entry of deployment.runners.")
-private @Nullable Integer id;
+    @Option(
+            names = "--id",
+            paramLabel = "N",
+            description = "Run the deployment's bots, as this entry of deployment.runners.")
+    private @Nullable Integer id;
 
-@Override
+    @Override
     public Integer call() {
         settings.set("name", name);
-settings.set("id", id);
+        settings.set("id", id);
         // The other bot commands log only warnings, but a service's log should show when bots start and stop.
         if (System.getenv("LOCKSTEP_LOG") == null
                 && LoggerFactory.getLogger(getClass().getPackageName()) instanceof Logger logger) {

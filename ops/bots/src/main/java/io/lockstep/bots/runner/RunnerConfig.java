@@ -14,7 +14,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A runner's settings; {@code ops/config/runner.conf} documents them. */
-record RunnerConfig(boolean isListed,
+record RunnerConfig(
+        boolean isListed,
         String name,
         String edgeUrl,
         Secret apiKey,
@@ -45,8 +46,11 @@ record RunnerConfig(boolean isListed,
         final Secrets secrets = Secrets.of(config);
         final String caFile = config.getString("ca-file");
         final int id = config.getInt("id");
-return new RunnerConfig(
-                id != 0, id != 0 ? Integer.toString(id) : config.getString("name").isEmpty() ? hostName() : config.getString("name"),
+        return new RunnerConfig(
+                id != 0,
+                id != 0
+                        ? Integer.toString(id)
+                        : config.getString("name").isEmpty() ? hostName() : config.getString("name"),
                 config.getString("edge-url"),
                 secrets.value(config.getString("api-key")),
                 caFile.isEmpty() ? null : Path.of(caFile),

@@ -23,9 +23,9 @@ final class Supervisor {
     private static final int LOG_BYTES_PER_REPORT = 30_000;
 
     /** Marks the lines of a bot's log that the runner's own log has too. */
-static final String EVENT_PREFIX = "[runner] ";
+    static final String EVENT_PREFIX = "[runner] ";
 
-private record Entry(SupervisedBot bot, BotLog log) {}
+    private record Entry(SupervisedBot bot, BotLog log) {}
 
     private final BiFunction<Assignments.Bot, BotLog, Child> launcher;
     private final Function<String, Path> folders;

@@ -1,16 +1,12 @@
 package io.lockstep.bots.supervisor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lockstep.bots.run.BotSettings;
 import io.lockstep.edge.bots.BotPackage;
-import io.lockstep.python.BotProcess;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,6 +68,10 @@ public final class PushCommand extends ChangeCommand {
     }
 
     private static void check(BotPackage content) throws IOException {
-try { CheckedBot.of(content); } catch (IOException e) { throw new IOException(e.getMessage() + "\nNothing was pushed. --no-check skips this check.", e); }
-}
+        try {
+            CheckedBot.of(content);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "\nNothing was pushed. --no-check skips this check.", e);
+        }
+    }
 }

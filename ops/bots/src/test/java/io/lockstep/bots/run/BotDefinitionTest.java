@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,5 +43,13 @@ final class BotDefinitionTest {
     })
     void shouldMarkANewBotThatReadsOnlyBars(BotSpec.Callback callback, @Nullable String known, String kind) {
         assertThat(hourly(callback).kindAfter(known)).isEqualTo(kind);
+    }
+
+    @Test
+    void shouldRecogniseSpotAtEveryExchange() {
+        assertThat(List.of("BTCUSDT.spot#0", "BTC-USDT.okx#0", "BTCUSDT.bybit#2"))
+                .allMatch(BotDefinition::isSpot);
+        assertThat(List.of("BTCUSDT.usdm#1", "BTC-USDT-SWAP.okx#1", "BTC-USD-270326.okx#1", "BTCUSDT.linear#1"))
+                .noneMatch(BotDefinition::isSpot);
     }
 }

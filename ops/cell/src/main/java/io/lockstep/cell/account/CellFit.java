@@ -1,8 +1,8 @@
 package io.lockstep.cell.account;
 
-import io.lockstep.commands.SetShardLimits;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.commands.SetShardLimits;
 import io.lockstep.gatewayegress.venue.AccountInspector;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -70,7 +70,9 @@ final class CellFit {
     private static void compare(
             String setting, String value, @Nullable BigDecimal max, String unit, List<String> warnings)
             throws IOException {
-        if (max != null && !value.equals(SetShardLimits.UNLIMITED) && number(setting, value).compareTo(max) > 0) {
+        if (max != null
+                && !value.equals(SetShardLimits.UNLIMITED)
+                && number(setting, value).compareTo(max) > 0) {
             warnings.add(setting + " is " + value + ", but the venue allows this account "
                     + max.stripTrailingZeros().toPlainString() + " " + unit + ": lower it in cell.conf");
         }

@@ -71,7 +71,8 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                         ConfigUtil.quoteString(dataDir),
                         cells.firstEntry().getValue().firmText().indent(2).stripTrailing(),
                         ConfigUtil.quoteString(zookeeper),
-                        VenueRegistry.DEFAULT.name(), SafeDefaults.text().strip(),
+                        VenueRegistry.DEFAULT.name(),
+                        SafeDefaults.text().strip(),
                         sections);
     }
 

@@ -1,156 +1,225 @@
 package io.lockstep.cell.deploy;
 
-import io.lockstep.cell.account.AccountMain;
-import java.io.Closeable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine;
-import io.lockstep.process.deployment.ConfigFiles;
 import com.typesafe.config.ConfigUtil;
+import io.lockstep.cell.account.AccountMain;
+import io.lockstep.cell.deploy.trading.DeploymentEdit;
+import io.lockstep.cell.deploy.trading.ListedStrategy;
+import io.lockstep.cell.deploy.trading.Trading;
+import io.lockstep.cell.deploy.up.LocalProcess;
+import io.lockstep.cell.deploy.up.SeparateRunnerOption;
+import io.lockstep.cell.deploy.up.SystemdUnits;
+import io.lockstep.cell.deploy.up.UpMain;
+import io.lockstep.codecs.DurableFiles;
+import io.lockstep.codecs.Release;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
-import io.lockstep.cell.deploy.trading.DeploymentEdit;
-import io.lockstep.codecs.DurableFiles;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import io.lockstep.cell.deploy.trading.ListedStrategy;
-import io.lockstep.cell.deploy.up.LocalProcess;
-import picocli.CommandLine.Mixin;
 import io.lockstep.process.deployment.Mode;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import java.nio.file.Path;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.codecs.Release;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
-import io.lockstep.cell.deploy.up.SeparateRunnerOption;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
-import io.lockstep.cell.deploy.up.SystemdUnits;
-import io.lockstep.cell.deploy.trading.Trading;
-import io.lockstep.cell.deploy.up.UpMain;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 /** {@code ./lockstep go-live}. Nothing changes before the last confirmation. */
-@Command(name = "lockstep go-live", mixinStandardHelpOptions = true, version = Release.NAME,
-description = "Moves a dry run to the exchange or its testnet. It asks for the API key, checks the account, offers to certify the exchange, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. Without a terminal, the answers are lines of standard input.",
-footer = {"", "Exit codes: 0 done, 1 a check failed or was not confirmed, 2 invalid options or settings.", "More: ops/docs/start/trading.md"})
+@Command(
+        name = "lockstep go-live",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        description =
+                "Moves a dry run to the exchange or its testnet. It asks for the API key, checks the account, offers to certify the exchange, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. Without a terminal, the answers are lines of standard input.",
+        footer = {
+            "",
+            "Exit codes: 0 done, 1 a check failed or was not confirmed, 2 invalid options or settings.",
+            "More: ops/docs/start/trading.md"
+        })
 public final class GoLiveMain extends DeploymentCommand {
-private static final String LIVE_PHRASE = "trade real money";
+    private static final String LIVE_PHRASE = "trade real money";
 
-/** 1 is the default of other cells, and certify uses the highest two. */
-private static final int MAX_CELL_NUMBER = 1_293;
+    /** 1 is the default of other cells, and certify uses the highest two. */
+    private static final int MAX_CELL_NUMBER = 1_293;
 
-@Option(names = "--testnet", description = "Use the exchange's test system instead of real money.")
-private boolean usesTestnet;
+    @Option(names = "--testnet", description = "Use the exchange's test system instead of real money.")
+    private boolean usesTestnet;
 
-@Option(names = "--site", paramLabel = "NAME", description = "The account's regional site: an entry of hosts in ops/config/gateway.conf.")
-private @Nullable String site;
+    @Option(
+            names = "--site",
+            paramLabel = "NAME",
+            description = "The account's regional site: an entry of hosts in ops/config/gateway.conf.")
+    private @Nullable String site;
 
-@Mixin private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
+    @Mixin
+    private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
 
-public static void main(String[] args) { System.exit(new CommandLine(new GoLiveMain()).execute(args)); }
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new GoLiveMain()).execute(args));
+    }
 
-private Mode mode() { return usesTestnet ? Mode.TESTNET : Mode.LIVE; }
+    private Mode mode() {
+        return usesTestnet ? Mode.TESTNET : Mode.LIVE;
+    }
 
-@Override protected int run() throws IOException {
-final Deployment old = deployment();
-final Mode from = old.mode();
-if (from == null || from.compareTo(mode()) >= 0) {
-throw new IllegalArgumentException(from == null ? "it needs a deployment from init --bot or init --strategy. For others, see ops/docs/trading/connect-account.md" : "the deployment is already in " + from + ". For another dry run or testnet, run init in a new directory");
-}
-final List<String> units = SystemdUnits.enabled(old);
-if (!units.isEmpty() && !"root".equals(System.getProperty("user.name"))) { throw new IOException("systemd runs this cell: repeat the command with sudo"); }
-final Trading trading = Trading.load(old.file());
-requireNoDryRun(trading);
-final Prompt prompt = Prompt.standard(this::print);
-final DeploymentEdit edit = newCell(old);
-final String name = old.file().getFileName() + ".";
-final Path draft = DeploymentEdit.copyWith(old.file(), name + "draft", edit.text());
-try (Closeable _ = () -> Files.deleteIfExists(draft); ExchangeKeys keys = new ExchangeKeys(requireNewLog(old, Deployment.load(draft)), mode())) {
-print(mode().banner());
-Files.writeString(draft, edit.set("gateway.accounts", keys.ask(prompt, site)).text());
-checkAccount(draft, trading.quote(), prompt);
-if (units.isEmpty() && !separateRunner.isSet()) { confirmOneUser(trading, edit, prompt); }
-confirmLimits(trading, edit, prompt);
-DeploymentEdit.copyWith(old.file(), name + from.label(), Files.readString(old.file()));
-copyUsers(old, Deployment.load(draft));
-final boolean isUnderUp = LocalProcess.isUnderUp(old);
-DeploymentEdit.replace(old.file(), edit.text());
-keys.keep();
-print("The deployment is now in " + mode() + ". The " + from + " log stays in " + old.dataDir() + ".");
-return start(old, units, isUnderUp);
-}
-}
+    @Override
+    protected int run() throws IOException {
+        final Deployment old = deployment();
+        final Mode from = old.mode();
+        if (from == null || from.compareTo(mode()) >= 0) {
+            throw new IllegalArgumentException(
+                    from == null
+                            ? "it needs a deployment from init --bot or init --strategy. For others, see ops/docs/trading/connect-account.md"
+                            : "the deployment is already in " + from
+                                    + ". For another dry run or testnet, run init in a new directory");
+        }
+        final List<String> units = SystemdUnits.enabled(old);
+        if (!units.isEmpty() && !"root".equals(System.getProperty("user.name"))) {
+            throw new IOException("systemd runs this cell: repeat the command with sudo");
+        }
+        final Trading trading = Trading.load(old.file());
+        requireNoDryRun(trading);
+        final Prompt prompt = Prompt.standard(this::print);
+        final DeploymentEdit edit = newCell(old);
+        final String name = old.file().getFileName() + ".";
+        final Path draft = DeploymentEdit.copyWith(old.file(), name + "draft", edit.text());
+        try (Closeable _ = () -> Files.deleteIfExists(draft);
+                ExchangeKeys keys = new ExchangeKeys(requireNewLog(old, Deployment.load(draft)), mode())) {
+            print(mode().banner());
+            Files.writeString(
+                    draft, edit.set("gateway.accounts", keys.ask(prompt, site)).text());
+            checkAccount(draft, trading.quote(), prompt);
+            if (units.isEmpty() && !separateRunner.isSet()) {
+                confirmOneUser(trading, edit, prompt);
+            }
+            confirmLimits(trading, edit, prompt);
+            DeploymentEdit.copyWith(old.file(), name + from.label(), Files.readString(old.file()));
+            copyUsers(old, Deployment.load(draft));
+            final boolean isUnderUp = LocalProcess.isUnderUp(old);
+            DeploymentEdit.replace(old.file(), edit.text());
+            keys.keep();
+            print("The deployment is now in " + mode() + ". The " + from + " log stays in " + old.dataDir() + ".");
+            return start(old, units, isUnderUp);
+        }
+    }
 
-private void requireNoDryRun(Trading trading) throws IOException {
-for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
-if (!usesTestnet && bot.code().freqtradeConfig().path("dry_run").asBoolean()) {
-throw new IllegalArgumentException(bot.name() + " has \"dry_run\": true in its Freqtrade configuration, and would open no trade. Set it to false");
-}
-}
-}
+    private void requireNoDryRun(Trading trading) throws IOException {
+        for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
+            if (!usesTestnet && bot.code().freqtradeConfig().path("dry_run").asBoolean()) {
+                throw new IllegalArgumentException(
+                        bot.name()
+                                + " has \"dry_run\": true in its Freqtrade configuration, and would open no trade. Set it to false");
+            }
+        }
+    }
 
-/** A new cell number keeps the client order ids apart from those of an earlier log on this account. */
-private DeploymentEdit newCell(Deployment old) throws IOException {
-return new DeploymentEdit(old.file()).set("deployment.mode", mode().label())
-.set("deployment.cell-identity", ConfigUtil.quoteString(InitMain.newIdentity()))
-.set("deployment.create-before", ConfigUtil.quoteString(InitMain.creationDeadline().toString()))
-.set("gateway.cell", Integer.toString(new SecureRandom().nextInt(2, MAX_CELL_NUMBER + 1)));
-}
+    /** A new cell number keeps the client order ids apart from those of an earlier log on this account. */
+    private DeploymentEdit newCell(Deployment old) throws IOException {
+        return new DeploymentEdit(old.file())
+                .set("deployment.mode", mode().label())
+                .set("deployment.cell-identity", ConfigUtil.quoteString(InitMain.newIdentity()))
+                .set(
+                        "deployment.create-before",
+                        ConfigUtil.quoteString(InitMain.creationDeadline().toString()))
+                .set("gateway.cell", Integer.toString(new SecureRandom().nextInt(2, MAX_CELL_NUMBER + 1)));
+    }
 
-private static Deployment requireNewLog(Deployment old, Deployment next) {
-if (next.dataDir().equals(old.dataDir())) {
-throw new IllegalArgumentException("deployment.data-dir must depend on the mode, as in \"data/\"${deployment.mode}, so that no position carries over");
-} else if (Files.exists(next.dataDir())) {
-throw new IllegalArgumentException(next.dataDir() + " holds an earlier cell. Close its positions at the exchange, and move it away");
-}
-return next;
-}
+    private static Deployment requireNewLog(Deployment old, Deployment next) {
+        if (next.dataDir().equals(old.dataDir())) {
+            throw new IllegalArgumentException(
+                    "deployment.data-dir must depend on the mode, as in \"data/\"${deployment.mode}, so that no position carries over");
+        } else if (Files.exists(next.dataDir())) {
+            throw new IllegalArgumentException(
+                    next.dataDir() + " holds an earlier cell. Close its positions at the exchange, and move it away");
+        }
+        return next;
+    }
 
-private void checkAccount(Path draft, String quote, Prompt prompt) throws IOException {
-account("check", draft, List.of());
-if (prompt.confirms("Certify the exchange with a few orders of the minimum size" + (usesTestnet ? "?" : ", which cost real fees?"))) {
-account("certify", draft, usesTestnet ? List.of() : List.of("--live", "--max-amount", prompt.line("The most that they may be worth, in " + quote + ":")));
-}
-}
+    private void checkAccount(Path draft, String quote, Prompt prompt) throws IOException {
+        account("check", draft, List.of());
+        if (prompt.confirms("Certify the exchange with a few orders of the minimum size"
+                + (usesTestnet ? "?" : ", which cost real fees?"))) {
+            account(
+                    "certify",
+                    draft,
+                    usesTestnet
+                            ? List.of()
+                            : List.of(
+                                    "--live",
+                                    "--max-amount",
+                                    prompt.line("The most that they may be worth, in " + quote + ":")));
+        }
+    }
 
-private static void account(String command, Path draft, List<String> options) throws IOException {
-final String[] arguments = Stream.concat(Stream.of(command, "--config", draft.toString()), options.stream()).toArray(String[]::new);
-if (new CommandLine(new AccountMain()).execute(arguments) != 0) { throw new IOException("account " + command + " failed: see above. The deployment is unchanged"); }
-}
+    private static void account(String command, Path draft, List<String> options) throws IOException {
+        final String[] arguments = Stream.concat(Stream.of(command, "--config", draft.toString()), options.stream())
+                .toArray(String[]::new);
+        if (new CommandLine(new AccountMain()).execute(arguments) != 0) {
+            throw new IOException("account " + command + " failed: see above. The deployment is unchanged");
+        }
+    }
 
-private void confirmOneUser(Trading trading, DeploymentEdit edit, Prompt prompt) throws IOException {
-if (!ConfigFiles.loadPartly("runner", trading.deployment().file()).getBoolean("beside-gateway")) {
-if (!prompt.confirms("Under lockstep up, Python bots run as your user, and their code could read this key. Accept that?")) {
-throw new IOException("the deployment is unchanged. To give the bots their own user, first run: sudo lockstep up --systemd");
-}
-edit.set("runner.beside-gateway", "true");
-}
-}
+    private void confirmOneUser(Trading trading, DeploymentEdit edit, Prompt prompt) throws IOException {
+        if (!ConfigFiles.loadPartly("runner", trading.deployment().file()).getBoolean("beside-gateway")) {
+            if (!prompt.confirms(
+                    "Under lockstep up, Python bots run as your user, and their code could read this key. Accept that?")) {
+                throw new IOException(
+                        "the deployment is unchanged. To give the bots their own user, first run: sudo lockstep up --systemd");
+            }
+            edit.set("runner.beside-gateway", "true");
+        }
+    }
 
-private void confirmLimits(Trading trading, DeploymentEdit edit, Prompt prompt) throws IOException {
-trading.summary().forEach(this::print);
-if (!(usesTestnet ? prompt.confirms("Start on the testnet with these limits?") : prompt.line("To start with these limits, type \"" + LIVE_PHRASE + "\":").equals(LIVE_PHRASE))) {
-throw new IOException("not confirmed, so the deployment is unchanged. The limits are in " + trading.deployment().file());
-} else if (!usesTestnet) {
-edit.set("gateway.live-without-flag", "true").set("gateway.i-understand-this-trades-real-money", "true");
-}
-}
+    private void confirmLimits(Trading trading, DeploymentEdit edit, Prompt prompt) throws IOException {
+        trading.summary().forEach(this::print);
+        if (!(usesTestnet
+                ? prompt.confirms("Start on the testnet with these limits?")
+                : prompt.line("To start with these limits, type \"" + LIVE_PHRASE + "\":")
+                        .equals(LIVE_PHRASE))) {
+            throw new IOException("not confirmed, so the deployment is unchanged. The limits are in "
+                    + trading.deployment().file());
+        } else if (!usesTestnet) {
+            edit.set("gateway.live-without-flag", "true").set("gateway.i-understand-this-trades-real-money", "true");
+        }
+    }
 
-/** The dashboard's users keep their passwords. */
-private static void copyUsers(Deployment old, Deployment next) throws IOException {
-for (final DeployedProcess edge : old.all(ProcessKind.EDGE)) {
-final Path people = old.dataDirOf(edge).resolve("people");
-if (Files.exists(people)) { DurableFiles.replacePrivate(next.dataDirOf(edge).resolve("people"), Files.readAllBytes(people)); }
-}
-}
+    /** The dashboard's users keep their passwords. */
+    private static void copyUsers(Deployment old, Deployment next) throws IOException {
+        for (final DeployedProcess edge : old.all(ProcessKind.EDGE)) {
+            final Path people = old.dataDirOf(edge).resolve("people");
+            if (Files.exists(people)) {
+                DurableFiles.replacePrivate(next.dataDirOf(edge).resolve("people"), Files.readAllBytes(people));
+            }
+        }
+    }
 
-private int start(Deployment old, List<String> units, boolean isUnderUp) throws IOException {
-if (old.hosts().size() > 1) { print("Stop the other machines, copy " + old.file() + " and " + old.secrets() + " to them, and start them again."); }
-if (units.isEmpty()) {
-print(isUnderUp ? "The running lockstep up restarts in " + mode() + " now." : "Start it within 24 hours: lockstep up");
-return 0;
-}
-Shell.withTimeout(Duration.ofMinutes(5)).require(Stream.concat(Stream.of("systemctl", "disable", "--now"), units.stream()).toList());
-return new CommandLine(new UpMain()).execute("--config", old.file().toString(), "--systemd", "--user", Files.getOwner(old.dataDir()).getName());
-}
+    private int start(Deployment old, List<String> units, boolean isUnderUp) throws IOException {
+        if (old.hosts().size() > 1) {
+            print("Stop the other machines, copy " + old.file() + " and " + old.secrets()
+                    + " to them, and start them again.");
+        }
+        if (units.isEmpty()) {
+            print(
+                    isUnderUp
+                            ? "The running lockstep up restarts in " + mode() + " now."
+                            : "Start it within 24 hours: lockstep up");
+            return 0;
+        }
+        Shell.withTimeout(Duration.ofMinutes(5))
+                .require(Stream.concat(Stream.of("systemctl", "disable", "--now"), units.stream())
+                        .toList());
+        return new CommandLine(new UpMain())
+                .execute(
+                        "--config",
+                        old.file().toString(),
+                        "--systemd",
+                        "--user",
+                        Files.getOwner(old.dataDir()).getName());
+    }
 }

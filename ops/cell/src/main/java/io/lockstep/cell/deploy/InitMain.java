@@ -1,12 +1,9 @@
 package io.lockstep.cell.deploy;
 
-import picocli.CommandLine.ArgGroup;
-import io.lockstep.cell.deploy.trading.DerivedCell;
-import io.lockstep.process.deployment.Mode;
-import java.nio.charset.StandardCharsets;
-import io.lockstep.cell.deploy.trading.Trading;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
+import io.lockstep.cell.deploy.trading.DerivedCell;
+import io.lockstep.cell.deploy.trading.Trading;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.FileErrors;
@@ -15,8 +12,10 @@ import io.lockstep.codecs.Release;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.Mode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,14 +44,15 @@ import picocli.CommandLine.Spec;
         name = "lockstep init",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Creates lockstep.conf for a new cell on the paper venue, with the cell's identity, and a secret"
-                + " file for each process and person. With --bot or --strategy, the cell is a dry run of that strategy on an exchange's prices. It overwrites nothing.",
+        description =
+                "Creates lockstep.conf for a new cell on the paper venue, with the cell's identity, and a secret"
+                        + " file for each process and person. With --bot or --strategy, the cell is a dry run of that strategy on an exchange's prices. It overwrites nothing.",
         footer = {
             "",
             "Examples:",
             "  ./lockstep init --bot MyStrategy.py --freqtrade-config config.json",
-"  ./lockstep init --strategy trend.jar --pairs BTC/USDT,ETH/USDT",
-"  ./lockstep init",
+            "  ./lockstep init --strategy trend.jar --pairs BTC/USDT,ETH/USDT",
+            "  ./lockstep init",
             "  ./lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
             "  ./lockstep init --cells majors,alts",
             "",
@@ -118,9 +119,9 @@ public final class InitMain implements Callable<Integer> {
     private String zookeeper = "";
 
     @ArgGroup(exclusive = false, heading = "A dry run of one strategy:%n")
-private @Nullable StrategyOptions strategy;
+    private @Nullable StrategyOptions strategy;
 
-@Spec
+    @Spec
     private CommandSpec spec;
 
     public static void main(String[] args) {
@@ -142,15 +143,17 @@ private @Nullable StrategyOptions strategy;
 
     private Firm create(Path file, Path secrets) throws IOException {
         final Path derived = file.resolveSibling(DerivedCell.FILE);
-for (final Path path : strategy == null ? List.of(file, secrets) : List.of(file, secrets, derived)) {
+        for (final Path path : strategy == null ? List.of(file, secrets) : List.of(file, secrets, derived)) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException(
                         path + " already exists, and a running cell may depend on it. Choose another directory");
             }
         }
         final List<String> people = people();
-        if (strategy != null) { return createDryRun(strategy, file, secrets, people); }
-if (!cells.isEmpty() && cell != null) {
+        if (strategy != null) {
+            return createDryRun(strategy, file, secrets, people);
+        }
+        if (!cells.isEmpty() && cell != null) {
             throw new IllegalArgumentException(
                     "--cell and --cells cannot be combined: edit each cell's section afterwards");
         }
@@ -171,33 +174,48 @@ if (!cells.isEmpty() && cell != null) {
         return firm;
     }
 
-    private Firm createDryRun(StrategyOptions options, Path file, Path secrets, List<String> people) throws IOException {
-if (cell != null || !cells.isEmpty()) { throw new IllegalArgumentException("--bot and --strategy derive the cell, and cannot be combined with --cell or --cells"); }
-final PrintWriter out = spec.commandLine().getOut();
-final String addresses = new Layout(hosts, basePort).withRunners().entrySet().stream().map(each -> each.getKey() + " = " + each.getValue()).collect(Collectors.joining("\n"));
-final StrategyTemplate template = options.resolve(file, Prompt.standard(out::println));
-final String text = String.join("\n", template.trading(), text(ConfigUtil.quoteString(dataDir + "/") + "${deployment.mode}", "# lockstep go-live changes it.\nmode = paper\ncompact = true\n" + addresses, hosts.size() == 1), template.paperAccount());
-final Path derived = file.resolveSibling(DerivedCell.FILE);
-DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8));
-DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
-final Trading trading;
-try {
-trading = Trading.load(file);
-new DerivedCell(trading).write();
-} catch (IOException | RuntimeException e) {
-Files.delete(file);
-Files.delete(derived);
-throw e;
-}
-final Firm firm = Firm.load(file);
-createSecrets(firm, secrets, people);
-trading.createBotSecrets();
-out.println(Mode.PAPER.banner() + ", with a wallet of " + StrategyTemplate.plain(template.wallet()) + " " + template.quote());
-trading.summary().forEach(out::println);
-return firm;
-}
+    private Firm createDryRun(StrategyOptions options, Path file, Path secrets, List<String> people)
+            throws IOException {
+        if (cell != null || !cells.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--bot and --strategy derive the cell, and cannot be combined with --cell or --cells");
+        }
+        final PrintWriter out = spec.commandLine().getOut();
+        final String addresses = new Layout(hosts, basePort)
+                .withRunners().entrySet().stream()
+                        .map(each -> each.getKey() + " = " + each.getValue())
+                        .collect(Collectors.joining("\n"));
+        final StrategyTemplate template = options.resolve(file, Prompt.standard(out::println));
+        final String text = String.join(
+                "\n",
+                template.trading(),
+                text(
+                        ConfigUtil.quoteString(dataDir + "/") + "${deployment.mode}",
+                        "# lockstep go-live changes it.\nmode = paper\ncompact = true\n" + addresses,
+                        hosts.size() == 1),
+                template.paperAccount());
+        final Path derived = file.resolveSibling(DerivedCell.FILE);
+        DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8));
+        DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
+        final Trading trading;
+        try {
+            trading = Trading.load(file);
+            new DerivedCell(trading).write();
+        } catch (IOException | RuntimeException e) {
+            Files.delete(file);
+            Files.delete(derived);
+            throw e;
+        }
+        final Firm firm = Firm.load(file);
+        createSecrets(firm, secrets, people);
+        trading.createBotSecrets();
+        out.println(Mode.PAPER.banner() + ", with a wallet of " + StrategyTemplate.plain(template.wallet()) + " "
+                + template.quote());
+        trading.summary().forEach(out::println);
+        return firm;
+    }
 
-/** All cells of a file share them. */
+    /** All cells of a file share them. */
     public static void createSecrets(Firm firm, Path secrets, List<String> people) throws IOException {
         Files.createDirectory(
                 secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -234,11 +252,14 @@ return firm;
     }
 
     private String text() throws IOException {
-return text(ConfigUtil.quoteString(dataDir), new Layout(hosts, basePort).text(), false) + "\n" + (cell == null ? "# Instruments, limits and strategies are those of ops/config/cell.conf, unless you add a section cell { … }.\n" : Files.readString(cell));
-}
+        return text(ConfigUtil.quoteString(dataDir), new Layout(hosts, basePort).text(), false) + "\n"
+                + (cell == null
+                        ? "# Instruments, limits and strategies are those of ops/config/cell.conf, unless you add a section cell { … }.\n"
+                        : Files.readString(cell));
+    }
 
-/** @param isOnlyCopy whether no other machine has the log after a power cut */
-private String text(String dataDirValue, String processes, boolean isOnlyCopy) {
+    /** @param isOnlyCopy whether no other machine has the log after a power cut */
+    private String text(String dataDirValue, String processes, boolean isOnlyCopy) {
         return """
                 # This file describes the whole cell, and is the same on every machine. Its settings: ops/config/deployment.conf.
                 deployment {
@@ -262,8 +283,12 @@ private String text(String dataDirValue, String processes, boolean isOnlyCopy) {
                 """.formatted(
                         ConfigUtil.quoteString(name),
                         newIdentity(),
-                        creationDeadline(), dataDirValue, processes.indent(2).stripTrailing(),
-                        ConfigUtil.quoteString(zookeeper), SafeDefaults.text().strip(), isOnlyCopy ? "" : "# ");
+                        creationDeadline(),
+                        dataDirValue,
+                        processes.indent(2).stripTrailing(),
+                        ConfigUtil.quoteString(zookeeper),
+                        SafeDefaults.text().strip(),
+                        isOnlyCopy ? "" : "# ");
     }
 
     private void printNextSteps(Firm firm) {
@@ -282,6 +307,7 @@ private String text(String dataDirValue, String processes, boolean isOnlyCopy) {
         out.println(
                 hosts.size() == 1
                         ? "Start the cell within 24 hours: " + up
-                        : "Copy these files to each machine, keeping their permissions. Within 24 hours, run on each: " + up);
+                        : "Copy these files to each machine, keeping their permissions. Within 24 hours, run on each: "
+                                + up);
     }
 }

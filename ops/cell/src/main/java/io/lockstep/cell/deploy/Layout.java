@@ -1,9 +1,9 @@
 package io.lockstep.cell.deploy;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import io.lockstep.process.HostPort;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +18,7 @@ public record Layout(List<String> hosts, int basePort) {
     private static final int GATEWAY = 110;
     private static final int EDGE = 130;
     private static final int RISK = 180;
-private static final int RUNNER = 160;
+    private static final int RUNNER = 160;
 
     public Layout {
         hosts = hosts.stream().map(String::strip).map(HostPort::bracketed).toList();
@@ -67,22 +67,29 @@ private static final int RUNNER = 160;
     }
 
     /** The addresses of one person's cell, by setting. The first machine has all that a single machine has, so that one can grow. */
-SequencedMap<String, String> withRunners() {
-final SequencedMap<String, String> settings = new LinkedHashMap<>();
-settings.put("members", IntStream.range(0, hosts.size()).mapToObj(id -> address(id, 0)).toList().toString());
-settings.put("gateways", numbered(2, GATEWAY));
-settings.put("feeds", numbered(2, FEED));
-settings.put("runners", numbered(3, RUNNER));
-settings.put("paper-venue", address(0, VENUE));
-settings.put("edge", address(0, EDGE));
-return settings;
-}
+    SequencedMap<String, String> withRunners() {
+        final SequencedMap<String, String> settings = new LinkedHashMap<>();
+        settings.put(
+                "members",
+                IntStream.range(0, hosts.size())
+                        .mapToObj(id -> address(id, 0))
+                        .toList()
+                        .toString());
+        settings.put("gateways", numbered(2, GATEWAY));
+        settings.put("feeds", numbered(2, FEED));
+        settings.put("runners", numbered(3, RUNNER));
+        settings.put("paper-venue", address(0, VENUE));
+        settings.put("edge", address(0, EDGE));
+        return settings;
+    }
 
-private String numbered(int maxCount, int portOffset) {
-return IntStream.range(0, Math.min(maxCount, hosts.size())).mapToObj(machine -> (machine + 1) + " = " + address(machine, portOffset)).collect(Collectors.joining(", ", "{ ", " }"));
-}
+    private String numbered(int maxCount, int portOffset) {
+        return IntStream.range(0, Math.min(maxCount, hosts.size()))
+                .mapToObj(machine -> (machine + 1) + " = " + address(machine, portOffset))
+                .collect(Collectors.joining(", ", "{ ", " }"));
+    }
 
-private String address(int machine, int portOffset) {
+    private String address(int machine, int portOffset) {
         return "\"" + hosts.get(machine % hosts.size()) + ":" + (basePort + portOffset) + "\"";
     }
 }

@@ -1,20 +1,36 @@
 package io.lockstep.cell.deploy;
 
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
+
 /** The settings that every new cell gets. They are not the built-in defaults, because those would change existing cells. */
 public final class SafeDefaults {
-/** @param value in HOCON */
-public record Setting(String path, String value, String reason) {}
+    /** @param value in HOCON */
+    public record Setting(String path, String value, String reason) {}
 
-public static final List<Setting> ALL = List.of(
-new Setting("cell.backstop", "\"1%\"", "Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md."),
-new Setting("cell.backstop-owners", "1", "Owners with backstops on one derivative position. With more, one's backstop can close another's part in an outage."),
-new Setting("feed.full-recording", "false", "Log only the market data that the cell uses: ops/docs/operations/storage.md."));
+    public static final List<Setting> ALL = List.of(
+            new Setting(
+                    "deployment.strict",
+                    "true",
+                    "Reject input that is probably a mistake: ops/docs/operations/deployment.md."),
+            new Setting(
+                    "cell.backstop",
+                    "\"1%\"",
+                    "Each stop also has an order at the exchange, this far beyond it: ops/docs/trading/backstops.md."),
+            new Setting(
+                    "cell.backstop-owners",
+                    "1",
+                    "Owners with backstops on one derivative position. With more, one's backstop can close another's part in an outage."),
+            new Setting(
+                    "feed.full-recording",
+                    "false",
+                    "Log only the market data that the cell uses: ops/docs/operations/storage.md."));
 
-private SafeDefaults() {}
+    private SafeDefaults() {}
 
-public static String text() {
-return ALL.stream().map(each -> "# " + each.reason + "\n" + each.path + " = " + each.value + "\n").collect(Collectors.joining());
-}
+    public static String text() {
+        return ALL.stream()
+                .map(each -> "# " + each.reason + "\n" + each.path + " = " + each.value + "\n")
+                .collect(Collectors.joining());
+    }
 }

@@ -1,114 +1,177 @@
 package io.lockstep.cell.deploy;
 
-import java.math.BigDecimal;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.typesafe.config.ConfigFactory;
+import io.lockstep.cell.deploy.trading.ListedStrategy;
+import io.lockstep.cell.deploy.trading.Pair;
+import io.lockstep.cell.deploy.trading.Trading;
 import io.lockstep.codecs.venue.ExchangeNames;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.lockstep.cell.deploy.trading.ListedStrategy;
 import java.util.Locale;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import io.lockstep.cell.deploy.trading.Pair;
-import java.nio.file.Path;
-import io.lockstep.cell.deploy.trading.Trading;
-import io.lockstep.codecs.venue.VenueRegistry;
+
 /** The options of {@code init} that describe a strategy. What they leave open comes from the strategy, or from the person at the terminal. */
 final class StrategyOptions {
-@Option(names = "--bot", paramLabel = "PATH", description = "A Python bot or Freqtrade strategy: FILE.py, FILE.py:CLASS, or a folder with bot.py.")
-private @Nullable Path bot;
+    @Option(
+            names = "--bot",
+            paramLabel = "PATH",
+            description = "A Python bot or Freqtrade strategy: FILE.py, FILE.py:CLASS, or a folder with bot.py.")
+    private @Nullable Path bot;
 
-@Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
-private @Nullable Path freqtradeConfig;
+    @Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
+    private @Nullable Path freqtradeConfig;
 
-@Option(names = "--strategy", paramLabel = "FILE.jar", description = "A Java strategy.")
-private @Nullable Path jar;
+    @Option(names = "--strategy", paramLabel = "FILE.jar", description = "A Java strategy.")
+    private @Nullable Path jar;
 
-@Option(names = "--kind", paramLabel = "NAME", description = "One of the jar's several strategies.")
-private @Nullable String kind;
+    @Option(names = "--kind", paramLabel = "NAME", description = "One of the jar's several strategies.")
+    private @Nullable String kind;
 
-@Option(names = "--pairs", paramLabel = "PAIR[,PAIR]", description = "The jar's pairs: BTC/USDT for spot, BTC/USDT:USDT for the perpetual.")
-private @Nullable String pairs;
+    @Option(
+            names = "--pairs",
+            paramLabel = "PAIR[,PAIR]",
+            description = "The jar's pairs: BTC/USDT for spot, BTC/USDT:USDT for the perpetual.")
+    private @Nullable String pairs;
 
-@Option(names = "--param", paramLabel = "NAME=VALUE", description = "A parameter of the strategy; may be repeated.")
-private Map<String, String> parameters = new LinkedHashMap<>();
+    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "A parameter of the strategy; may be repeated.")
+    private Map<String, String> parameters = new LinkedHashMap<>();
 
-@Option(names = "--exchange", paramLabel = "NAME", completionCandidates = ExchangeNames.class, description = "${COMPLETION-CANDIDATES} (default: that of the Freqtrade configuration, or the first).")
-private @Nullable String exchange;
+    @Option(
+            names = "--exchange",
+            paramLabel = "NAME",
+            completionCandidates = ExchangeNames.class,
+            description = "${COMPLETION-CANDIDATES} (default: that of the Freqtrade configuration, or the first).")
+    private @Nullable String exchange;
 
-@Option(names = "--wallet", paramLabel = "AMOUNT", description = "The paper wallet in the quote asset, from which the limits follow (default: dry_run_wallet, or 1000).")
-private @Nullable String wallet;
+    @Option(
+            names = "--wallet",
+            paramLabel = "AMOUNT",
+            description =
+                    "The paper wallet in the quote asset, from which the limits follow (default: dry_run_wallet, or 1000).")
+    private @Nullable String wallet;
 
-@Option(names = "--max-leverage", paramLabel = "N", description = "The strategy's highest leverage, which multiplies the limits (default: 1).")
-private @Nullable String maxLeverage;
+    @Option(
+            names = "--max-leverage",
+            paramLabel = "N",
+            description = "The strategy's highest leverage, which multiplies the limits (default: 1).")
+    private @Nullable String maxLeverage;
 
-StrategyTemplate resolve(Path file, Prompt prompt) throws IOException {
-final Map<String, Object> entry = entry(file, prompt);
-final ListedStrategy strategy = ListedStrategy.read("your-strategy", ConfigFactory.parseMap(entry), file);
-final JsonNode config = strategy instanceof ListedStrategy.Bot python ? python.code().freqtradeConfig() : MissingNode.getInstance();
-final String first = strategy.requireSymbols().getFirst();
-final String quote = config.has("stake_currency") ? config.path("stake_currency").asText() : Pair.quoteOf(first);
-// A Freqtrade strategy trades one market, and only reads the other.
-final List<Pair> traded = strategy.pairs(quote).stream().limit(config.isMissingNode() ? Long.MAX_VALUE : 1).toList();
-final String source = choose(exchange, config.path("exchange").path("name"), prompt, "Exchange " + VenueRegistry.names(), VenueRegistry.DEFAULT.name()).toLowerCase(Locale.ROOT);
-Trading.requireExchange(source);
-final JsonNode balance = config.has("dry_run_wallet") ? config.path("dry_run_wallet") : config.path("available_capital");
-final BigDecimal amount = positive("the wallet", choose(wallet, balance.isObject() ? balance.path(quote) : balance, prompt, "Paper wallet in " + quote, "1000"));
-final String leverage = maxLeverage != null ? maxLeverage : traded.stream().anyMatch(Pair::isPerpetual) ? prompt.orDefault("The strategy's highest leverage", "1") : "1";
-return new StrategyTemplate(nameOf(strategy), entry, source, traded, amount,
-config.path("stake_amount").isNumber() ? positive("stake_amount", config.path("stake_amount").asText()).min(amount) : amount,
-positive("the leverage", leverage), config.path("fee").isNumber() ? config.path("fee").decimalValue() : null);
-}
+    StrategyTemplate resolve(Path file, Prompt prompt) throws IOException {
+        final Map<String, Object> entry = entry(file, prompt);
+        final ListedStrategy strategy = ListedStrategy.read("your-strategy", ConfigFactory.parseMap(entry), file);
+        final JsonNode config = strategy instanceof ListedStrategy.Bot python
+                ? python.code().freqtradeConfig()
+                : MissingNode.getInstance();
+        final String first = strategy.requireSymbols().getFirst();
+        final String quote =
+                config.has("stake_currency") ? config.path("stake_currency").asText() : Pair.quoteOf(first);
+        // A Freqtrade strategy trades one market, and only reads the other.
+        final List<Pair> traded = strategy.pairs(quote).stream()
+                .limit(config.isMissingNode() ? Long.MAX_VALUE : 1)
+                .toList();
+        final String source = choose(
+                        exchange,
+                        config.path("exchange").path("name"),
+                        prompt,
+                        "Exchange " + VenueRegistry.names(),
+                        VenueRegistry.DEFAULT.name())
+                .toLowerCase(Locale.ROOT);
+        Trading.requireExchange(source);
+        final JsonNode balance =
+                config.has("dry_run_wallet") ? config.path("dry_run_wallet") : config.path("available_capital");
+        final BigDecimal amount = positive(
+                "the wallet",
+                choose(
+                        wallet,
+                        balance.isObject() ? balance.path(quote) : balance,
+                        prompt,
+                        "Paper wallet in " + quote,
+                        "1000"));
+        final String leverage = maxLeverage != null
+                ? maxLeverage
+                : traded.stream().anyMatch(Pair::isPerpetual)
+                        ? prompt.orDefault("The strategy's highest leverage", "1")
+                        : "1";
+        return new StrategyTemplate(
+                nameOf(strategy),
+                entry,
+                source,
+                traded,
+                amount,
+                config.path("stake_amount").isNumber()
+                        ? positive("stake_amount", config.path("stake_amount").asText())
+                                .min(amount)
+                        : amount,
+                positive("the leverage", leverage),
+                config.path("fee").isNumber() ? config.path("fee").decimalValue() : null);
+    }
 
-private Map<String, Object> entry(Path file, Prompt prompt) throws IOException {
-final Map<String, Object> entry = new LinkedHashMap<>();
-if (bot != null && jar == null && pairs == null && kind == null) {
-entry.put("bot", relative(bot, file));
-if (freqtradeConfig != null) { entry.put("freqtrade-config", relative(freqtradeConfig, file)); }
-} else if (jar != null && bot == null && freqtradeConfig == null) {
-final String names = pairs != null ? pairs : prompt.orDefault("Pairs, such as BTC/USDT, ETH/USDT", "");
-if (names.isBlank()) { throw new IllegalArgumentException("--strategy needs --pairs, such as BTC/USDT,ETH/USDT"); }
-entry.put("jar", relative(jar, file));
-entry.put("pairs", List.of(names.strip().split("[,\\s]+")));
-if (kind != null) { entry.put("kind", kind); }
-} else {
-throw new IllegalArgumentException("give either --bot, optionally with --freqtrade-config, or --strategy with --pairs. A bot names its own pairs");
-}
-entry.put("parameters", parameters);
-return entry;
-}
+    private Map<String, Object> entry(Path file, Prompt prompt) throws IOException {
+        final Map<String, Object> entry = new LinkedHashMap<>();
+        if (bot != null && jar == null && pairs == null && kind == null) {
+            entry.put("bot", relative(bot, file));
+            if (freqtradeConfig != null) {
+                entry.put("freqtrade-config", relative(freqtradeConfig, file));
+            }
+        } else if (jar != null && bot == null && freqtradeConfig == null) {
+            final String names = pairs != null ? pairs : prompt.orDefault("Pairs, such as BTC/USDT, ETH/USDT", "");
+            if (names.isBlank()) {
+                throw new IllegalArgumentException("--strategy needs --pairs, such as BTC/USDT,ETH/USDT");
+            }
+            entry.put("jar", relative(jar, file));
+            entry.put("pairs", List.of(names.strip().split("[,\\s]+")));
+            if (kind != null) {
+                entry.put("kind", kind);
+            }
+        } else {
+            throw new IllegalArgumentException(
+                    "give either --bot, optionally with --freqtrade-config, or --strategy with --pairs. A bot names its own pairs");
+        }
+        entry.put("parameters", parameters);
+        return entry;
+    }
 
-/** Within the deployment's directory a path is relative, so that the directory can move. */
-private static String relative(Path path, Path file) {
-final Path directory = file.toAbsolutePath().resolveSibling(".").normalize();
-final Path absolute = path.toAbsolutePath().normalize();
-if (directory.startsWith(absolute)) {
-throw new IllegalArgumentException("the bot's folder " + absolute + " would contain the cell's secrets: name another directory, as in init ../cell");
-}
-return (absolute.startsWith(directory) ? directory.relativize(absolute) : absolute).toString();
-}
+    /** Within the deployment's directory a path is relative, so that the directory can move. */
+    private static String relative(Path path, Path file) {
+        final Path directory = file.toAbsolutePath().resolveSibling(".").normalize();
+        final Path absolute = path.toAbsolutePath().normalize();
+        if (directory.startsWith(absolute)) {
+            throw new IllegalArgumentException("the bot's folder " + absolute
+                    + " would contain the cell's secrets: name another directory, as in init ../cell");
+        }
+        return (absolute.startsWith(directory) ? directory.relativize(absolute) : absolute).toString();
+    }
 
-private static String nameOf(ListedStrategy strategy) {
-final String name = switch (strategy) {
-case ListedStrategy.Bot python -> python.code().spec().name();
-case ListedStrategy.Jar java -> java.kind().name();
-};
-return name.substring(0, Math.min(name.length(), ListedStrategy.MAX_NAME_LENGTH));
-}
+    private static String nameOf(ListedStrategy strategy) {
+        final String name = switch (strategy) {
+            case ListedStrategy.Bot python -> python.code().spec().name();
+            case ListedStrategy.Jar java -> java.kind().name();
+        };
+        return name.substring(0, Math.min(name.length(), ListedStrategy.MAX_NAME_LENGTH));
+    }
 
-private static String choose(@Nullable String option, JsonNode configured, Prompt prompt, String question, String byDefault) throws IOException {
-return option != null ? option : configured.asText("").isEmpty() ? prompt.orDefault(question, byDefault) : configured.asText();
-}
+    private static String choose(
+            @Nullable String option, JsonNode configured, Prompt prompt, String question, String byDefault)
+            throws IOException {
+        return option != null
+                ? option
+                : configured.asText("").isEmpty() ? prompt.orDefault(question, byDefault) : configured.asText();
+    }
 
-private static BigDecimal positive(String subject, String text) {
-if (!text.matches("[0-9]{1,9}(\\.[0-9]+)?(E-?[0-8])?") || new BigDecimal(text).signum() == 0) {
-throw new IllegalArgumentException(subject + " must be a positive number below a billion, but is \"" + text + '"');
-}
-return new BigDecimal(text);
-}
+    private static BigDecimal positive(String subject, String text) {
+        if (!text.matches("[0-9]{1,9}(\\.[0-9]+)?(E-?[0-8])?") || new BigDecimal(text).signum() == 0) {
+            throw new IllegalArgumentException(
+                    subject + " must be a positive number below a billion, but is \"" + text + '"');
+        }
+        return new BigDecimal(text);
+    }
 }

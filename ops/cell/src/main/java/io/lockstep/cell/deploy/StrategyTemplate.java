@@ -1,18 +1,19 @@
 package io.lockstep.cell.deploy;
 
-import java.math.BigDecimal;
-import java.util.stream.Collectors;
-import io.lockstep.process.deployment.ConfigFiles;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.cell.deploy.trading.DerivedCell;
+import io.lockstep.cell.deploy.trading.Pair;
+import io.lockstep.process.deployment.ConfigFiles;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.lockstep.cell.deploy.trading.Pair;
-import java.math.RoundingMode;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The sections of a new deployment file that follow from one strategy.
  *
@@ -21,12 +22,22 @@ import java.util.TreeMap;
  * @param stake the most that it puts into one entry, without leverage
  * @param fee as a part of a trade's value; null for the paper venue's own
  */
-record StrategyTemplate(String name, Map<String, Object> entry, String exchange, List<Pair> pairs, BigDecimal wallet, BigDecimal stake, BigDecimal leverage, @Nullable BigDecimal fee) {
-String quote() { return pairs.getFirst().quote(); }
+record StrategyTemplate(
+        String name,
+        Map<String, Object> entry,
+        String exchange,
+        List<Pair> pairs,
+        BigDecimal wallet,
+        BigDecimal stake,
+        BigDecimal leverage,
+        @Nullable BigDecimal fee) {
+    String quote() {
+        return pairs.getFirst().quote();
+    }
 
-/** The limits leave room for profits and repeated entries. They stop a fault, not the strategy. */
-String trading() {
-return """
+    /** The limits leave room for profits and repeated entries. They stop a fault, not the strategy. */
+    String trading() {
+        return """
     # After an edit of this file or of a strategy, run: lockstep apply. These settings: ops/config/trading.conf.
     trading {
       exchange = %s
@@ -49,16 +60,30 @@ return """
       single-operator = true
     }
     include "%s"
-    """.formatted(ConfigUtil.quoteString(exchange), quote(), name,
-entry.entrySet().stream().map(each -> each.getKey() + " = " + ConfigValueFactory.fromAnyRef(each.getValue()).render(ConfigRenderOptions.concise())).collect(Collectors.joining("\n")).indent(6),
-limit(stake), limit(stake.multiply(BigDecimal.TWO).min(wallet)), limit(wallet), plain(wallet.movePointLeft(1)), DerivedCell.FILE);
-}
+    """.formatted(
+                ConfigUtil.quoteString(exchange),
+                quote(),
+                name,
+                entry.entrySet().stream()
+                        .map(each -> each.getKey() + " = "
+                                + ConfigValueFactory.fromAnyRef(each.getValue()).render(ConfigRenderOptions.concise()))
+                        .collect(Collectors.joining("\n"))
+                        .indent(6),
+                limit(stake),
+                limit(stake.multiply(BigDecimal.TWO).min(wallet)),
+                limit(wallet),
+                plain(wallet.movePointLeft(1)),
+                DerivedCell.FILE);
+    }
 
-String paperAccount() {
-final Map<String, String> balances = new TreeMap<>();
-ConfigFiles.load("venue", null, List.of()).getObject("balances").keySet().forEach(asset -> balances.put(asset, "0"));
-balances.put(quote(), plain(wallet));
-return """
+    String paperAccount() {
+        final Map<String, String> balances = new TreeMap<>();
+        ConfigFiles.load("venue", null, List.of())
+                .getObject("balances")
+                .keySet()
+                .forEach(asset -> balances.put(asset, "0"));
+        balances.put(quote(), plain(wallet));
+        return """
     # The paper account.
     venue {
       balances %s%s
@@ -69,12 +94,26 @@ return """
     gateway {
       accounts = %s
     }
-    """.formatted(balances.entrySet().stream().map(each -> each.getKey() + " = \"" + each.getValue() + '"').collect(Collectors.joining(", ", "{ ", " }")),
-fee == null ? "" : "\n  fees-ppm { spot-maker = %1$d, spot-taker = %1$d, usdm-maker = %1$d, usdm-taker = %1$d }".formatted(fee.movePointRight(6).longValue()),
-pairs.stream().map(pair -> "{ id = %1$d, venue = %2$s, api-key = \"paper-%1$d\" }".formatted(pair.account(), pair.at(exchange, 0).venue())).distinct().toList());
-}
+    """.formatted(
+                balances.entrySet().stream()
+                        .map(each -> each.getKey() + " = \"" + each.getValue() + '"')
+                        .collect(Collectors.joining(", ", "{ ", " }")),
+                fee == null
+                        ? ""
+                        : "\n  fees-ppm { spot-maker = %1$d, spot-taker = %1$d, usdm-maker = %1$d, usdm-taker = %1$d }"
+                                .formatted(fee.movePointRight(6).longValue()),
+                pairs.stream()
+                        .map(pair -> "{ id = %1$d, venue = %2$s, api-key = \"paper-%1$d\" }"
+                                .formatted(pair.account(), pair.at(exchange, 0).venue()))
+                        .distinct()
+                        .toList());
+    }
 
-private String limit(BigDecimal amount) { return plain(amount.multiply(leverage).multiply(BigDecimal.TWO)); }
+    private String limit(BigDecimal amount) {
+        return plain(amount.multiply(leverage).multiply(BigDecimal.TWO));
+    }
 
-static String plain(BigDecimal amount) { return amount.setScale(8, RoundingMode.UP).stripTrailingZeros().toPlainString(); }
+    static String plain(BigDecimal amount) {
+        return amount.setScale(8, RoundingMode.UP).stripTrailingZeros().toPlainString();
+    }
 }

@@ -243,7 +243,7 @@ final class CellChecks {
                 .filter(section -> !Objects.equals(running.get(section), own.get(section)))
                 .toList();
         // A runner of another user does not read the file.
-if (!differing.isEmpty() && !(process.kind() == ProcessKind.RUNNER && running.isEmpty())) {
+        if (!differing.isEmpty() && !(process.kind() == ProcessKind.RUNNER && running.isEmpty())) {
             findings.warn(
                     MISMATCH,
                     process.name() + " was started with other settings in " + String.join(" and ", differing),

@@ -58,6 +58,7 @@ public final class Doctor {
             cell.clocks(Shell.withTimeout(Duration.ofSeconds(5)));
             cell.engine();
             cell.backstops();
+            files.safeDefaults();
             cell.consistency(secrets);
         }
         return findings;

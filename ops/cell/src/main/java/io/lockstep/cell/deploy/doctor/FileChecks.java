@@ -14,6 +14,7 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.LocalHost;
+import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.venue.VenueConfig;
@@ -52,6 +53,31 @@ final class FileChecks {
         deployment.local().forEach(process -> attempt(() -> load(process), errors));
         errors.forEach(error -> findings.fail(SETTINGS, error, "correct " + deployment.file()));
         findings.otherwiseOk(SETTINGS, deployment.file() + " is valid");
+    }
+
+    /** Recommends what init gives a new cell. */
+    void safeDefaults() {
+        if (!Deployment.isStrict(deployment.file())) {
+            findings.warn(
+                    SETTINGS,
+                    "the cell accepts input that is probably a mistake",
+                    "add deployment.strict = true: ops/docs/operations/deployment.md");
+        }
+        final boolean isOnOneMachine = deployment.all(ProcessKind.MEMBER).stream()
+                        .map(DeployedProcess::host)
+                        .distinct()
+                        .count()
+                == 1;
+        if (isOnOneMachine
+                && deployment.environment() == Mode.LIVE
+                && !ConfigFiles.loadPartly("node", deployment.file())
+                        .getString("durability")
+                        .equals("forced")) {
+            findings.warn(
+                    SETTINGS,
+                    "only one machine has the log, so a power cut halts the cell",
+                    "add node.durability = forced");
+        }
     }
 
     private static void attempt(Runnable check, Set<String> errors) {

@@ -152,7 +152,7 @@ public record CellStatus(
             case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
             case RISK -> status.path("active").asBoolean() ? "active" : "standby";
             case RUNNER -> String.join(", ", status.path("bots").findValuesAsText("name"));
-case VENUE, EDGE -> "";
+            case VENUE, EDGE -> "";
         };
     }
 

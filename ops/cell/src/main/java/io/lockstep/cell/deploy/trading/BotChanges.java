@@ -1,69 +1,97 @@
 package io.lockstep.cell.deploy.trading;
 
-import java.util.ArrayList;
 import io.lockstep.codecs.log.BotDeploymentChangedEncoder;
+import io.lockstep.codecs.log.DeploymentAction;
+import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.gatewayingress.command.Commands;
-import io.lockstep.process.log.DeployedBots;
-import io.lockstep.codecs.log.DeploymentAction;
-import io.lockstep.commands.cell.Directory;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import io.lockstep.process.log.MemberFiles;
-import org.jspecify.annotations.Nullable;
 import io.lockstep.gatewayingress.command.OperatorConfig;
-import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.process.log.DeployedBots;
+import io.lockstep.process.log.MemberFiles;
 import io.lockstep.process.status.StatusClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The log inputs that make the runners run the bots of the deployment file. A bot that an operator has stopped stays stopped. */
 final class BotChanges {
-private record Change(DeploymentAction action, String bot, String digest) {}
+    private record Change(DeploymentAction action, String bot, String digest) {}
 
-private final Commands commands;
-private final List<Change> changes = new ArrayList<>();
-private final List<byte[]> packages = new ArrayList<>();
-private final List<String> lines = new ArrayList<>();
+    private final Commands commands;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<byte[]> packages = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
 
-BotChanges(List<ListedStrategy.Bot> listed, Commands commands, OperatorConfig operator, boolean prunes, boolean startsStopped) throws IOException {
-this.commands = commands;
-final DeployedBots deployed;
-try (StatusClient http = new StatusClient(Duration.ofNanos(operator.timeoutNs()))) { deployed = DeployedBots.query(operator.cluster(), http); }
-for (final ListedStrategy.Bot bot : listed) { compare(bot, deployed.find(bot.name()).orElse(null), startsStopped); }
-for (final DeployedBots.Bot bot : deployed.bots()) {
-if (bot.isStarted() && listed.stream().noneMatch(each -> each.name().equals(bot.name()))) {
-if (!prunes) {
-throw new IOException(bot.name() + " runs, but is not in trading.strategies. Nothing was changed. List it again, or stop it with apply --prune; to close its trades, first run ./lockstep strategy exit " + bot.name());
-}
-changes.add(new Change(DeploymentAction.STOP, bot.name(), ""));
-changes.add(new Change(DeploymentAction.REMOVE, bot.name(), ""));
-lines.add(bot.name() + ": stop. Its open trades keep their stops, but get no more exit signals");
-}
-}
-}
+    BotChanges(
+            List<ListedStrategy.Bot> listed,
+            Commands commands,
+            OperatorConfig operator,
+            boolean prunes,
+            boolean startsStopped)
+            throws IOException {
+        this.commands = commands;
+        final DeployedBots deployed;
+        try (StatusClient http = new StatusClient(Duration.ofNanos(operator.timeoutNs()))) {
+            deployed = DeployedBots.query(operator.cluster(), http);
+        }
+        for (final ListedStrategy.Bot bot : listed) {
+            compare(bot, deployed.find(bot.name()).orElse(null), startsStopped);
+        }
+        for (final DeployedBots.Bot bot : deployed.bots()) {
+            if (bot.isStarted() && listed.stream().noneMatch(each -> each.name().equals(bot.name()))) {
+                if (!prunes) {
+                    throw new IOException(bot.name()
+                            + " runs, but is not in trading.strategies. Nothing was changed. List it again, or stop it with apply --prune; to close its trades, first run ./lockstep strategy exit "
+                            + bot.name());
+                }
+                changes.add(new Change(DeploymentAction.STOP, bot.name(), ""));
+                changes.add(new Change(DeploymentAction.REMOVE, bot.name(), ""));
+                lines.add(bot.name() + ": stop. Its open trades keep their stops, but get no more exit signals");
+            }
+        }
+    }
 
-private void compare(ListedStrategy.Bot bot, DeployedBots.@Nullable Bot known, boolean startsStopped) throws IOException {
-final Directory.Strategy strategy = new BotRegistry(commands).find(bot.name());
-final byte[] zip = bot.code().content().zip();
-final String digest = MemberFiles.digest(zip);
-if (known == null || !known.digest().equals(digest)) {
-packages.add(zip);
-changes.add(new Change(DeploymentAction.PUSH, bot.name(), digest));
-lines.add(bot.name() + (known == null ? ": deploy" : ": replace version " + known.version() + ", and restart the bot"));
-}
-if (known == null || (startsStopped && (!known.isStarted() || (strategy != null && strategy.isStopped())))) {
-changes.add(new Change(DeploymentAction.START, bot.name(), ""));
-lines.add(bot.name() + ": start");
-}
-}
+    private void compare(ListedStrategy.Bot bot, DeployedBots.@Nullable Bot known, boolean startsStopped)
+            throws IOException {
+        final Directory.Strategy strategy = new BotRegistry(commands).find(bot.name());
+        final byte[] zip = bot.code().content().zip();
+        final String digest = MemberFiles.digest(zip);
+        if (known == null || !known.digest().equals(digest)) {
+            packages.add(zip);
+            changes.add(new Change(DeploymentAction.PUSH, bot.name(), digest));
+            lines.add(bot.name()
+                    + (known == null ? ": deploy" : ": replace version " + known.version() + ", and restart the bot"));
+        }
+        if (known == null || (startsStopped && (!known.isStarted() || (strategy != null && strategy.isStopped())))) {
+            changes.add(new Change(DeploymentAction.START, bot.name(), ""));
+            lines.add(bot.name() + ": start");
+        }
+    }
 
-List<String> lines() { return lines; }
+    List<String> lines() {
+        return lines;
+    }
 
-List<byte[]> packages() { return packages; }
+    List<byte[]> packages() {
+        return packages;
+    }
 
-void send() throws IOException {
-for (final Change change : changes) {
-final var reason = commands.desk().carryOut(commands.desk().begin(new BotDeploymentChangedEncoder()).action(change.action).bot(change.bot).runner(DeployedBots.ALL_RUNNERS).digest(change.digest).botVersion(0));
-if (reason != RejectReason.NONE) { throw new IOException(change.action + " of the bot " + change.bot + " was rejected: " + reason); }
-}
-}
+    void send() throws IOException {
+        for (final Change change : changes) {
+            final var reason = commands.desk()
+                    .carryOut(commands.desk()
+                            .begin(new BotDeploymentChangedEncoder())
+                            .action(change.action)
+                            .bot(change.bot)
+                            .runner(DeployedBots.ALL_RUNNERS)
+                            .digest(change.digest)
+                            .botVersion(0));
+            if (reason != RejectReason.NONE) {
+                throw new IOException(change.action + " of the bot " + change.bot + " was rejected: " + reason);
+            }
+        }
+    }
 }

@@ -1,102 +1,149 @@
 package io.lockstep.cell.deploy.trading;
 
-import io.lockstep.gatewayingress.command.CellConfig;
-import java.util.stream.Collectors;
-import io.lockstep.process.deployment.ConfigFiles;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
-import java.nio.file.Files;
-import java.util.HashMap;
+import io.lockstep.commands.SetShardLimits;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.feed.LiveFeeds;
+import io.lockstep.process.deployment.ConfigFiles;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.lockstep.gatewayingress.feed.LiveFeeds;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
 import java.util.Set;
-import io.lockstep.commands.SetShardLimits;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * The instruments, shards and Java strategies that the section {@code trading} needs. A pair's instrument and shard share an id, which is
  * never reused. A removed pair keeps its instrument once it has a shard in the log, because an open trade needs its prices.
  */
 public final class DerivedCell {
-public static final String FILE = "derived.conf";
+    public static final String FILE = "derived.conf";
 
-/** The file before the first pair. */
-public static final String EMPTY = "cell { instruments = [], shards = [], strategies = [] }\n";
+    /** The file before the first pair. */
+    public static final String EMPTY = "cell { instruments = [], shards = [], strategies = [] }\n";
 
-private final Trading trading;
-private final Map<Pair, Integer> ids = new LinkedHashMap<>();
-private final Map<Integer, CellConfig.Instrument> instruments = new TreeMap<>();
-private final Map<String, Integer> strategyIds;
-private int nextId;
+    private final Trading trading;
+    private final Map<Pair, Integer> ids = new LinkedHashMap<>();
+    private final Map<Integer, CellConfig.Instrument> instruments = new TreeMap<>();
+    private final Map<String, Integer> strategyIds;
+    private int nextId;
 
-/** For a cell that has no log yet. */
-public DerivedCell(Trading trading) { this(trading, Set.of(), Map.of()); }
+    /** For a cell that has no log yet. */
+    public DerivedCell(Trading trading) {
+        this(trading, Set.of(), Map.of());
+    }
 
-DerivedCell(Trading trading, Set<Integer> tradedInstruments, Map<String, Integer> loggedStrategies) {
-this.trading = trading;
-final Path file = trading.deployment().file();
-final ConfigOrigin origin = ConfigFiles.load("cell", file, List.of()).getList("instruments").origin();
-if (!String.valueOf(origin.filename()).endsWith(FILE)) {
-throw new IllegalArgumentException("with trading.exchange, cell.instruments must come from the included " + FILE + ", but it is set in " + origin.description() + ". Remove one of the two");
-}
-final List<CellConfig.Instrument> previous = CellConfig.instruments(file);
-nextId = previous.stream().mapToInt(each -> each.id() + 1).reduce(trading.settings().getInt("next-id"), Math::max);
-previous.stream().filter(each -> tradedInstruments.contains(each.id())).forEach(each -> instruments.put(each.id(), each));
-for (final Pair pair : trading.pairs()) {
-final CellConfig.Instrument wanted = pair.at(trading.exchange(), nextId);
-final CellConfig.Instrument instrument = previous.stream().filter(each -> each.venue() == wanted.venue() && each.symbol().equals(wanted.symbol())).findFirst().orElse(wanted);
-nextId = Math.max(nextId, instrument.id() + 1);
-instruments.put(instrument.id(), instrument);
-ids.put(pair, instrument.id());
-}
-if (instruments.values().stream().anyMatch(each -> !LiveFeeds.has(trading.exchange(), each.venue()))) {
-throw new IllegalArgumentException("trading.exchange is " + trading.exchange() + ", but this cell has traded at another exchange: run init in a new directory");
-}
-strategyIds = new HashMap<>(loggedStrategies);
-for (final ListedStrategy.Jar jar : trading.all(ListedStrategy.Jar.class)) {
-strategyIds.putIfAbsent(jar.name(), IntStream.iterate(1, id -> id + 1).filter(id -> !strategyIds.containsValue(id)).findFirst().orElseThrow());
-}
-}
+    DerivedCell(Trading trading, Set<Integer> tradedInstruments, Map<String, Integer> loggedStrategies) {
+        this.trading = trading;
+        final Path file = trading.deployment().file();
+        final ConfigOrigin origin =
+                ConfigFiles.load("cell", file, List.of()).getList("instruments").origin();
+        if (!String.valueOf(origin.filename()).endsWith(FILE)) {
+            throw new IllegalArgumentException("with trading.exchange, cell.instruments must come from the included "
+                    + FILE + ", but it is set in " + origin.description() + ". Remove one of the two");
+        }
+        final List<CellConfig.Instrument> previous = CellConfig.instruments(file);
+        nextId = previous.stream()
+                .mapToInt(each -> each.id() + 1)
+                .reduce(trading.settings().getInt("next-id"), Math::max);
+        previous.stream()
+                .filter(each -> tradedInstruments.contains(each.id()))
+                .forEach(each -> instruments.put(each.id(), each));
+        for (final Pair pair : trading.pairs()) {
+            final CellConfig.Instrument wanted = pair.at(trading.exchange(), nextId);
+            final CellConfig.Instrument instrument = previous.stream()
+                    .filter(each ->
+                            each.venue() == wanted.venue() && each.symbol().equals(wanted.symbol()))
+                    .findFirst()
+                    .orElse(wanted);
+            nextId = Math.max(nextId, instrument.id() + 1);
+            instruments.put(instrument.id(), instrument);
+            ids.put(pair, instrument.id());
+        }
+        if (instruments.values().stream().anyMatch(each -> !LiveFeeds.has(trading.exchange(), each.venue()))) {
+            throw new IllegalArgumentException("trading.exchange is " + trading.exchange()
+                    + ", but this cell has traded at another exchange: run init in a new directory");
+        }
+        strategyIds = new HashMap<>(loggedStrategies);
+        for (final ListedStrategy.Jar jar : trading.all(ListedStrategy.Jar.class)) {
+            strategyIds.putIfAbsent(
+                    jar.name(),
+                    IntStream.iterate(1, id -> id + 1)
+                            .filter(id -> !strategyIds.containsValue(id))
+                            .findFirst()
+                            .orElseThrow());
+        }
+    }
 
-private List<String> settings() {
-return List.of(list("instruments", instruments.values().stream().map(each -> Map.of("id", each.id(), "venue", each.venue().name(), "symbol", each.symbol()))),
-list("shards", ids.entrySet().stream().map(each -> shard(each.getKey(), each.getValue()))),
-list("strategies", trading.all(ListedStrategy.Jar.class).stream().map(this::strategy)));
-}
+    private List<String> settings() {
+        return List.of(
+                list(
+                        "instruments",
+                        instruments.values().stream()
+                                .map(each -> Map.of(
+                                        "id", each.id(), "venue", each.venue().name(), "symbol", each.symbol()))),
+                list("shards", ids.entrySet().stream().map(each -> shard(each.getKey(), each.getValue()))),
+                list(
+                        "strategies",
+                        trading.all(ListedStrategy.Jar.class).stream().map(this::strategy)));
+    }
 
-private Map<String, ?> shard(Pair pair, int id) {
-final Map<String, Object> limits = new HashMap<>(trading.settings().getObject("limits").unwrapped());
-limits.putAll(Map.of("max-order", SetShardLimits.UNLIMITED, "max-position", SetShardLimits.UNLIMITED));
-final Map<String, Object> shard = new HashMap<>(pair.isPerpetual() ? trading.settings().getObject("perpetuals").unwrapped() : Map.of());
-shard.putAll(Map.of("id", id, "account", pair.account(), "instrument", id, "limits", limits));
-return shard;
-}
+    private Map<String, ?> shard(Pair pair, int id) {
+        final Map<String, Object> limits =
+                new HashMap<>(trading.settings().getObject("limits").unwrapped());
+        limits.putAll(Map.of("max-order", SetShardLimits.UNLIMITED, "max-position", SetShardLimits.UNLIMITED));
+        final Map<String, Object> shard = new HashMap<>(
+                pair.isPerpetual() ? trading.settings().getObject("perpetuals").unwrapped() : Map.of());
+        shard.putAll(Map.of("id", id, "account", pair.account(), "instrument", id, "limits", limits));
+        return shard;
+    }
 
-private Map<String, ?> strategy(ListedStrategy.Jar jar) {
-return Map.of("id", Objects.requireNonNull(strategyIds.get(jar.name())), "name", jar.name(), "kind", jar.kind().id(), "shards", jar.pairs(trading.quote()).stream().map(ids::get).toList(), "parameters", jar.parameters(), "start", true);
-}
+    private Map<String, ?> strategy(ListedStrategy.Jar jar) {
+        return Map.of(
+                "id",
+                Objects.requireNonNull(strategyIds.get(jar.name())),
+                "name",
+                jar.name(),
+                "kind",
+                jar.kind().id(),
+                "shards",
+                jar.pairs(trading.quote()).stream().map(ids::get).toList(),
+                "parameters",
+                jar.parameters(),
+                "start",
+                true);
+    }
 
-private static String list(String name, Stream<Map<String, ?>> entries) {
-return entries.map(each -> "  " + ConfigValueFactory.fromMap(each).render(ConfigRenderOptions.concise()) + "\n").collect(Collectors.joining("", name + "=[\n", "]"));
-}
+    private static String list(String name, Stream<Map<String, ?>> entries) {
+        return entries.map(each -> "  " + ConfigValueFactory.fromMap(each).render(ConfigRenderOptions.concise()) + "\n")
+                .collect(Collectors.joining("", name + "=[\n", "]"));
+    }
 
-/** The section {@code cell} as it will be once the file is written. */
-public CellConfig cell() { return CellConfig.load(trading.deployment().file(), settings()); }
+    /** The section {@code cell} as it will be once the file is written. */
+    public CellConfig cell() {
+        return CellConfig.load(trading.deployment().file(), settings());
+    }
 
-/** @return whether the file has changed */
-public boolean write() throws IOException {
-final Path file = trading.deployment().file().resolveSibling(FILE);
-final String text = "# Written by lockstep apply from the section trading. Do not edit it, and keep it with the deployment file: the log uses its ids.\n"
-+ "trading.next-id=" + nextId + "\n" + settings().stream().map(each -> "cell." + each + "\n").collect(Collectors.joining());
-final boolean hasChanged = !Files.readString(file).equals(text);
-if (hasChanged) { DeploymentEdit.replace(file, text); }
-return hasChanged;
-}
+    /** @return whether the file has changed */
+    public boolean write() throws IOException {
+        final Path file = trading.deployment().file().resolveSibling(FILE);
+        final String text =
+                "# Written by lockstep apply from the section trading. Do not edit it, and keep it with the deployment file: the log uses its ids.\n"
+                        + "trading.next-id=" + nextId + "\n"
+                        + settings().stream().map(each -> "cell." + each + "\n").collect(Collectors.joining());
+        final boolean hasChanged = !Files.readString(file).equals(text);
+        if (hasChanged) {
+            DeploymentEdit.replace(file, text);
+        }
+        return hasChanged;
+    }
 }

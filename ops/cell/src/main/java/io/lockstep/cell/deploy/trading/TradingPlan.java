@@ -1,66 +1,107 @@
 package io.lockstep.cell.deploy.trading;
 
-import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.process.log.ClusterAddress;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import io.lockstep.process.deployment.Deployment;
-import io.lockstep.commands.cell.Directory;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import io.lockstep.gatewayingress.command.ListedStrategies;
-import io.lockstep.process.log.MemberFiles;
-import io.lockstep.edge.desk.MemberPackages;
-import org.jspecify.annotations.Nullable;
-import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.codecs.Principals;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.edge.desk.MemberPackages;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.ListedStrategies;
+import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.MemberFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Applies the section {@code trading}. Code is stored on the members before the log refers to it. */
 final class TradingPlan implements ListedStrategies.Plan {
-private final Trading trading;
-private final @Nullable DerivedCell derived;
-private final Directory directory;
-private final OperatorConfig operator;
-private final BotChanges bots;
-private final Consumer<String> output;
+    private final Trading trading;
+    private final @Nullable DerivedCell derived;
+    private final Directory directory;
+    private final OperatorConfig operator;
+    private final BotChanges bots;
+    private final Consumer<String> output;
 
-TradingPlan(Trading trading, Directory directory, OperatorConfig operator, BotChanges bots, Consumer<String> output) {
-this.trading = trading; this.directory = directory; this.operator = operator; this.bots = bots; this.output = output;
-derived = trading.exchange().isEmpty() ? null : new DerivedCell(trading, directory.shards().stream().map(Directory.Shard::instrumentId).collect(Collectors.toSet()),
-directory.strategies().stream().collect(Collectors.toMap(Directory.Strategy::name, Directory.Strategy::id, Math::min)));
-}
+    TradingPlan(
+            Trading trading, Directory directory, OperatorConfig operator, BotChanges bots, Consumer<String> output) {
+        this.trading = trading;
+        this.directory = directory;
+        this.operator = operator;
+        this.bots = bots;
+        this.output = output;
+        derived = trading.exchange().isEmpty()
+                ? null
+                : new DerivedCell(
+                        trading,
+                        directory.shards().stream()
+                                .map(Directory.Shard::instrumentId)
+                                .collect(Collectors.toSet()),
+                        directory.strategies().stream()
+                                .collect(
+                                        Collectors.toMap(Directory.Strategy::name, Directory.Strategy::id, Math::min)));
+    }
 
-@Override public CellConfig cell() { return derived == null ? CellConfig.load(trading.deployment().file(), List.of()) : derived.cell(); }
+    @Override
+    public CellConfig cell() {
+        return derived == null ? CellConfig.load(trading.deployment().file(), List.of()) : derived.cell();
+    }
 
-private List<ListedStrategy.Jar> newJars() {
-return trading.all(ListedStrategy.Jar.class).stream().filter(jar -> directory.strategies().stream().noneMatch(known -> known.kind().equals(jar.kind().id()))).toList();
-}
+    private List<ListedStrategy.Jar> newJars() {
+        return trading.all(ListedStrategy.Jar.class).stream()
+                .filter(jar -> directory.strategies().stream()
+                        .noneMatch(known -> known.kind().equals(jar.kind().id())))
+                .toList();
+    }
 
-@Override public List<String> changes() {
-return Stream.concat(newJars().stream().map(jar -> jar.name() + ": deploy " + jar.kind().id()), bots.lines().stream()).toList();
-}
+    @Override
+    public List<String> changes() {
+        return Stream.concat(
+                        newJars().stream()
+                                .map(jar ->
+                                        jar.name() + ": deploy " + jar.kind().id()),
+                        bots.lines().stream())
+                .toList();
+    }
 
-@Override public void prepare() throws IOException {
-final Principals.Principal principal = operator.principals().read().require(operator.principal());
-final ClusterAddress cluster = operator.cluster();
-for (final ListedStrategy.Jar jar : newJars()) {
-for (int id = 0; id < cluster.members().size(); id++) {
-MemberFiles.send(cluster.status(id), MemberFiles.STRATEGY_JARS, cluster.cellIdentity(), principal, Files.readAllBytes(jar.kind().jar()));
-}
-}
-for (final byte[] zip : bots.packages()) {
-MemberPackages.store(cluster, principal, zip).forEach(failure -> output.accept("warning: a bot was not stored by " + failure));
-}
-final boolean hasOtherMachines = trading.deployment().hosts().size() > 1;
-if (trading.createBotSecrets()) {
-output.accept("secrets/" + Deployment.BOT_SECRETS + " has a new principal. " + (hasOtherMachines ? "Copy it to the other machines. " : "") + "Under systemd, restart the runner");
-}
-if (derived != null && derived.write() && hasOtherMachines) {
-output.accept("copy " + DerivedCell.FILE + " to the other machines now: their feeds publish only the pairs in their own copy");
-}
-}
+    @Override
+    public void prepare() throws IOException {
+        final Principals.Principal principal = operator.principals().read().require(operator.principal());
+        final ClusterAddress cluster = operator.cluster();
+        for (final ListedStrategy.Jar jar : newJars()) {
+            for (int id = 0; id < cluster.members().size(); id++) {
+                MemberFiles.send(
+                        cluster.status(id),
+                        MemberFiles.STRATEGY_JARS,
+                        cluster.cellIdentity(),
+                        principal,
+                        Files.readAllBytes(jar.kind().jar()));
+            }
+        }
+        for (final byte[] zip : bots.packages()) {
+            MemberPackages.store(cluster, principal, zip)
+                    .forEach(failure -> output.accept("warning: a bot was not stored by " + failure));
+        }
+        final boolean hasOtherMachines = trading.deployment().hosts().size() > 1;
+        if (trading.createBotSecrets()) {
+            output.accept("secrets/" + Deployment.BOT_SECRETS + " has a new principal. "
+                    + (hasOtherMachines ? "Copy it to the other machines. " : "")
+                    + "Under systemd, restart the runner");
+        }
+        if (derived != null && derived.write() && hasOtherMachines) {
+            output.accept("copy " + DerivedCell.FILE
+                    + " to the other machines now: their feeds publish only the pairs in their own copy");
+        }
+    }
 
-@Override public void finish() throws IOException { bots.send();
-if (!bots.packages().isEmpty()) { output.accept("deployed " + bots.packages().size() + " bot(s), which the runners start now"); } }
+    @Override
+    public void finish() throws IOException {
+        bots.send();
+        if (!bots.packages().isEmpty()) {
+            output.accept("deployed " + bots.packages().size() + " bot(s), which the runners start now");
+        }
+    }
 }

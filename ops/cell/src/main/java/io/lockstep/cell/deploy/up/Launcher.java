@@ -1,16 +1,16 @@
 package io.lockstep.cell.deploy.up;
 
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cli.LockstepMain;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The command lines that start a deployment's processes. */
@@ -27,18 +27,29 @@ public record Launcher(Deployment deployment) {
     }
 
     List<String> of(DeployedProcess process) {
-        return lockstep(deployment.isShared(process) ? List.of(Deployment.SHARED, "--config", deployment.file().toString()) : deployment.arguments(process)); }
+        return lockstep(
+                deployment.isShared(process)
+                        ? List.of(
+                                Deployment.SHARED, "--config", deployment.file().toString())
+                        : deployment.arguments(process));
+    }
 
-/** One process for each JVM of this machine. The first of the shared ones stands for all. */
-List<DeployedProcess> services() {
-final Set<String> seen = new HashSet<>();
-return deployment.local().stream().filter(process -> seen.add(deployment.serviceOf(process))).toList();
-}
+    /** One process for each JVM of this machine. The first of the shared ones stands for all. */
+    List<DeployedProcess> services() {
+        final Set<String> seen = new HashSet<>();
+        return deployment.local().stream()
+                .filter(process -> seen.add(deployment.serviceOf(process)))
+                .toList();
+    }
 
-String nameOf(DeployedProcess process) { return deployment.isShared(process) ? Deployment.SHARED : deployment.qualifiedName(process); }
+    String nameOf(DeployedProcess process) {
+        return deployment.isShared(process) ? Deployment.SHARED : deployment.qualifiedName(process);
+    }
 
-/** Variables for the launcher script. */
-Map<String, String> environment() { return deployment.isCompact() ? Map.of("LOCKSTEP_COMPACT", "1") : Map.of(); }
+    /** Variables for the launcher script. */
+    Map<String, String> environment() {
+        return deployment.isCompact() ? Map.of("LOCKSTEP_COMPACT", "1") : Map.of();
+    }
 
     public List<String> restart(DeployedProcess process) {
         return lockstep(List.of("process", "--config", deployment.file().toString(), "restart", process.name()));

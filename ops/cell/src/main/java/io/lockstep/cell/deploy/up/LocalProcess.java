@@ -78,9 +78,11 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
         return PidFile.of(deployment, process);
     }
 
-    private boolean isUnderUp() throws IOException { return isUnderUp(deployment); }
+    private boolean isUnderUp() throws IOException {
+        return isUnderUp(deployment);
+    }
 
-public static boolean isUnderUp(Deployment deployment) throws IOException {
+    public static boolean isUnderUp(Deployment deployment) throws IOException {
         final Path lock = PidFile.directory(deployment).resolve(Supervisor.LOCK);
         if (!Files.exists(lock)) {
             return false;

@@ -53,8 +53,10 @@ public final class ProcessMain extends DeploymentCommand {
                 case RESTART -> process.restart(client);
             }
         }
-        if (process.deployment().isShared(process.process())) { print(name + " shares a JVM, so this also applies to the other processes in it"); }
-print(name + (action == Action.STOP ? " is stopped" : " is starting: see ./lockstep status --wait 2m"));
+        if (process.deployment().isShared(process.process())) {
+            print(name + " shares a JVM, so this also applies to the other processes in it");
+        }
+        print(name + (action == Action.STOP ? " is stopped" : " is starting: see ./lockstep status --wait 2m"));
         return 0;
     }
 

@@ -42,14 +42,20 @@ final class Supervisor implements AutoCloseable {
                     "./lockstep up is already running for " + deployment.dataDir() + ": see ./lockstep status");
         }
         for (final DeployedProcess process : launcher.services()) {
-if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) { continue; }
+            if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) {
+                continue;
+            }
             final List<String> command = new ArrayList<>(launcher.of(process));
             if (Files.isExecutable(SETSID)) {
                 command.addFirst(SETSID.toString());
             }
-            final ProcessBuilder builder = new ProcessBuilder(command).directory(launcher.workingDirectory().toFile());
-builder.environment().putAll(launcher.environment());
-children.put(process, new SupervisedProcess(builder,
+            final ProcessBuilder builder = new ProcessBuilder(command)
+                    .directory(launcher.workingDirectory().toFile());
+            builder.environment().putAll(launcher.environment());
+            children.put(
+                    process,
+                    new SupervisedProcess(
+                            builder,
                             PidFile.of(deployment, process),
                             new LogFile(logs.resolve(deployment.serviceOf(process) + ".log"), MAX_LOG_LENGTH),
                             line -> lines.accept("%-9s | %s".formatted(launcher.nameOf(process), line))));

@@ -1,8 +1,5 @@
 package io.lockstep.cell.deploy.up;
 
-import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -14,15 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Installs and starts one systemd service for each process of this machine. */
 public final class SystemdUnits {
-static final Path DIRECTORY = Path.of("/etc/systemd/system");
+    static final Path DIRECTORY = Path.of("/etc/systemd/system");
 
     @SuppressWarnings("InlineFormatString") // it would hide the method that fills it in
     private static final String TEMPLATE = """
@@ -67,50 +67,82 @@ static final Path DIRECTORY = Path.of("/etc/systemd/system");
     }
 
     public static String name(Deployment deployment, DeployedProcess process) {
-        return "lockstep-" + new Launcher(deployment).nameOf(process) + ".service"; }
+        return "lockstep-" + new Launcher(deployment).nameOf(process) + ".service";
+    }
 
-/** The user of the Debian package, or else the person who ran init. */
-static String defaultUser(Deployment deployment) throws IOException {
-try { return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName("lockstep").getName(); }
-catch (UserPrincipalNotFoundException _) { return Files.getOwner(deployment.file()).getName(); }
-}
+    /** The user of the Debian package, or else the person who ran init. */
+    static String defaultUser(Deployment deployment) throws IOException {
+        try {
+            return FileSystems.getDefault()
+                    .getUserPrincipalLookupService()
+                    .lookupPrincipalByName("lockstep")
+                    .getName();
+        } catch (UserPrincipalNotFoundException _) {
+            return Files.getOwner(deployment.file()).getName();
+        }
+    }
 
-/** The names of this machine's services for a deployment; empty unless they are enabled, and for this file. */
-public static List<String> enabled(Deployment deployment) throws IOException {
-final List<String> names = deployment.local().stream().map(process -> name(deployment, process)).distinct().toList();
-for (final String name : names) {
-final Path link = DIRECTORY.resolve("multi-user.target.wants").resolve(name);
-if (Files.exists(link) && Files.readString(link).contains(commandLine(List.of("--config", deployment.file().toString())))) { return names; }
-}
-return List.of();
-}
+    /** The names of this machine's services for a deployment; empty unless they are enabled, and for this file. */
+    public static List<String> enabled(Deployment deployment) throws IOException {
+        final List<String> names = deployment.local().stream()
+                .map(process -> name(deployment, process))
+                .distinct()
+                .toList();
+        for (final String name : names) {
+            final Path link = DIRECTORY.resolve("multi-user.target.wants").resolve(name);
+            if (Files.exists(link)
+                    && Files.readString(link)
+                            .contains(commandLine(
+                                    List.of("--config", deployment.file().toString())))) {
+                return names;
+            }
+        }
+        return List.of();
+    }
 
     String text(DeployedProcess process) throws IOException {
-final String earlier = launcher.services().stream()
+        final String earlier = launcher.services().stream()
                 .filter(other -> other.kind().compareTo(process.kind()) < 0)
                 .map(other -> " " + name(launcher.deployment(), other))
                 .collect(Collectors.joining());
         final Map<String, String> environment = new TreeMap<>(launcher.environment());
-environment.put("JAVA_HOME", System.getProperty("java.home"));
-return TEMPLATE.formatted(name(deployment, process), deployment.serviceOf(process), earlier, launcher.of(process).getFirst().replace("%", "%%"),
-process.kind() == ProcessKind.RUNNER ? new RunnerUnit(deployment, process).directives(Shell.withTimeout(Duration.ofMinutes(1))) : directives(process),
-environment.entrySet().stream().map(each -> quote(each.toString())).collect(Collectors.joining(" ")));
-}
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        return TEMPLATE.formatted(
+                name(deployment, process),
+                deployment.serviceOf(process),
+                earlier,
+                launcher.of(process).getFirst().replace("%", "%%"),
+                process.kind() == ProcessKind.RUNNER
+                        ? new RunnerUnit(deployment, process).directives(Shell.withTimeout(Duration.ofMinutes(1)))
+                        : directives(process),
+                environment.entrySet().stream()
+                        .map(each -> quote(each.toString()))
+                        .collect(Collectors.joining(" ")));
+    }
 
-private String directives(DeployedProcess process) {
-final String coldDir = ConfigFiles.loadFor(ProcessKind.BACKUP, deployment.file(), List.of()).getString("retain.cold-dir");
-return """
+    private String directives(DeployedProcess process) {
+        final String coldDir = ConfigFiles.loadFor(ProcessKind.BACKUP, deployment.file(), List.of())
+                .getString("retain.cold-dir");
+        return """
     User=%s
     WorkingDirectory=%s
     ExecStart=%s
     ProtectHome=read-only
-    ReadWritePaths=%s""".formatted(user, launcher.workingDirectory().toString().replace("%", "%%"), commandLine(launcher.of(process)),
-quote(deployment.dataDir().toString()) + (coldDir.isEmpty() ? "" : " " + quote("-" + launcher.workingDirectory().resolve(coldDir))));
-}
+    ReadWritePaths=%s""".formatted(
+                user,
+                launcher.workingDirectory().toString().replace("%", "%%"),
+                commandLine(launcher.of(process)),
+                quote(deployment.dataDir().toString())
+                        + (coldDir.isEmpty()
+                                ? ""
+                                : " " + quote("-" + launcher.workingDirectory().resolve(coldDir))));
+    }
 
-static String commandLine(List<String> words) { return words.stream().map(word -> quote(word).replace("$", "$$")).collect(Collectors.joining(" ")); }
+    static String commandLine(List<String> words) {
+        return words.stream().map(word -> quote(word).replace("$", "$$")).collect(Collectors.joining(" "));
+    }
 
-static String quote(String word) {
+    static String quote(String word) {
         return word.matches("[\\w./=:-]+")
                 ? word
                 : "\"" + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%") + "\"";

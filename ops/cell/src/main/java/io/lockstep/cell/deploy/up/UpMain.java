@@ -1,21 +1,18 @@
 package io.lockstep.cell.deploy.up;
 
-import com.typesafe.config.ConfigException;
-import io.lockstep.process.deployment.ConfigFiles;
-import io.lockstep.process.deployment.DeployedProcess;
-import picocli.CommandLine.Mixin;
-import io.lockstep.process.deployment.Mode;
-import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.deployment.ProcessKind;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +24,7 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./lockstep up}. */
@@ -48,7 +46,6 @@ import picocli.CommandLine.Option;
 public final class UpMain extends DeploymentCommand {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Duration SYSTEMD_TIMEOUT = Duration.ofMinutes(10);
-    
 
     @Option(
             names = "--systemd",
@@ -62,9 +59,10 @@ public final class UpMain extends DeploymentCommand {
                     "With --systemd, the user of the services, who becomes the owner of the data and the secrets (default: lockstep if it exists, or else the owner of the deployment file).")
     private @Nullable String user;
 
-    @Mixin private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
+    @Mixin
+    private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
 
-public static void main(String[] args) {
+    public static void main(String[] args) {
         System.exit(new CommandLine(new UpMain()).execute(args));
     }
 
@@ -92,29 +90,38 @@ public static void main(String[] args) {
         }
         final List<Launcher> launchers = cells.stream().map(Launcher::new).toList();
         cells.forEach(this::announce);
-final ModeWatch watch = new ModeWatch(cells.getFirst());
-return usesSystemd ? install(launchers) : supervise(launchers, watch);
-}
+        final ModeWatch watch = new ModeWatch(cells.getFirst());
+        return usesSystemd ? install(launchers) : supervise(launchers, watch);
+    }
 
-private void announce(Deployment cell) {
-final Mode mode = cell.mode() != null ? cell.mode() : environmentOf(cell);
-final boolean sharesKeys = mode != Mode.PAPER && !usesSystemd && !separateRunner.isSet() && cell.local().stream().map(DeployedProcess::kind).toList().containsAll(List.of(ProcessKind.GATEWAY, ProcessKind.RUNNER));
-if (sharesKeys && !ConfigFiles.loadPartly("runner", cell.file()).getBoolean("beside-gateway")) {
-throw new IllegalArgumentException("the bots would run as this user, and could read the exchange keys. Use up --systemd, or accept that with runner.beside-gateway = true");
-}
-if (mode != null) { print("starting " + cell.name() + " in " + mode.banner()); }
-if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) { print("to keep it running after a logout or reboot: sudo lockstep up --systemd"); }
-}
-
-/** Null if only the gateway's machine can resolve it. */
-private static @Nullable Mode environmentOf(Deployment cell) {
-try { return ConfigFiles.loadPartly("gateway", cell.file()).getEnum(Mode.class, "venue-environment"); } catch (ConfigException _) { return null; }
-}
+    private void announce(Deployment cell) {
+        final Mode mode = cell.environment();
+        final boolean sharesKeys = mode != Mode.PAPER
+                && !usesSystemd
+                && !separateRunner.isSet()
+                && cell.local().stream()
+                        .map(DeployedProcess::kind)
+                        .toList()
+                        .containsAll(List.of(ProcessKind.GATEWAY, ProcessKind.RUNNER));
+        if (sharesKeys && !ConfigFiles.loadPartly("runner", cell.file()).getBoolean("beside-gateway")) {
+            throw new IllegalArgumentException(
+                    "the bots would run as this user, and could read the exchange keys. Use up --systemd, or accept that with runner.beside-gateway = true");
+        }
+        if (mode != null) {
+            print("starting " + cell.name() + " in " + mode.banner());
+        }
+        if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) {
+            print("to keep it running after a logout or reboot: sudo lockstep up --systemd");
+        }
+    }
 
     private int install(List<Launcher> launchers) throws IOException {
         for (final Launcher launcher : launchers) {
-            if (LocalProcess.isUnderUp(launcher.deployment())) { throw new IOException("./lockstep up is running: stop it first"); }
-new SystemdUnits(launcher, user == null ? SystemdUnits.defaultUser(launcher.deployment()) : user).install(SystemdUnits.DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
+            if (LocalProcess.isUnderUp(launcher.deployment())) {
+                throw new IOException("./lockstep up is running: stop it first");
+            }
+            new SystemdUnits(launcher, user == null ? SystemdUnits.defaultUser(launcher.deployment()) : user)
+                    .install(SystemdUnits.DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
         }
         print("waiting for all machines. Ctrl-C ends the wait, and the services keep running");
         final long deadlineNs = System.nanoTime() + SYSTEMD_TIMEOUT.toNanos();
@@ -138,12 +145,14 @@ new SystemdUnits(launcher, user == null ? SystemdUnits.defaultUser(launcher.depl
             while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
                 LockSupport.parkNanos(POLL_NS);
             }
-            if (isStopping.get() || !watch.isReplaced()) { return isStopping.get() ? 0 : 2; }
-isStopping.set(true);
-print("go-live has replaced the cell: stopping the old one");
-}
-return run();
-}
+            if (isStopping.get() || !watch.isReplaced()) {
+                return isStopping.get() ? 0 : 2;
+            }
+            isStopping.set(true);
+            print("go-live has replaced the cell: stopping the old one");
+        }
+        return run();
+    }
 
     /** @return false if no process is left to run */
     private static boolean pollAll(List<Supervisor> supervisors) {

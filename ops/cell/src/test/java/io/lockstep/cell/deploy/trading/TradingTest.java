@@ -1,0 +1,199 @@
+package io.lockstep.cell.deploy.trading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.typesafe.config.Config;
+import io.lockstep.cell.FreePorts;
+import io.lockstep.cell.deploy.Cli;
+import io.lockstep.cell.deploy.GoLiveMain;
+import io.lockstep.cell.deploy.InitMain;
+import io.lockstep.cell.deploy.doctor.Doctor;
+import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.CommandMain;
+import io.lockstep.gatewayingress.feed.FeedMain;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.python.Python;
+import io.lockstep.strategies.JarBuilder;
+import io.lockstep.venue.VenueConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** From {@code init} with a strategy to the settings of each process, without starting one. */
+final class TradingTest {
+    @TempDir
+    private static Path build;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        Files.writeString(Files.createDirectories(build.resolve("src")).resolve("Idle.java"), """
+    import io.lockstep.strategyapi.*;
+    public final class Idle implements PortfolioStrategy {
+        public Idle(Portfolio portfolio) {}
+    }
+    """);
+        JarBuilder.compile(build.resolve("src"), build.resolve("classes"), List.of());
+        JarBuilder.pack(build.resolve("classes"), build.resolve("idle.jar"));
+    }
+
+    private Path file() {
+        return directory.resolve("lockstep.conf");
+    }
+
+    private Cli init(String options) {
+        return Cli.run(
+                new InitMain(),
+                Stream.concat(
+                                Stream.of(directory.toString(), "--strategy=" + build.resolve("idle.jar")),
+                                Stream.of(options.split(" ")))
+                        .toArray(String[]::new));
+    }
+
+    private void append(String settings) throws IOException {
+        Files.writeString(file(), settings + "\n", StandardOpenOption.APPEND);
+    }
+
+    private Config section(String name, String... settings) {
+        return ConfigFiles.load(name, file(), List.of(settings));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "binance, SOL/USDT, BINANCE_SPOT, SOLUSDT",
+        "binance, SOL/EUR, BINANCE_SPOT, SOLEUR",
+        "okx, SOL/USDT:USDT, OKX_SWAP, SOL-USDT-SWAP",
+        "bybit, sol/usdc, BYBIT_SPOT, SOLUSDC"
+    })
+    void shouldDeriveEveryProcessFromAPair(String exchange, String pair, Venue venue, String symbol) {
+        assertThat(init("--wallet=500 --pairs=" + pair + " --exchange=" + exchange)
+                        .expect(0))
+                .contains("PAPER", "daily loss  at most 50 ");
+        assertThat(CellConfig.instruments(file())).containsExactly(new CellConfig.Instrument(0, venue, symbol));
+        final VenueConfig paper = VenueConfig.load(file(), List.of());
+        assertThat(paper.symbols()).containsExactly(new InstrumentKey(0, venue, symbol));
+        assertThat(paper.balances().values()).containsOnly(0L, 500_00000000L);
+        assertThat(section("feed").getString("source")).isEqualTo(exchange + ":http://127.0.0.1:20100");
+        assertThat(section("node").getString("durability")).isEqualTo("forced");
+        assertThat(Doctor.settings(Deployment.load(file())).hasFailure()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--pairs=BTC/USDT --exchange=kraken | must be one of",
+                "--pairs=BTC/USDT --wallet=0 | positive",
+                "--pairs=BTC/USDT,ETH/BTC | quoted in USDT",
+                "--wallet=5 | needs --pairs",
+                "--pairs=BTC/USDT --name=A | deployment.name"
+            })
+    void shouldLeaveNothingAfterAMistake(String options, String message) {
+        assertThat(init(options).expect(2)).contains(message);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private List<String> derive(String pairs) throws IOException {
+        append("trading.strategies.idle.pairs = [" + pairs + "]");
+        new DerivedCell(Trading.load(file()), Set.of(0, 1), Map.of("other", 1)).write();
+        return CellConfig.instruments(file()).stream()
+                .map(each -> each.id() + " " + each.symbol())
+                .toList();
+    }
+
+    @Test
+    void shouldKeepTradedPairsAndNeverReuseAnId() throws IOException {
+        init("--pairs=BTC/USDT,ETH/USDT").expect(0);
+        assertThat(derive("TYPO/USDT, ETH/USDT")).containsExactly("0 BTCUSDT", "1 ETHUSDT", "2 TYPOUSDT");
+        assertThat(derive("ETH/USDT")).containsExactly("0 BTCUSDT", "1 ETHUSDT");
+        assertThat(derive("SOL/USDT, BTC/USDT")).containsExactly("0 BTCUSDT", "1 ETHUSDT", "3 SOLUSDT");
+        final CellConfig.Strategy strategy =
+                CellConfig.load(file(), List.of()).strategies().getFirst();
+        assertThat(strategy.id()).isEqualTo(2);
+        assertThat(strategy.shardIds()).containsExactly(3, 0);
+    }
+
+    @Test
+    void shouldRequireCapitalOnASharedAccount() throws IOException {
+        init("--pairs=BTC/USDT").expect(0);
+        append("trading.strategies.second = ${trading.strategies.idle} { parameters.capital = 5 }");
+        assertThatThrownBy(() -> Trading.load(file())).hasMessageStartingWith("[idle] would count all the cash");
+    }
+
+    @Test
+    void shouldNeverTradeThePaperLogAtAnExchange() throws IOException {
+        init("--pairs=BTC/USDT").expect(0);
+        assertThatThrownBy(() -> section("gateway", "venue-environment=LIVE")).hasMessageContaining("go-live");
+        append("deployment.mode = live");
+        assertThat(Deployment.load(file()).dataDir()).isEqualTo(directory.resolve("data/live"));
+        assertThat(Deployment.load(file()).all(ProcessKind.VENUE)).isEmpty();
+        assertThat(section("runner", "id=1").getBoolean("beside-gateway")).isFalse();
+        assertThat(Cli.run(new GoLiveMain(), "--config=" + file(), "--testnet").expect(2))
+                .contains("already in LIVE");
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldRefuseOtherPricesForALiveAccount() throws IOException {
+        init("--pairs=BTC/USDT --base-port=" + FreePorts.findForCells(1)).expect(0);
+        append("deployment.mode = live");
+        Cli.run(new FeedMain(), "--config=" + file(), "--source=synthetic").expect(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spot-perp, holdNs = 1h, set firstFeePpm", "momentum, cooldownNs = 500, must have a unit"})
+    void shouldRejectAProbableMistakeBeforeApplying(String kind, String parameters, String message) throws IOException {
+        Cli.init(directory);
+        append("cell.strategies = [{ id = 1, name = a, kind = " + kind + ", shard = 0, start = true, parameters { "
+                + parameters + " } }]");
+        assertThat(Cli.run(new CommandMain(), "--config=" + file(), "apply").expect(2))
+                .contains(message);
+    }
+
+    @Test
+    void shouldTellNotifiersOfEachOther() throws IOException {
+        Cli.init(directory);
+        append("deployment.connectors = [\"127.0.0.1:140\", \"127.0.0.1:141\"]");
+        assertThat(section("connect", "http-port=141").getStringList("notify.instances"))
+                .containsExactly("127.0.0.1:140", "127.0.0.1:141");
+    }
+
+    @Test
+    void shouldGiveABotItsOwnPrincipal() throws IOException {
+        assumeTrue(Python.isAvailable(), "needs Python with NumPy");
+        final Path bot = Files.writeString(directory.resolve("dips.py"), """
+    from lockstep import Bot
+    class BuyDips(Bot):
+        symbols = ["ETHUSDT", "BTCUSDT.usdm"]
+        timeframe = "5m"
+        def on_bar(self, bar): pass
+    """);
+        assertThat(Cli.run(new InitMain(), directory.toString(), "--bot=" + bot + ":BuyDips")
+                        .expect(0))
+                .contains("buy-dips on ETH/USDT, BTC/USDT:USDT");
+        assertThat(section("gateway").getList("accounts")).hasSize(2);
+        assertThat(Principals.read(Path.of(section("runner", "id=1").getString("principals")))
+                        .all())
+                .hasToString("[BOT:bot-buy-dips]");
+    }
+}
