@@ -43,7 +43,7 @@ public final class BotSampler {
         requests.add(request);
         final DeployedBots bots =
                 request.completeOnTimeout(UNKNOWN, 500, TimeUnit.MILLISECONDS).join();
-        requests.remove(request);
+        requests.removeIf(CompletableFuture::isDone);
         return bots;
     }
 }
