@@ -24,6 +24,8 @@
             <validValue name="ORDER_SLICE">4</validValue>
             <validValue name="RISK_REVIEW">5</validValue>
             <validValue name="BACKSTOP_REVIEW">6</validValue>
+            <validValue name="CHANGE_EXPIRY">7</validValue>
+            <validValue name="HALT_END">8</validValue>
         </enum>
         <enum name="Rate" encodingType="uint8" description="What is counted in a window.">
             <validValue name="ORDERS">1</validValue>

@@ -267,6 +267,8 @@
         <validValue name="CLOSE_ON_LOSS" description="1: a loss limit of the scope also closes its positions.">22</validValue>
         <validValue name="BACKSTOP_PPM" description="A stop also has an order at the venue, this far beyond its price.">23</validValue>
         <validValue name="BACKSTOP_OWNERS" description="The most owners with backstops on one derivative position.">24</validValue>
+        <validValue name="SINGLE_OPERATOR" description="1: the operator who requested a change may approve it.">25</validValue>
+        <validValue name="RESUME_NEXT_DAY" description="1: a halt by a daily loss limit ends at midnight UTC.">26</validValue>
     </enum>
     <enum name="MarginMode" encodingType="uint8" description="What stands behind a derivative's position.">
         <validValue name="CROSS" description="All of the account's wallet of the settlement asset.">1</validValue>

@@ -80,7 +80,9 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private long venueSequence;
 
     /** With the market and the strategies of cell.conf, which run. */
-    PlayCell(long startNs, long seed) throws IOException {
+    PlayCell(long startNs, long seed) throws IOException { this(startNs, seed, CellConfig.load(null, List.of())); }
+
+PlayCell(long startNs, long seed, CellConfig config) throws IOException {
         nowNs = startNs;
         random = new Random(seed);
         position = 64;
@@ -96,7 +98,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
         send(feedWriter, feedIngress);
         venue = new PlayVenue(this, random);
         desk = new PlayDesk(this);
-        new CellApply(desk, CellConfig.load(null, List.of()), TimeUnit.SECONDS.toNanos(1)).apply();
+        new CellApply(desk, config, TimeUnit.SECONDS.toNanos(1)).apply();
         venue.lease();
     }
 

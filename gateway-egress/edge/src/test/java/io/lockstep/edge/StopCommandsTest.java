@@ -156,7 +156,7 @@ final class StopCommandsTest {
         assertThat(command(desk, 0, "exit", "maker-btc-spot")).doesNotContain("NOT CLOSED");
     }
 
-    private static String command(PlayDesk desk, int exitCode, String... arguments) {
+    static String command(PlayDesk desk, int exitCode, String... arguments) {
         final StringWriter output = new StringWriter();
         final PrintWriter writer = new PrintWriter(output);
         assertThat(new CommandLine(new CommandMain(_ -> desk))

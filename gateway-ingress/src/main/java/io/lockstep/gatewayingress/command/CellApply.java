@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import java.util.function.Predicate;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineShard;
@@ -45,10 +46,9 @@ public final class CellApply {
 
     /** @param history supplies the bars that portfolio strategies lack, before they are started */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
-        this.desk = desk;
-        this.cell = cell;
-        this.instrumentTimeoutNs = instrumentTimeoutNs;
-        commands = new Commands(desk, instrumentTimeoutNs);
+        this(new Commands(desk, instrumentTimeoutNs), cell, history); }
+
+CellApply(Commands commands, CellConfig cell, HistorySource history) { this.commands = commands; this.cell = cell; desk = commands.desk(); instrumentTimeoutNs = commands.timeoutNs();
         warmUp = new WarmUp(commands, history);
     }
 
@@ -216,6 +216,8 @@ public final class CellApply {
 
     private void applyShardsAndLimits() throws IOException {
         final LimitRequests requests = new LimitRequests(commands);
+setCellLimits(RiskLimit::isPermission, requests); // they need approval once the cell has a shard
+
         for (CellConfig.Shard shard : known()) {
             final String id = Integer.toString(shard.id());
             execute(
@@ -227,11 +229,10 @@ public final class CellApply {
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
         }
-        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) {
-            setLimits(limit.getKey(), limit.getValue(), requests);
-        }
-        requests.requireNone();
-    }
+        setCellLimits(limit -> !limit.isPermission(), requests); requests.requireNone(); }
+
+private void setCellLimits(Predicate<RiskLimit> selected, LimitRequests requests) throws IOException {
+for (final Map.Entry<String, SetLimit> limit : cell.limits().entrySet()) { if (selected.test(limit.getValue().limit())) { setLimits(limit.getKey(), limit.getValue(), requests); } } }
 
     private void setLimits(String place, OperatorCommand command, LimitRequests requests) throws IOException {
         try {
@@ -241,16 +242,7 @@ public final class CellApply {
         }
     }
 
-    /** The limits of the whole cell that its file sets, by setting. */
-    static Map<String, SetLimit> cellLimitsOf(CellConfig cell) {
-        final Map<String, SetLimit> limits = new TreeMap<>();
-        limits.put("backstop", new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null));
-        limits.put(
-                "backstop-owners",
-                new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
-        limits.values().removeIf(limit -> "".equals(limit.value()));
-        return limits;
-    }
+
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {
         final CellConfig.Limits limits = shard.limits();

@@ -26,7 +26,7 @@ public final class CellChanges {
             for (final CellConfig.Shard shard : cell.shards()) {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
             }
-            CellApply.cellLimitsOf(cell)
+            cell.limits()
                     .forEach((setting, limit) -> lines.addAll(
                             orError(setting, () -> commands.validator().changes(limit))));
             for (final CellConfig.Strategy strategy : cell.strategies()) {

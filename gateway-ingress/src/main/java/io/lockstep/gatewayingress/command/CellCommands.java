@@ -113,9 +113,11 @@ final class CellCommands {
                 throws IOException {
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.forEach(line -> call.out().println("to change: " + line));
-            return isDryRun
+            call.out().flush();
+if (!isDryRun && !ifNew && !plan.isEmpty() && commands.hasSingleOperator() && commands.ask("Apply these changes?") == Confirmation.Answer.NO) { throw new IOException("the changes were not confirmed: nothing was applied"); }
+return isDryRun
                     ? "dry run: " + plan.size() + " change(s), nothing was applied"
-                    : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune, startsStopped);
+                    : new CellApply(commands, cell, history).apply(prune, startsStopped);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.commands.SetLimit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
 import io.lockstep.codecs.Unit;
@@ -22,15 +23,13 @@ import org.slf4j.LoggerFactory;
  * The settings that all members share, in user units; {@code ops/config/cell.conf} documents them. Quantities
  * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
  *
- * @param backstop the distance of backstops from their stops; empty leaves the engine's setting as it is
- * @param backstopOwners the most owners with backstops on one derivative position; empty leaves the engine's setting as it is
+ * @param limits of the whole cell, by setting; one that is absent stays as it is in the engine
  */
 public record CellConfig(
         List<Instrument> instruments,
         List<Shard> shards,
         List<Strategy> strategies,
-        String backstop,
-        String backstopOwners) {
+        Map<String, SetLimit> limits) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -138,30 +137,10 @@ public record CellConfig(
     }
 
     public CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
-        this(instruments, shards, strategies, "", "");
+        this(instruments, shards, strategies, Map.of());
     }
 
-    /** A bare number would be in ppm, and put the backstop right at the stop. */
-    private static String backstop(String distance) {
-        if (distance.isEmpty()) {
-            return distance;
-        }
-        if (!Character.isDigit(distance.charAt(0))
-                || Character.isDigit(distance.charAt(distance.length() - 1))
-                || !RiskLimit.BACKSTOP_PPM.permits(Unit.PPM.parse("backstop", distance))) {
-            throw new IllegalArgumentException("backstop must be above 0% and at most 50%, with its unit, but is \""
-                    + distance + "\". To turn backstops off, see ops/docs/trading/backstops.md");
-        }
-        return distance;
-    }
 
-    private static String backstopOwners(String count) {
-        if (!count.matches("([1-9][0-9]{0,3})?")) {
-            throw new IllegalArgumentException(
-                    "backstop-owners must be a whole number from 1 to 9999, but is \"" + count + "\"");
-        }
-        return count;
-    }
 
     /** @throws RuntimeException that names the invalid setting */
     public static CellConfig load(@Nullable Path file, List<String> settings) {
@@ -172,8 +151,7 @@ public record CellConfig(
                 config.getConfigList("strategies").stream()
                         .map(CellConfig::strategy)
                         .toList(),
-                backstop(config.getString("backstop").strip()),
-                backstopOwners(config.getString("backstop-owners").strip()));
+                CellLimits.of(config));
     }
 
     /** Reads only the instruments, for a feed, which rereads the file while it runs. */
@@ -249,7 +227,10 @@ public record CellConfig(
         return strategy.getIntList("shards");
     }
 
-    /** Null for a number that no instrument has. */
+    /** The distance of backstops from their stops; empty if the file does not set it. */
+public String backstop() { final SetLimit limit = limits.get("backstop"); return limit == null ? "" : String.valueOf(limit.value()); }
+
+/** Null for a number that no instrument has. */
     @Nullable
     Instrument instrument(int id) {
         return instruments.stream()

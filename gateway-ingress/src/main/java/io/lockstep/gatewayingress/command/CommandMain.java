@@ -78,6 +78,9 @@ public final class CommandMain {
                     "Find all cells of this deployment at ZooKeeper, and route the command by its account, shard or strategy.")
     private @Nullable String firm;
 
+@Option(names = "--yes", scope = CommandLine.ScopeType.INHERIT, description = "Confirm without asking.")
+private boolean isConfirmed;
+
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
@@ -176,7 +179,7 @@ public final class CommandMain {
     int run(Dispatch.Call call, Action action) {
         try {
             final Commands commands =
-                    new Commands(connector.connect(call.config()), call.config().timeoutNs());
+                    new Commands(connector.connect(call.config()), call.config().timeoutNs(), Confirmation.atTerminal(isConfirmed));
             try {
                 call.out().println(action.run(commands));
             } finally {

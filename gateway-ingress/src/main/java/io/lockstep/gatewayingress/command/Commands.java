@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.commands.CancelAll;
@@ -76,14 +77,17 @@ public final class Commands {
     /** How long a member may take to report a checkpoint. */
     private static final long REPORTS_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final Desk desk;
+    private final Desk desk; private final Confirmation confirmation;
     private final long timeoutNs;
     private final ClusterQueries queries;
     private final CommandValidator validator;
     private final List<String> warnings = new ArrayList<>();
 
     /** @param timeoutNs for a complete response to a query */
-    public Commands(Desk desk, long timeoutNs) {
+    public Commands(Desk desk, long timeoutNs) { this(desk, timeoutNs, Confirmation.unavailable()); }
+
+/** @param confirmation replaces the second person in single-operator mode */
+public Commands(Desk desk, long timeoutNs, Confirmation confirmation) { this.confirmation = confirmation;
         this.desk = desk;
         this.timeoutNs = timeoutNs;
         queries = new ClusterQueries(desk, timeoutNs);
@@ -139,7 +143,7 @@ public final class Commands {
             final MessageEncoderFlyweight message = input.encode(desk);
             final RejectReason reason =
                     RejectReason.valueOf(desk.carryOut(message).name());
-            if (reason != RejectReason.NONE) {
+            if (reason != RejectReason.NONE && !(reason == RejectReason.SECOND_PERSON && confirm(valid))) {
                 throw new RejectedCommandException(
                         reason,
                         valid.subject(),
@@ -155,7 +159,22 @@ public final class Commands {
                 : valid.summary();
     }
 
-    /** Returns false if the command had no effect because its subject is not in a state that allows it. */
+    boolean hasSingleOperator() throws IOException {
+return query(cell -> cell.hasDirectory() && cell.directory().level() >= Behaviour.SOLO_OPERATION.level() && cell.riskStatus().hasSingleOperator()); }
+
+Confirmation.Answer ask(String question) { return confirmation.ask(question, desk); }
+
+/** Returns false if the change that the command has just requested stays pending. */
+private boolean confirm(ValidCommand command) throws IOException {
+final long changeId = desk.pendingChange();
+final Confirmation.Answer answer = hasSingleOperator() ? ask("Confirm \"" + command.summary() + "\"?") : Confirmation.Answer.UNAVAILABLE;
+if (answer == Confirmation.Answer.NO) {
+execute(new DecideChange(changeId, DecideChange.Decision.DROP));
+throw new IOException(command.subject() + " was not confirmed, and was dropped");
+} else if (answer == Confirmation.Answer.YES) { execute(new DecideChange(changeId, DecideChange.Decision.APPROVE)); }
+return answer == Confirmation.Answer.YES; }
+
+/** Returns false if the command had no effect because its subject is not in a state that allows it. */
     boolean executeIfApplicable(OperatorCommand command) throws IOException {
         try {
             execute(command);
@@ -168,7 +187,7 @@ public final class Commands {
         }
     }
 
-    private String rejection(ValidCommand command, RejectReason reason) {
+    private String rejection(ValidCommand command, RejectReason reason) throws IOException {
         if (reason == RejectReason.SECOND_PERSON) {
             return awaitsApproval(command.subject(), desk.pendingChange());
         }
@@ -176,7 +195,8 @@ public final class Commands {
         return (command.subject() + " rejected: " + reason + " (" + reason.meaning() + "). " + remedy).strip();
     }
 
-    static String awaitsApproval(String subject, long changeId) {
+    String awaitsApproval(String subject, long changeId) throws IOException {
+if (hasSingleOperator()) { return subject + " waits for your confirmation as change " + changeId + ". Confirm it with: ./lockstep command approve " + changeId + ". Next time, --yes does both"; }
         return subject + " waits for a second person (four-eyes approval) as change " + changeId
                 + ". That person approves it with: " + approvalCommand(changeId);
     }

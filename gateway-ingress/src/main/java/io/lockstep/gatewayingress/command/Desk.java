@@ -31,6 +31,9 @@ public interface Desk extends MessageWriter {
     /** The latest change of this session that is pending approval; 0 if there is none. */
     long pendingChange();
 
-    /** Ends the session. */
+    /** Keeps the session alive, and returns the work count. */
+default int poll() { return 0; }
+
+/** Ends the session. */
     default void close() {}
 }

@@ -18,7 +18,7 @@ final class LimitRequests {
     /** @throws IOException the rejection itself, unless the change only needs approval */
     void add(RejectedCommandException rejection) throws IOException {
         if (rejection.reason() == RejectReason.SECOND_PERSON) {
-            messages.add(Commands.awaitsApproval(
+            messages.add(commands.awaitsApproval(
                     rejection.subject(), deduplicate(commands.desk().pendingChange())));
         } else if (rejection.reason() == RejectReason.CAPACITY) {
             messages.add(String.valueOf(rejection.getMessage()));

@@ -214,7 +214,7 @@ public final class OperatorDesk implements Desk, AutoCloseable {
      *
      * @return the work count
      */
-    public int poll() {
+    @Override public int poll() {
         final long nowNs = ProcessClock.epochNs();
         return link.poll(nowNs) + writer.poll(nowNs, link);
     }

@@ -131,7 +131,7 @@ final class RiskReport {
             if (change.state() == TradingState.ACTIVE
                     && change.scope() == scope.kind()
                     && change.scopeId() == scope.id()) {
-                return Commands.approvalCommand(change.id());
+                return approval(change);
             }
         }
         return switch (scope.kind()) {
@@ -142,7 +142,9 @@ final class RiskReport {
         };
     }
 
-    private List<String> limits() {
+    private String approval(Change change) { return status.hasSingleOperator() ? COMMAND + "approve " + change.id() : Commands.approvalCommand(change.id()); }
+
+private List<String> limits() {
         final List<String> lines = new ArrayList<>();
         for (ScopeStatus scope : status.scopes()) {
             if (!scope.limits().isEmpty()) {
@@ -160,7 +162,7 @@ final class RiskReport {
         for (Change change : status.changes()) {
             lines.add("change " + change.id() + ", requested by " + change.person() + ": "
                     + name(change.scope(), change.scopeId()) + ": " + describe(change));
-            lines.add("  to approve: " + Commands.approvalCommand(change.id()));
+            lines.add("  to approve: " + approval(change));
         }
         return lines;
     }

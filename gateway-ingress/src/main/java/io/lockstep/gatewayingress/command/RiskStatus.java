@@ -66,4 +66,6 @@ record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDisk
                 .filter(scope -> scope.state() != TradingState.ACTIVE)
                 .toList();
     }
+
+boolean hasSingleOperator() { return scopes.stream().anyMatch(scope -> scope.limits().getOrDefault(RiskLimit.SINGLE_OPERATOR, 0L) == 1); }
 }

@@ -91,7 +91,7 @@ public final class Engine implements Inputs {
     private final Leases leases;
     private final OrderDesk desk;
     private final RiskEngine risk;
-    private final LossReview lossReview;
+    private final LossReview lossReview; private final Supervision supervision;
     private final ChangeDesk changes;
     private final ProposalDesk proposalDesk;
     private final Rebalancer rebalancer;
@@ -115,7 +115,7 @@ public final class Engine implements Inputs {
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk);
-        final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
+        supervision = new Supervision(clock, timers, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, policies, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
         final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, desk, out);
@@ -135,7 +135,7 @@ public final class Engine implements Inputs {
         final Flattening flattening = new Flattening(shards, portfolio, policies);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
         final ValuationTerms terms = new ValuationTerms(books, shards, valuation);
-        changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
+        changes = new ChangeDesk(clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
         recovery = new Recovery(
@@ -200,7 +200,7 @@ public final class Engine implements Inputs {
                 case ORDER_EXPIRY -> desk.onExpiryTimer(subject);
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
                 case BACKSTOP_REVIEW -> backstops.onTimer(shards.get((int) subject));
-                case RISK_REVIEW -> {
+                case CHANGE_EXPIRY -> changes.onExpiry(subject); case HALT_END -> supervision.onHaltEnd(subject); case RISK_REVIEW -> {
                     lossReview.onTimer();
                     budgets.reportExpiry();
                 }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.model;
 
+import java.util.Objects;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
@@ -42,11 +43,13 @@ final class ModelChanges {
 
     private RejectReason propose(Pending change) {
         if (pending.size() >= MOST_PENDING) {
-            return RejectReason.CAPACITY;
-        }
-        pending.put(++lastChange, change);
-        return RejectReason.SECOND_PERSON;
-    }
+            if (!(change.request instanceof Input.SetState resume)) { return RejectReason.CAPACITY; }
+dropResumes(Objects.requireNonNull(world.scope(resume.scope(), resume.id())), TradingState.HALTED); }
+pending.put(++lastChange, change);
+world.schedule(world.nowNs + DAY_NS, Alarm.Kind.CHANGE_EXPIRES, lastChange);
+return RejectReason.SECOND_PERSON; }
+
+void expire(long change) { pending.remove(change); }
 
     ModelMarginInputs.Approval approvalFor(String person) {
         return change -> propose(person, () -> ModelMarginInputs.atOnce(change));

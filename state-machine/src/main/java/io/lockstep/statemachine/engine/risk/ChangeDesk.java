@@ -1,5 +1,8 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.time.TimerKind;
+import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -13,12 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes of limits and trading states, by the rule of four eyes: what tightens is done at once, what loosens waits until
- * another person consents. Whoever can halt may do so alone; nobody can un-halt alone.
+ * another person consents. Whoever can halt may do so alone; resuming alone needs {@link RiskLimit#SINGLE_OPERATOR}.
  */
 public final class ChangeDesk {
-    private static final RiskLimit[] LIMITS = RiskLimit.values();
+    /** In place of the person who dropped a change. */
+private static final String EXPIRY = "expiry";
 
-    private final Limits limits;
+private static final long LIFETIME_NS = 86_400_000_000_000L;
+private static final RiskLimit[] LIMITS = RiskLimit.values();
+
+    private final EngineClock clock; private final Timers timers; private final Limits limits;
     private final Levels levels;
     private final Sessions sessions;
     private final RiskScopes scopes;
@@ -30,7 +37,7 @@ public final class ChangeDesk {
     private Slots<PendingChange> pending = new Slots<>();
     private long nextChangeId = 1;
 
-    public ChangeDesk(
+    public ChangeDesk(EngineClock clock, Timers timers,
             Limits limits,
             Levels levels,
             Sessions sessions,
@@ -40,7 +47,7 @@ public final class ChangeDesk {
             Corrections corrections,
             ValuationTerms terms,
             Outputs out) {
-        this.limits = limits;
+        this.clock = clock; this.timers = timers; this.limits = limits;
         this.levels = levels;
         this.sessions = sessions;
         this.scopes = scopes;
@@ -52,7 +59,7 @@ public final class ChangeDesk {
     }
 
     public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
-        if (scope.state().isNarrowerThan(state)) {
+        if (state == TradingState.REDUCING) { supervision.keepHalted(scope); } if (scope.state().isNarrowerThan(state)) {
             return propose(sessionId, new PendingChange.NewState(scope.kind(), scope.id(), state));
         }
         if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
@@ -75,6 +82,9 @@ public final class ChangeDesk {
 
     /** An unset tolerance is zero, whereas any other unset limit is unlimited. */
     private boolean loosens(RiskScope scope, RiskLimit limit, long value) {
+if (limit.isPermission()) {
+final boolean isNewCell = scopes.end(Scope.SHARD) == 0 && !scope.limits().has(limit);
+return value == 1 && !scopes.allows(limit) && !isNewCell; }
         return (limit == RiskLimit.DIFFERENCE_UNITS && levels.has(Behaviour.ASSET_TOLERANCES))
                 ? value > Math.max(0, scope.limits().of(limit))
                 : scope.isLoosenedBy(limit, value);
@@ -148,13 +158,24 @@ public final class ChangeDesk {
     /** Makes a change wait for approval by a second person. */
     public RejectReason propose(long sessionId, PendingChange.Wanted wanted) {
         if (pending.end() >= limits.of(Limit.PENDING_CHANGES)) {
-            return RejectReason.CAPACITY;
-        }
+            if (!(wanted instanceof PendingChange.NewState) || !levels.has(Behaviour.EXPIRING_REQUESTS)) { return RejectReason.CAPACITY;
+        } 
+// Beyond the capacity, each scope has at most one request to resume.
+dropResumes(scopes.get(wanted.scope(), wanted.scopeId()), TradingState.HALTED, sessions.person(sessionId)); }
         final PendingChange change = new PendingChange(nextChangeId++, sessions.person(sessionId), wanted);
         pending.add(change);
-        out.changeProposed(change);
+        scheduleExpiry(change.changeId()); out.changeProposed(change);
         return RejectReason.SECOND_PERSON;
     }
+
+/** Requests from before {@link Behaviour#EXPIRING_REQUESTS} get their full lifetime when the level is raised. */
+public void scheduleExpiries() { for (int i = 0; i < pending.end(); i++) { scheduleExpiry(pending.get(i).changeId()); } }
+
+private void scheduleExpiry(long changeId) {
+if (levels.has(Behaviour.EXPIRING_REQUESTS) && timers.find(TimerKind.CHANGE_EXPIRY, changeId) == Timers.NONE) {
+timers.scheduleBeyondCapacity(clock.nowNs() + LIFETIME_NS, TimerKind.CHANGE_EXPIRY, changeId); } }
+
+public void onExpiry(long changeId) { remove(changeId); out.changeResolved(changeId, false, EXPIRY); }
 
     /** Another person consents, or anybody drops it. */
     public RejectReason decide(long sessionId, long changeId, boolean approved) {
@@ -163,7 +184,7 @@ public final class ChangeDesk {
             return RejectReason.UNKNOWN_CHANGE;
         }
         final String person = sessions.person(sessionId);
-        if (approved && person.equals(change.person())) {
+        if (approved && person.equals(change.person()) && !scopes.allows(RiskLimit.SINGLE_OPERATOR)) {
             return RejectReason.SAME_PERSON;
         }
         remove(changeId);
@@ -265,7 +286,7 @@ public final class ChangeDesk {
         return null;
     }
 
-    private void remove(long changeId) {
+    private void remove(long changeId) { timers.cancel(timers.find(TimerKind.CHANGE_EXPIRY, changeId));
         final Slots<PendingChange> old = pending;
         pending = new Slots<>();
         for (int i = 0; i < old.end(); i++) {

@@ -44,7 +44,7 @@ public final class LimitValidator {
             return checkMargin(scope);
         }
         if ((limit == RiskLimit.DIFFERENCE_UNITS && scope.kind() != Scope.ACCOUNT)
-                || (limit == RiskLimit.BUDGET_LIFETIME_NS && scope.kind() != Scope.TOTAL)) {
+                || ((limit == RiskLimit.BUDGET_LIFETIME_NS || limit.isPermission()) && scope.kind() != Scope.TOTAL)) {
             return RejectReason.LIMIT_NOT_APPLICABLE;
         }
         return sumsShards(limit) && !hasOneUnit(scope) ? RejectReason.MIXED_ASSETS : RejectReason.NONE;

@@ -90,14 +90,11 @@ public final class LossReview {
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
             scopes.budget().setLossUnits(dayStart - profit);
         }
-        if (exceeds(limits, RiskLimit.DAILY_LOSS_UNITS, dayStart, profit)) {
-            halt(scope, StateCause.DAILY_LOSS);
-        } else if (exceeds(limits, RiskLimit.DRAWDOWN_UNITS, peak, profit)) {
-            halt(scope, StateCause.DRAWDOWN);
-        } else if (scope.cause() != StateCause.DAILY_LOSS && scope.cause() != StateCause.DRAWDOWN) {
-            return;
-        }
-        if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
+        final boolean exceedsDay = exceeds(limits, RiskLimit.DAILY_LOSS_UNITS, dayStart, profit);
+if (exceedsDay) { supervision.haltForDailyLoss(scope, (today + 1) * DAY_NS); }
+if (exceeds(limits, RiskLimit.DRAWDOWN_UNITS, peak, profit)) { supervision.halt(scope, StateCause.DRAWDOWN);
+} else if (!exceedsDay && scope.cause() != StateCause.DAILY_LOSS && scope.cause() != StateCause.DRAWDOWN) { return; }
+if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
             flattening.close(scope);
         }
     }
@@ -106,9 +103,5 @@ public final class LossReview {
         return limits.has(limit) && from - profit > limits.of(limit);
     }
 
-    private void halt(RiskScope scope, StateCause cause) {
-        if (scope.state() != TradingState.HALTED) {
-            supervision.set(scope, TradingState.HALTED, cause);
-        }
-    }
+
 }

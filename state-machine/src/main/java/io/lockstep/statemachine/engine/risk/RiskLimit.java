@@ -33,7 +33,9 @@ public enum RiskLimit {
     CLOSE_ON_LOSS(true, "1: a loss limit of the same scope also closes its positions; 0: it does not"),
     BACKSTOP_PPM(
             false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
-    BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1");
+    BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
+SINGLE_OPERATOR(false, "whole cell only; 1: a confirmation replaces four-eyes approval; 0: it does not"),
+RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -65,7 +67,10 @@ public enum RiskLimit {
         return scope != Scope.SHARD && (this == ORDERS_PER_WINDOW || this == WINDOW_NS);
     }
 
-    /** Whether a value makes sense. */
+    /** Whether it is a switch of the whole cell that relaxes a rule. Unlike a limit, it is strictest while unset. */
+public boolean isPermission() { return this == SINGLE_OPERATOR || this == RESUME_NEXT_DAY; }
+
+/** Whether a value makes sense. */
     public boolean permits(long value) {
         if (this == BACKSTOP_PPM) {
             return value == NONE || (value > 0 && value <= Money.PPM / 2);
@@ -73,7 +78,7 @@ public enum RiskLimit {
         if (this == BACKSTOP_OWNERS) {
             return value == NONE || (value > 0 && value <= MOST_COUNTED);
         }
-        if (this == CLOSE_ON_LOSS) {
+        if (this == CLOSE_ON_LOSS || isPermission()) {
             return value >= NONE && value <= 1;
         }
         final boolean isCounted =

@@ -25,7 +25,10 @@ public final class RiskScopes {
         return total;
     }
 
-    /** The cell's share of the firm's limits. */
+    /** Whether a {@link RiskLimit#isPermission permission} is on. */
+public boolean allows(RiskLimit permission) { return total.limits().of(permission) == 1; }
+
+/** The cell's share of the firm's limits. */
     public Budget budget() {
         return budget;
     }

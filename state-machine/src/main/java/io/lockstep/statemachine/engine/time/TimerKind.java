@@ -13,5 +13,9 @@ public enum TimerKind {
     /** No subject: profit and loss of all scopes are reviewed. */
     RISK_REVIEW,
     /** Subject: shard id. */
-    BACKSTOP_REVIEW
+    BACKSTOP_REVIEW,
+/** Subject: change id. */
+CHANGE_EXPIRY,
+/** Subject: a scope, as Supervision packs it. */
+HALT_END
 }

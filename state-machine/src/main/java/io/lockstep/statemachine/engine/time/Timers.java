@@ -50,7 +50,12 @@ public final class Timers {
         return false;
     }
 
-    /** Whether so many more may run. */
+    /** Scans all timers for one with this kind and subject, and returns its id or {@link #NONE}. */
+public long find(TimerKind kind, long subject) {
+for (int slot = 0; slot < size; slot++) { if (kinds[slot] == kind && subjects[slot] == subject) { return ids[slot]; } }
+return NONE; }
+
+/** Whether so many more may run. */
     public boolean hasRoom(int more) {
         return size + more <= limits.of(Limit.TIMERS);
     }
