@@ -52,6 +52,7 @@ class Bot:
     # For the bot that runs a Freqtrade strategy.
     _backtest_capital = _backtest_fees = ""
     _freqtrade_settings: Sequence[str] = ()
+    _freqtrade_dry_run = False
     _lockstep_adapter: Any = None
     _first_sampled_row = 0
     _warmup_name = "warmup"

@@ -24,6 +24,7 @@ from lockstep.freqtrade.callbacks import Callbacks
 from lockstep.freqtrade.definition import Definition
 from lockstep.freqtrade.entry_schedule import EntrySchedule
 from lockstep.freqtrade.features import Feature, report_differences, require_support
+from lockstep.freqtrade.stop_edits import StopEdits, trailing_settings
 from lockstep.freqtrade.trader import Trader
 from lockstep.signals.adapter import Adapter
 from lockstep.signals.chart import Line
@@ -32,6 +33,7 @@ from lockstep.timers import NEVER
 from lockstep.trade_rules import TradeRules
 
 _STATE_KEY = "freqtrade/1"
+_TRAILING_KEY = "freqtrade/trailing"
 # After a restart, the bot sees past positions, which lack the entries that it is sending late. By default, the engine
 # applies none that is older than this.
 _ENTRY_TIMEOUT_SECONDS = 60
@@ -97,6 +99,7 @@ class _Run(Adapter):
         self._book.now = bot.now
         self._analyses: dict[str, Analysis] = {}
         self._has_started = False
+        self._edits: StopEdits | None = None
         self._detailed: set[str] = set()
         self._entries = EntrySchedule({})
         self._length_ns = self._buffers[bot.symbols[0]].length_ns
@@ -145,7 +148,8 @@ class _Run(Adapter):
                 f"{locate('exchange')}: pair_whitelist selects no {mode} pair in {config['stake_currency']} among"
                 f" {', '.join(self._pairs.values())}: check it, trading_mode and stake_currency"
             )
-        if missing:
+        # The host of a live bot has checked its declared symbols.
+        if missing and not (self._is_live and type(self._bot).symbols):
             warn(f"these pairs of pair_whitelist are skipped, because they have no data: {', '.join(missing)}")
 
     def _closed_rows(self, pair: str) -> pd.DataFrame:
@@ -153,7 +157,8 @@ class _Run(Adapter):
 
     def analyse(self, calculating: Bot, frame: pd.DataFrame) -> pd.DataFrame:
         pair, provider = self._pairs[frame.attrs["symbol"]], self._strategy.dp
-        if pair not in provider.current_whitelist():
+        is_listed = pair in provider.current_whitelist()
+        if not is_listed and not (self._is_live and self._bot.position(frame.attrs["symbol"])):
             return frame
         if self._is_live:
             self._enter(self._bot.now)
@@ -164,7 +169,8 @@ class _Run(Adapter):
             else:
                 analysis = self._backtest.analyse(pair)
         except Exception as error:
-            if not self._is_live or len(frame) >= WINDOW or isinstance(error, (Unsupported, ImportError)):
+            is_fatal = not self._is_live or len(frame) >= WINDOW or isinstance(error, (Unsupported, ImportError))
+            if is_fatal and is_listed:
                 raise
             warn(f"{pair} has no signals, because the strategy fails on its first {len(frame)} candles: {error!r}")
             self._analyses.pop(pair, None)
@@ -196,6 +202,17 @@ class _Run(Adapter):
         self._entries.advance(self._bot._lockstep.now_ns - self._length_ns)
         if not self._is_live and self._entries.next_ns(()) == NEVER:
             self._bot.log("populate_entry_trend gives no entry signal in this period, or only beside an exit signal")
+
+    def on_restored(self) -> None:
+        if self._is_live:
+            self._enter(self._bot.now)
+            state = self._bot.state
+            self._edits = self._edits or StopEdits(self._strategy, self._book, state.get(_TRAILING_KEY))
+            for symbol, pair in self._pairs.items():
+                if pair in self._book.open and self._bot.position(symbol):
+                    self._edits.apply(self._trader.exits, symbol, self._book.open[pair])
+            state[_TRAILING_KEY] = trailing_settings(self._strategy)
+            self._save()
 
     def on_bars(self, timeframe: str) -> None:
         bars, self.closed = self.closed, []

@@ -50,6 +50,7 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "warmup": warmup,
         "allow_look_ahead": strategy.allow_look_ahead,
         "_freqtrade_settings": [str(each or "") for each in settings],
+        "_freqtrade_dry_run": bool(definition.config.get("dry_run")),
         "_backtest_capital": _capital(config),
         "_backtest_fees": f"{round(config['fee'] * 10**6)}ppm" if "fee" in config else "",
     }

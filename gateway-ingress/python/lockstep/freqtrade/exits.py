@@ -54,13 +54,8 @@ class Exits:
         """Sets the first stops: with the entry order, and again from the price of its fill."""
         strategy = self._strategy
         trade.min_rate = trade.max_rate = trade.open_rate
-        self._move_stop(symbol, trade, trade.open_rate, strategy.stoploss, may_loosen=True)
-        trade.initial_stop_loss = trade.stop_loss
-        if distance := self._engine_distance(trade):
-            waits = strategy.trailing_stop_positive or strategy.trailing_only_offset_is_reached
-            activation = trade.rate_at(strategy.trailing_stop_positive_offset or 0)
-            if activation > 0:
-                self._bot.trailing_stop(symbol, distance, activation=activation if waits else None)
+        self.reset_stop(symbol, trade)
+        self.set_trailing_stop(symbol, trade)
         if trade.amount:
             if self._wants_after_fill:
                 self._custom_stop(symbol, trade, trade.open_rate, after_fill=True)
@@ -69,6 +64,31 @@ class Exits:
             self._targets.pop(symbol, None)
             is_ignored = strategy.ignore_roi_if_entry_signal or (self._needs_consent and not trade.amount)
             self._move_target(symbol, trade, trade.open_rate, analysis, is_ignored=is_ignored)
+
+    def reset_stop(self, symbol: str, trade: Trade) -> None:
+        self._move_stop(symbol, trade, trade.open_rate, self._strategy.stoploss, may_loosen=True)
+        trade.initial_stop_loss = trade.stop_loss
+
+    def set_trailing_stop(self, symbol: str, trade: Trade, *, replaces: bool = False) -> None:
+        strategy = self._strategy
+        distance = self._engine_distance(trade)
+        if distance and (activation := trade.rate_at(strategy.trailing_stop_positive_offset or 0)) > 0:
+            waits = strategy.trailing_stop_positive or strategy.trailing_only_offset_is_reached
+            is_active = not waits or (replaces and trade.sign * (_best_rate(trade) - activation) >= 0)
+            self._bot.trailing_stop(symbol, distance, activation=None if is_active else activation)
+        elif replaces:
+            self._bot.trailing_stop(symbol, None)
+
+    def has_tighter_stop(self, symbol: str, trade: Trade, price: float) -> bool:
+        current = float(self._bot.position(symbol).stop_price or 0)
+        tick = float(self._bot.instrument(symbol).tick_size)
+        return current > 0 and trade.sign * (current - self._before_liquidation(trade, price)) > tick
+
+    def _before_liquidation(self, trade: Trade, price: float) -> float:
+        if not self.is_isolated or self._is_backtest:
+            return price
+        limit = bankruptcy_rate(trade) / (1 - trade.sign * _MAINTENANCE_MARGIN)  # the account may have cross margin
+        return min(price, limit) if trade.is_short else max(price, limit)
 
     def _engine_distance(self, trade: Trade) -> float:
         """That of the trailing stop in the engine, or 0."""
@@ -158,14 +178,11 @@ class Exits:
         may_loosen: bool = False,
         is_covered: bool = False,
     ) -> None:
-        price = max(0.0, rate * (1 - trade.sign * abs(distance) / trade.leverage))
+        price = stop_rate(trade, rate, distance)
         if may_loosen or trade.sign * (price - trade.stop_loss) > 0:
             trade.stop_loss = price
-            if self.is_isolated and not self._is_backtest:  # the account may have cross margin
-                limit = bankruptcy_rate(trade) / (1 - trade.sign * _MAINTENANCE_MARGIN)
-                price = min(price, limit) if trade.is_short else max(price, limit)
             if not is_covered:
-                self._bot.stop_loss(symbol, price)
+                self._bot.stop_loss(symbol, self._before_liquidation(trade, price))
 
     def _move_target(
         self, symbol: str, trade: Trade, rate: float, analysis: Analysis | None, *, is_ignored: bool
@@ -189,6 +206,10 @@ def _may_reach(trade: Trade, price: float, analysis: Analysis | None) -> bool:
         return True
     extreme = (analysis.low if trade.is_short else analysis.high).item(analysis.row + 1)
     return any(trade.sign * (each - price) >= 0 for each in (extreme, analysis.close.item(analysis.row)))
+
+
+def stop_rate(trade: Trade, rate: float, distance: float) -> float:
+    return max(0.0, rate * (1 - trade.sign * abs(distance) / trade.leverage))
 
 
 def _best_rate(trade: Trade) -> float:

@@ -52,7 +52,7 @@ _DIFFERENT = _by_name(
         "cannot cancel a stop; confirms the target of minimal_roi before each candle": "confirm_trade_exit",
         "a live bot does not change this setting at the exchange": "leverage margin_mode",
         "ignored: a trade is liquidated at its liquidation price": "liquidation_buffer",
-        "ignored: the cell's gateway decides whether orders are real": "dry_run",
+        "true forbids entries on a live account; the cell's gateway decides whether orders are real": "dry_run",
         "its name selects the data of a backtest; a live bot trades at the exchange of its cell": "exchange",
         "ignored: use --set maxSignalAgeNs": "ignore_buying_expired_candle_after",
         "ignored: the bot starts at once": "initial_state",
@@ -117,11 +117,9 @@ def require_support(found: list[Feature], run: Literal["all", "live"]) -> None:
 
 
 def report_differences(found: list[Feature], is_live: bool) -> None:
-    unaffected = ("exchange",) if is_live else ("exchange", "leverage", "margin_mode")
+    unaffected = ("exchange", "dry_run") if is_live else ("exchange", "leverage", "margin_mode")
     if names := [each.name for each in found if each.status == "different" and each.name not in unaffected]:
         warn(f"these work differently than in Freqtrade: {', '.join(names)}. 'lockstep bot check' explains each")
-    if is_live and "dry_run" in names:
-        warn(f"dry_run is {_DIFFERENT['dry_run']}")
 
 
 def _classified(location: str, name: str) -> Feature:

@@ -50,7 +50,8 @@ class Trader:
                 if trade.exit_reason:
                     self._bot._lockstep.intents.exit_tag(symbol, trade.exit_reason)
                     self._bot.close(symbol, because={trade.exit_reason: 1, **analyses[pair].reasons()})
-        for pair in sorted(analyses.keys() - self._book.open.keys(), key=self._whitelist.__getitem__):
+        free = [pair for pair in analyses if pair in self._whitelist and pair not in self._book.open]
+        for pair in sorted(free, key=self._whitelist.__getitem__):
             analysis = analyses[pair]
             if analysis.entries.item(analysis.row):
                 self._enter(pair, analysis)
@@ -59,7 +60,8 @@ class Trader:
         symbol, rate, tag = self._symbols[pair], analysis.close.item(analysis.row), analysis.tag("enter_tag")
         trade = self._new_trade(pair, analysis.entries.item(analysis.row) < 0, tag, rate)
         if refusal := self._size(trade):
-            self._bot.log(f"entry skipped: {refusal}", symbol)
+            named = "" if self._bot._lockstep.is_backtest else f" ({pair})"  # a backtest counts equal lines
+            self._bot.log(f"entry skipped: {refusal}{named}", symbol)
             return
         self._add(trade)
         self._bot._lockstep.intents.leverage(symbol, trade.leverage)

@@ -307,6 +307,8 @@ class Session:
             self._signals.columns.update()
         if not is_resumed:
             self._enter(now_ns).on_start()
+        if adapter := self._enter(now_ns)._lockstep_adapter:
+            adapter.on_restored()
         rules = self._bot.trade_rules
         if isinstance(rules, TradeRules) or self._has_old_rules:
             self.intents.set_rules(rules if isinstance(rules, TradeRules) else TradeRules())

@@ -36,6 +36,7 @@ _EVENTS = (
 _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
 _HAS_COLUMNS = 1 << 32
 _IS_FREQTRADE = 1 << 33
+_IS_DRY_RUN = 1 << 34
 # Bots for earlier versions may use these names for their own purposes.
 _REUSABLE = ("signals", "candles", "align", "trade_rules", "open_positions", "pause_entries")
 # Attributes of other frameworks, and what replaces them.
@@ -151,6 +152,7 @@ class Spec:
             parts += [text(name), words(each.is_decimal, each.scaled_default, each.scaled_min, each.scaled_max)]
             parts += [words(len(each.choices)), *map(text, each.choices)]
         events = sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))
+        events |= _IS_DRY_RUN * self.cls._freqtrade_dry_run
         settings = self.cls._freqtrade_settings
         parts.append(words(events | _HAS_COLUMNS * self.has_columns | _IS_FREQTRADE * bool(settings)))
         parts += map(text, settings)

@@ -15,6 +15,9 @@ class Adapter(Protocol):
     def on_columns(self, columns: SignalColumns) -> None:
         """A backtest has calculated the columns of all instruments."""
 
+    def on_restored(self) -> None:
+        """The bot has started or resumed, and has its saved state."""
+
     def on_close(self, close_ns: int) -> None:
         """Replaces the callbacks for bars after `Intents.skip_bars`."""
 

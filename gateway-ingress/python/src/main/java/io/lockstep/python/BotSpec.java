@@ -40,15 +40,17 @@ public record BotSpec(
         Freqtrade freqtrade) {
     private static final long HAS_COLUMNS = 1L << 32;
     private static final long IS_FREQTRADE = 1L << 33;
+    private static final long IS_DRY_RUN = 1L << 34;
     private static final int MAX_NAME_LENGTH = 32;
     private static final int MAX_BARS = 100_000;
     private static final int MAX_CHOICES = 100_000;
     private static final int MAX_PARAMS = 1_000;
     private static final Pattern NEW_WORD = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
-    /** The settings of a Freqtrade strategy that set up its backtest. One that is not configured is empty. */
-    public record Freqtrade(boolean isPresent, String exchange, String tradingMode, String marginMode) {
-        public static final Freqtrade NONE = new Freqtrade(false, "", "", "");
+    /** The settings of a Freqtrade strategy that its host needs. One that is not configured is empty. */
+    public record Freqtrade(
+            boolean isPresent, String exchange, String tradingMode, String marginMode, boolean isDryRun) {
+        public static final Freqtrade NONE = new Freqtrade(false, "", "", "", false);
     }
 
     /** The ordinal is the bit in the protocol. */
@@ -128,7 +130,8 @@ public record BotSpec(
                 (bits & HAS_COLUMNS) != 0,
                 (bits & IS_FREQTRADE) == 0
                         ? Freqtrade.NONE
-                        : new Freqtrade(true, records.text(), records.text(), records.text()));
+                        : new Freqtrade(
+                                true, records.text(), records.text(), records.text(), (bits & IS_DRY_RUN) != 0));
     }
 
     /** Whether the package predates signal columns and trade management, and must not receive their records. */
@@ -164,6 +167,13 @@ public record BotSpec(
             selected.add(found);
         }
         return symbols.isEmpty() ? candidates : selected;
+    }
+
+    /** Whether the bot's symbols could select this instrument. */
+    public boolean lists(String symbol, boolean isSpot) {
+        return symbols.isEmpty()
+                || symbols.stream()
+                        .anyMatch(each -> isSame(each, symbol) || isSame(each, symbol + (isSpot ? ".spot" : ".usdm")));
     }
 
     private static boolean isSame(String symbol, String other) {

@@ -93,6 +93,12 @@ public final class BotRegistry {
         }
     }
 
+    /** Like {@link #define}, but appends the bot's former shards on which it still has a position or an order. */
+    public CellConfig.Strategy redefine(int id, String name, String kind, List<Directory.Shard> listed)
+            throws IOException {
+        return OpenLegs.keep(commands, id, listed, shards -> define(name, kind, shards));
+    }
+
     public void set(CellConfig.Strategy bot, String parameter, String value) throws IOException {
         commands.set(commands.directory().strategyReference(bot.id()), parameter, value);
     }

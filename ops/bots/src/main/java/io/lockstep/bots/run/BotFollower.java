@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -44,6 +45,7 @@ final class BotFollower implements Observer.Listener {
 
     private final BotProcess python;
     private final CellConfig.Strategy definition;
+    private final int listedLegs;
     private final Map<Integer, Long> params;
     private final LeaseClient.Grant grant;
     private final Host host;
@@ -53,22 +55,27 @@ final class BotFollower implements Observer.Listener {
     private long entryPosition;
     private long entryTimeNs;
     private long heartbeatDueNs;
+    private boolean isCaughtUp;
+    private VenueEnvironment announced = VenueEnvironment.UNKNOWN;
 
     /** Python has responded to all events up to here. Guarded by this, like the collector. */
     private long processedPosition;
 
     private boolean hasEnded;
 
-    private record Attached(BotStrategy bot, BotEvents events, EventRelay relay) {}
+    private record Attached(BotStrategy bot, BotEvents events, EventRelay relay, EntryGuard guard) {}
 
+    /** @param listedLegs the number of shards that the bot lists; the others are kept for their open trades */
     BotFollower(
             BotProcess python,
             CellConfig.Strategy definition,
+            int listedLegs,
             Map<Integer, Long> params,
             LeaseClient.Grant grant,
             Host host) {
         this.python = python;
         this.definition = definition;
+        this.listedLegs = listedLegs;
         this.params = params;
         this.grant = grant;
         this.host = host;
@@ -111,7 +118,7 @@ final class BotFollower implements Observer.Listener {
             relay.resume();
         }
         bot.listen(relay);
-        attached = new Attached(bot, events, relay);
+        attached = new Attached(bot, events, relay, new EntryGuard(python.spec(), bot.portfolio(), listedLegs, relay));
     }
 
     private boolean isRunning(BotStrategy bot, EngineState state) {
@@ -135,17 +142,39 @@ final class BotFollower implements Observer.Listener {
                 response = python.receive();
             }
             commit(response, isHeartbeatDue);
+            if (attached != null && isCaughtUp && (isHeartbeatDue || announced == VenueEnvironment.UNKNOWN)) {
+                checkEnvironment(attached.guard());
+            }
         } catch (BotException e) {
             onPythonFailed(e);
+        }
+    }
+
+    private void checkEnvironment(EntryGuard guard) {
+        if (guard.environment() != announced) {
+            announced = guard.environment();
+            host.print("the account is " + announced
+                    + (guard.isLiveDryRun()
+                            ? ", but dry_run is true: the bot opens no trade, and ends when it has none"
+                            : announced == VenueEnvironment.LIVE
+                                    ? ": orders trade real money"
+                                    : ": no real money is traded"));
+        }
+        if (guard.isLiveDryRun() && !guard.hasOpenTrades()) {
+            host.stop(
+                    new BotStopped(
+                            BotStopped.CANNOT_START,
+                            "dry_run is true, but the account is LIVE. To trade real money, set it to false in the Freqtrade configuration"));
         }
     }
 
     private synchronized void commit(@Nullable BotResponse response, boolean isHeartbeatDue) throws BotException {
         if (hasEnded) {
             return;
-        } else if (response != null) {
+        } else if (response != null && attached != null) {
             collector.beginResponse();
             response.deliver(collector);
+            collector.filter(attached.guard());
         }
         if (collector.managesTrades()
                 && attached != null
@@ -191,7 +220,9 @@ final class BotFollower implements Observer.Listener {
     }
 
     @Override
-    public void onCaughtUp(EngineHost engine) {}
+    public void onCaughtUp(EngineHost engine) {
+        isCaughtUp = true;
+    }
 
     @Override
     public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId) {}

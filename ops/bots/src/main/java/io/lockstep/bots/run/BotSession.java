@@ -78,18 +78,13 @@ final class BotSession implements BotFollower.Host {
                     : withRegistry(registry -> registry.define(definition.name(), definition.kind(), shards))
                             .id();
             final LeaseClient.Grant grant = claim(id);
-            final CellConfig.Strategy strategy = new CellConfig.Strategy(
-                    id,
-                    definition.name(),
-                    definition.kindAfter(known == null ? null : known.kind()),
-                    shards.stream().map(Directory.Shard::id).toList(),
-                    true,
-                    Map.of());
-            final BotFollower follower =
-                    new BotFollower(python, strategy, options.settings().params(), grant, this);
+            // Only the holder of the lease changes the definition, so a standby does not disturb a running bot.
+            final CellConfig.Strategy strategy = withRegistry(registry -> redefine(registry, id, shards));
+            final BotFollower follower = new BotFollower(
+                    python, strategy, shards.size(), options.settings().params(), grant, this);
             final Observer observer = link.follow(grant.position(), options.jars(), (_, _, _, _) -> {}, follower);
             try {
-                withRegistry(registry -> prepare(registry, strategy.kind(), shards, known == null));
+                withRegistry(registry -> prepare(registry, strategy, known == null));
                 print("running as strategy " + id + " on " + BotRegistry.names(shards) + ", in epoch " + grant.epoch()
                         + (grant.checkpoint().length == 0
                                 ? ""
@@ -129,10 +124,22 @@ final class BotSession implements BotFollower.Host {
         return grant.join();
     }
 
-    /** Only the holder of the lease changes the definition, so a standby does not disturb a running bot. */
-    private CellConfig.Strategy prepare(BotRegistry registry, String kind, List<Directory.Shard> shards, boolean isNew)
+    private CellConfig.Strategy redefine(BotRegistry registry, int id, List<Directory.Shard> listed)
             throws IOException {
-        final CellConfig.Strategy strategy = registry.define(definition.name(), kind, shards);
+        final String kind = definition.kindAfter(
+                Objects.requireNonNull(registry.find(definition.name())).kind());
+        final CellConfig.Strategy strategy = registry.redefine(id, definition.name(), kind, listed);
+        final List<Integer> kept =
+                strategy.shardIds().subList(listed.size(), strategy.shardIds().size());
+        registry.shards(List.of()).stream()
+                .filter(shard -> kept.contains(shard.id()))
+                .forEach(shard -> print(shard.name()
+                        + " is no longer listed: it gets no entries, and its open trade is managed to its end"));
+        return strategy;
+    }
+
+    private CellConfig.Strategy prepare(BotRegistry registry, CellConfig.Strategy strategy, boolean isNew)
+            throws IOException {
         for (final Map.Entry<String, String> parameter :
                 options.settings().engineParameters().entrySet()) {
             registry.set(strategy, parameter.getKey(), parameter.getValue());
@@ -141,7 +148,7 @@ final class BotSession implements BotFollower.Host {
         final StrategyState state =
                 Objects.requireNonNull(registry.find(definition.name())).state();
         if (state == StrategyState.PAUSED || (state == StrategyState.STOPPED && options.keepsStopped() && !isNew)) {
-            print("the strategy is " + state + ", and trades after ./lockstep command "
+            print("the strategy is " + state + ", and trades after ./lockstep strategy "
                     + (state == StrategyState.PAUSED ? "resume " : "start ") + definition.name());
         } else if (state == StrategyState.STOPPED || state == StrategyState.FAULTED) {
             registry.start(strategy);

@@ -41,6 +41,14 @@ final class DecisionCollector implements BotIntents {
         isNewResponse = true;
     }
 
+    void filter(EntryGuard guard) {
+        if (!intents.isEmpty()) {
+            final List<Decision.Intent> allowed = guard.filter(intents);
+            intents.clear();
+            intents.addAll(allowed);
+        }
+    }
+
     int intentCount() {
         return intents.size();
     }

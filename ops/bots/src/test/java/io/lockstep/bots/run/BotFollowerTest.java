@@ -3,28 +3,19 @@ package io.lockstep.bots.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.Python;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.statemachine.wire.EngineHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.agrona.DirectBuffer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +48,7 @@ final class BotFollowerTest {
 
     private final TestLog log = new TestLog();
     private final Random random = new Random(46);
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<BotCopy> copies = new ArrayList<>();
 
     @TempDir
     Path folder;
@@ -73,98 +64,14 @@ final class BotFollowerTest {
         copies.forEach(copy -> copy.python.close());
     }
 
-    /** One run of {@code lockstep bot run}, without its threads. */
-    private final class Copy implements BotFollower.Host {
-        final CompletableFuture<BotStopped> end = new CompletableFuture<>();
-        final LeaseClient lease = new LeaseClient(random.nextLong(), end);
-        final CompletableFuture<LeaseClient.Grant> grant = lease.claim(TestLog.BOT);
-        final Queue<DirectBuffer> responses = new ArrayDeque<>();
-        final long session = log.open("OPERATOR:operator", responses::add);
-        final EngineHost replica = TestLog.engine((_, _, _, _) -> {});
-        final BotProcess python;
-        final long failAt;
-
-        @Nullable
-        BotFollower follower;
-
-        int replayed;
-
-        Copy(long failAt) throws IOException {
-            this.failAt = failAt;
-            python = BotProcess.start(Files.writeString(folder.resolve("counter.py"), COUNTER));
-            copies.add(this);
-        }
-
-        void follow() {
-            if (follower == null && grant.isDone()) {
-                final CellConfig.Strategy definition =
-                        new CellConfig.Strategy(TestLog.BOT, "test", "bot:", List.of(0), true, Map.of());
-                follower = new BotFollower(python, definition, Map.of(0, failAt), grant.join(), this);
-            }
-            while (follower != null && replayed < log.entries.size()) {
-                final TestLog.Entry entry = log.entries.get(replayed++);
-                follower.onEntry(replica, entry.position(), entry.timeNs());
-                entry.input().accept(replica);
-                follower.onApplied(replica);
-            }
-        }
-
-        void exchange() {
-            log.advance(Duration.ofMillis(50));
-            lease.poll(log.nowNs(), (message, _, length) -> {
-                if (random.nextInt(5) > 0) {
-                    log.append(session, message, length);
-                }
-                return true;
-            });
-            for (DirectBuffer response = responses.poll(); response != null; response = responses.poll()) {
-                if (random.nextInt(5) > 0) {
-                    lease.onMessage(response, 0, response.capacity());
-                }
-            }
-        }
-
-        void runUntil(BooleanSupplier condition) {
-            for (int step = 0; step < 2_000; step++) {
-                exchange();
-                follow();
-                if (condition.getAsBoolean()) {
-                    return;
-                }
-            }
-            throw new AssertionError("the condition did not come true");
-        }
-
-        void settle() {
-            runUntil(() -> follower != null && lease.isDrained());
-        }
-
-        @Override
-        public void send(Decision decision) {
-            lease.send(decision);
-        }
-
-        @Override
-        public void print(String line) {}
-
-        @Override
-        public void stop(BotStopped reason) {
-            end.complete(reason);
-        }
-
-        @Override
-        public boolean isStopping() {
-            return end.isDone();
-        }
-
-        @Override
-        public long nanoTime() {
-            return log.nowNs();
-        }
+    private BotCopy newCopy(long failAt) throws IOException {
+        final BotProcess python = BotProcess.start(Files.writeString(folder.resolve("counter.py"), COUNTER));
+        copies.add(new BotCopy(log, random, python, 1, Map.of(0, failAt)));
+        return copies.getLast();
     }
 
-    private Copy startBot(long failAt) throws IOException {
-        final Copy copy = new Copy(failAt);
+    private BotCopy startBot(long failAt) throws IOException {
+        final BotCopy copy = newCopy(failAt);
         copy.settle();
         log.slot().context().parameters().get(1).restore(TimeUnit.MINUTES.toNanos(10)); // maxSignalAgeNs
         log.startBot();
@@ -178,7 +85,7 @@ final class BotFollowerTest {
 
     @Test
     void shouldNeitherRepeatNorForgetAnOrderWhenKilledInMidDecision() throws IOException {
-        Copy copy = startBot(0);
+        BotCopy copy = startBot(0);
         for (int kill = 0; kill < 4; kill++) {
             quotes(8);
             copy.follow();
@@ -186,7 +93,7 @@ final class BotFollowerTest {
             copy.python.close();
             log.close(copy.session);
             quotes(7);
-            copy = new Copy(0);
+            copy = newCopy(0);
             copy.settle();
         }
 
@@ -200,8 +107,8 @@ final class BotFollowerTest {
 
     @Test
     void shouldStandByAndThenFenceAPausedCopy() throws IOException {
-        final Copy first = startBot(0);
-        final Copy second = new Copy(0);
+        final BotCopy first = startBot(0);
+        final BotCopy second = newCopy(0);
         second.runUntil(() -> {
             first.follow();
             first.exchange();
@@ -219,7 +126,7 @@ final class BotFollowerTest {
 
     @Test
     void shouldFaultTheStrategyAndSkipTheEventThatRaised() throws IOException {
-        final Copy first = startBot(6);
+        final BotCopy first = startBot(6);
         quotes(6);
         first.runUntil(() -> first.end.isDone() && first.lease.isDrained());
 
@@ -228,7 +135,7 @@ final class BotFollowerTest {
         assertThat(log.slot().state()).isEqualTo(StrategyState.FAULTED);
         assertThat(log.orders).containsExactly(1_000L, 3L);
 
-        final Copy second = startBot(0);
+        final BotCopy second = startBot(0);
         quotes(1);
         second.settle();
         assertThat(log.orders).containsExactly(1_000L, 3L, 1_000L, 6L);
@@ -236,7 +143,7 @@ final class BotFollowerTest {
 
     @Test
     void shouldStopItsHeartbeatWhenAnIdlePythonDies() throws IOException {
-        final Copy copy = startBot(0);
+        final BotCopy copy = startBot(0);
         copy.python.close();
         copy.runUntil(copy.end::isDone);
 

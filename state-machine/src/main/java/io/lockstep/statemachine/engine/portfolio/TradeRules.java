@@ -10,7 +10,7 @@ public final class TradeRules {
     public static final String UNAVAILABLE = "trade management needs behaviour level "
             + Behaviour.TRADE_MANAGEMENT.level() + ": run ./lockstep command upgrade";
 
-    static final long NO_TARGET = Long.MAX_VALUE;
+    public static final long NO_TARGET = Long.MAX_VALUE;
 
     private static final int MAX_TARGETS = 32;
 
@@ -85,7 +85,7 @@ public final class TradeRules {
     }
 
     /** The return at which a trade of this age is closed, or {@link #NO_TARGET}. */
-    long returnPpm(long ageNs) {
+    public long returnPpm(long ageNs) {
         int latest = -1;
         for (int i = 0; i < state[TARGETS]; i++) {
             if (state[AGES_NS + i] <= ageNs && (latest < 0 || state[AGES_NS + i] > state[AGES_NS + latest])) {
