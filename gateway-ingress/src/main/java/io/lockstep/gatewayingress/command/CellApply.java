@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.command;
 
-import java.util.function.Predicate;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineShard;
@@ -11,6 +10,7 @@ import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code cell.conf}: defines shards, limits and strategies, sets parameters, and starts the strategies that are to run. */
@@ -46,9 +46,14 @@ public final class CellApply {
 
     /** @param history supplies the bars that portfolio strategies lack, before they are started */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
-        this(new Commands(desk, instrumentTimeoutNs), cell, history); }
+        this(new Commands(desk, instrumentTimeoutNs), cell, history);
+    }
 
-CellApply(Commands commands, CellConfig cell, HistorySource history) { this.commands = commands; this.cell = cell; desk = commands.desk(); instrumentTimeoutNs = commands.timeoutNs();
+    CellApply(Commands commands, CellConfig cell, HistorySource history) {
+        this.commands = commands;
+        this.cell = cell;
+        desk = commands.desk();
+        instrumentTimeoutNs = commands.timeoutNs();
         warmUp = new WarmUp(commands, history);
     }
 
@@ -216,7 +221,7 @@ CellApply(Commands commands, CellConfig cell, HistorySource history) { this.comm
 
     private void applyShardsAndLimits() throws IOException {
         final LimitRequests requests = new LimitRequests(commands);
-setCellLimits(RiskLimit::isPermission, requests); // they need approval once the cell has a shard
+        setCellLimits(RiskLimit::isPermission, requests); // they need approval once the cell has a shard
 
         for (CellConfig.Shard shard : known()) {
             final String id = Integer.toString(shard.id());
@@ -229,10 +234,17 @@ setCellLimits(RiskLimit::isPermission, requests); // they need approval once the
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
         }
-        setCellLimits(limit -> !limit.isPermission(), requests); requests.requireNone(); }
+        setCellLimits(limit -> !limit.isPermission(), requests);
+        requests.requireNone();
+    }
 
-private void setCellLimits(Predicate<RiskLimit> selected, LimitRequests requests) throws IOException {
-for (final Map.Entry<String, SetLimit> limit : cell.limits().entrySet()) { if (selected.test(limit.getValue().limit())) { setLimits(limit.getKey(), limit.getValue(), requests); } } }
+    private void setCellLimits(Predicate<RiskLimit> selected, LimitRequests requests) throws IOException {
+        for (final Map.Entry<String, SetLimit> limit : cell.limits().entrySet()) {
+            if (selected.test(limit.getValue().limit())) {
+                setLimits(limit.getKey(), limit.getValue(), requests);
+            }
+        }
+    }
 
     private void setLimits(String place, OperatorCommand command, LimitRequests requests) throws IOException {
         try {
@@ -241,8 +253,6 @@ for (final Map.Entry<String, SetLimit> limit : cell.limits().entrySet()) { if (s
             requests.add(e);
         }
     }
-
-
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {
         final CellConfig.Limits limits = shard.limits();
@@ -260,23 +270,34 @@ for (final Map.Entry<String, SetLimit> limit : cell.limits().entrySet()) { if (s
 
     private void define(CellConfig.Strategy strategy, String kind) throws IOException {
         final String place = "strategy " + strategy.name();
-        execute(
-                place,
-                new DefineStrategy(
-                        Integer.toString(strategy.id()),
-                        strategy.name(),
-                        kind,
-                        strategy.isPair()
-                                ? Integer.toString(strategy.shardId())
-                                : strategy.shardIds().stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(",")),
-                        strategy.isPair() ? Integer.toString(strategy.otherShardId()) : null));
+        try {
+            execute(place, definition(strategy, kind, strategy.shardIds()));
+        } catch (RejectedCommandException e) {
+            final RemovedShards removed = new RemovedShards(commands, strategy);
+            if (e.reason() != RejectReason.WRONG_STATE || removed.plan().isEmpty()) {
+                throw e;
+            }
+            final List<Directory.Shard> kept = removed.keep(shards -> commands.execute(definition(
+                    strategy, kind, shards.stream().map(Directory.Shard::id).toList())));
+            kept.forEach(shard ->
+                    notes.add("\n" + strategy.name() + " keeps " + shard.name() + ", which is reduce-only now"));
+        }
         final String reference = commands.directory().strategyReference(strategy.id());
         for (Map.Entry<String, String> parameter : strategy.parameters().entrySet()) {
             execute(place, new SetParameter(reference, parameter.getKey(), parameter.getValue()));
         }
         notes.addAll(warmUp.supply(strategy));
+    }
+
+    private static DefineStrategy definition(CellConfig.Strategy strategy, String kind, List<Integer> shardIds) {
+        final List<String> ids = shardIds.stream().map(String::valueOf).toList();
+        final boolean isPair = ids.size() == 2;
+        return new DefineStrategy(
+                Integer.toString(strategy.id()),
+                strategy.name(),
+                kind,
+                isPair ? ids.getFirst() : String.join(",", ids),
+                isPair ? ids.getLast() : null);
     }
 
     /** An operator's stop, pause or exit lasts until an explicit start. */

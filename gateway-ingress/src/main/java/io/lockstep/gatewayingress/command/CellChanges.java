@@ -43,6 +43,9 @@ public final class CellChanges {
         cell.strategies().stream()
                 .filter(each -> each.start() && CellApply.mayStart(directory.findStrategy(each.id()), startsStopped))
                 .forEach(each -> lines.add(each.name() + ": start"));
+        for (final CellConfig.Strategy strategy : cell.strategies()) {
+            lines.addAll(new RemovedShards(commands, strategy).plan());
+        }
         if (prune) {
             new RemovedStrategies(directory, cell).names().forEach(name -> lines.add(name + ": stop"));
         }

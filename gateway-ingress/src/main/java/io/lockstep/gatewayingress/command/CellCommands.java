@@ -29,6 +29,11 @@ final class CellCommands {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
 
+        @Option(
+                names = "--keep-removed",
+                description = "Leave them running. This is the default, unless the setting require-choices is on.")
+        boolean keepsRemoved;
+
         @Option(names = "--if-new", description = "Do nothing if the cell already has shards.")
         boolean ifNew;
 
@@ -77,6 +82,9 @@ final class CellCommands {
 
         @Override
         public Integer call() {
+            if (prune && keepsRemoved) {
+                throw usageError("--prune and --keep-removed exclude each other. Use one.");
+            }
             final int exitCode =
                     parent.dispatch(parent.hasCellFile() ? Routing.ONE_CELL : Routing.ALL_CELLS, this::apply);
             final Path file = deploymentFile;
@@ -111,11 +119,20 @@ final class CellCommands {
 
         private String apply(Dispatch.Call call, Commands commands, CellConfig cell, HistorySource history)
                 throws IOException {
+            if (!prune && !keepsRemoved && call.requiresChoices()) {
+                new RemovedStrategies(commands.directory(), cell).requireNone();
+            }
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.forEach(line -> call.out().println("to change: " + line));
             call.out().flush();
-if (!isDryRun && !ifNew && !plan.isEmpty() && commands.hasSingleOperator() && commands.ask("Apply these changes?") == Confirmation.Answer.NO) { throw new IOException("the changes were not confirmed: nothing was applied"); }
-return isDryRun
+            if (!isDryRun
+                    && !ifNew
+                    && !plan.isEmpty()
+                    && commands.hasSingleOperator()
+                    && commands.ask("Apply these changes?") == Confirmation.Answer.NO) {
+                throw new IOException("the changes were not confirmed: nothing was applied");
+            }
+            return isDryRun
                     ? "dry run: " + plan.size() + " change(s), nothing was applied"
                     : new CellApply(commands, cell, history).apply(prune, startsStopped);
         }

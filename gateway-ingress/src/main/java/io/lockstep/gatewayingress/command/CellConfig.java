@@ -1,16 +1,15 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.commands.SetLimit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.DefineShard;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param limits of the whole cell, by setting; one that is absent stays as it is in the engine
  */
 public record CellConfig(
-        List<Instrument> instruments,
-        List<Shard> shards,
-        List<Strategy> strategies,
-        Map<String, SetLimit> limits) {
+        List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, Map<String, SetLimit> limits) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -140,8 +136,6 @@ public record CellConfig(
         this(instruments, shards, strategies, Map.of());
     }
 
-
-
     /** @throws RuntimeException that names the invalid setting */
     public static CellConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("cell", file, settings);
@@ -228,9 +222,12 @@ public record CellConfig(
     }
 
     /** The distance of backstops from their stops; empty if the file does not set it. */
-public String backstop() { final SetLimit limit = limits.get("backstop"); return limit == null ? "" : String.valueOf(limit.value()); }
+    public String backstop() {
+        final SetLimit limit = limits.get("backstop");
+        return limit == null ? "" : String.valueOf(limit.value());
+    }
 
-/** Null for a number that no instrument has. */
+    /** Null for a number that no instrument has. */
     @Nullable
     Instrument instrument(int id) {
         return instruments.stream()

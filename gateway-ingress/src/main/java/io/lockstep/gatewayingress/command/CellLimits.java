@@ -1,39 +1,46 @@
 package io.lockstep.gatewayingress.command;
 
-import java.util.Map;
-import io.lockstep.codecs.Unit;
 import com.typesafe.config.Config;
-import java.util.List;
+import io.lockstep.codecs.Unit;
 import io.lockstep.commands.SetLimit;
-import java.util.Collections;
-import java.util.function.UnaryOperator;
-import java.util.TreeMap;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
 /** Reads the settings of {@code cell.conf} that are limits of the whole cell. */
 final class CellLimits {
-private CellLimits() {}
+    private CellLimits() {}
 
-/** By setting, without the empty ones. */
-static Map<String, SetLimit> of(Config config) {
-final Map<String, SetLimit> limits = new TreeMap<>();
-for (final Setting each : List.of(
- new Setting("backstop", RiskLimit.BACKSTOP_PPM, CellLimits::backstop),
- new Setting("backstop-owners", RiskLimit.BACKSTOP_OWNERS, CellLimits::backstopOwners),
- new Setting("daily-loss", RiskLimit.DAILY_LOSS_UNITS, UnaryOperator.identity()),
- new Setting("max-exposure", RiskLimit.GROSS_EXPOSURE_UNITS, UnaryOperator.identity()),
- permission(config, "resume-next-day", RiskLimit.RESUME_NEXT_DAY),
- permission(config, "single-operator", RiskLimit.SINGLE_OPERATOR))) {
-final String text = config.getString(each.name()).strip();
-if (!text.isEmpty()) { limits.put(each.name(), new SetLimit(each.limit(), each.parser().apply(text), false, null, null, null)); } }
-return Collections.unmodifiableMap(limits); }
+    /** By setting, without the empty ones. */
+    static Map<String, SetLimit> of(Config config) {
+        final Map<String, SetLimit> limits = new TreeMap<>();
+        for (final Setting each : List.of(
+                new Setting("backstop", RiskLimit.BACKSTOP_PPM, CellLimits::backstop),
+                new Setting("backstop-owners", RiskLimit.BACKSTOP_OWNERS, CellLimits::backstopOwners),
+                new Setting("daily-loss", RiskLimit.DAILY_LOSS_UNITS, UnaryOperator.identity()),
+                new Setting("max-exposure", RiskLimit.GROSS_EXPOSURE_UNITS, UnaryOperator.identity()),
+                permission(config, "resume-next-day", RiskLimit.RESUME_NEXT_DAY),
+                permission(config, "single-operator", RiskLimit.SINGLE_OPERATOR))) {
+            final String text = config.getString(each.name()).strip();
+            if (!text.isEmpty()) {
+                limits.put(each.name(), new SetLimit(each.limit(), each.parser().apply(text), false, null, null, null));
+            }
+        }
+        return Collections.unmodifiableMap(limits);
+    }
 
-private record Setting(String name, RiskLimit limit, UnaryOperator<String> parser) {}
+    private record Setting(String name, RiskLimit limit, UnaryOperator<String> parser) {}
 
-private static Setting permission(Config config, String name, RiskLimit limit) { return new Setting(name, limit, _ -> config.getBoolean(name) ? "1" : "0"); }
+    private static Setting permission(Config config, String name, RiskLimit limit) {
+        return new Setting(name, limit, _ -> config.getBoolean(name) ? "1" : "0");
+    }
 
     /** A bare number would be in ppm, and put the backstop right at the stop. */
     private static String backstop(String distance) {
-        
+
         if (!Character.isDigit(distance.charAt(0))
                 || Character.isDigit(distance.charAt(distance.length() - 1))
                 || !RiskLimit.BACKSTOP_PPM.permits(Unit.PPM.parse("backstop", distance))) {

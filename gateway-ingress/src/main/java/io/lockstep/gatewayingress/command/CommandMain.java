@@ -78,8 +78,8 @@ public final class CommandMain {
                     "Find all cells of this deployment at ZooKeeper, and route the command by its account, shard or strategy.")
     private @Nullable String firm;
 
-@Option(names = "--yes", scope = CommandLine.ScopeType.INHERIT, description = "Confirm without asking.")
-private boolean isConfirmed;
+    @Option(names = "--yes", scope = CommandLine.ScopeType.INHERIT, description = "Confirm without asking.")
+    private boolean isConfirmed;
 
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -178,8 +178,8 @@ private boolean isConfirmed;
 
     int run(Dispatch.Call call, Action action) {
         try {
-            final Commands commands =
-                    new Commands(connector.connect(call.config()), call.config().timeoutNs(), Confirmation.atTerminal(isConfirmed));
+            final Commands commands = new Commands(
+                    connector.connect(call.config()), call.config().timeoutNs(), Confirmation.atTerminal(isConfirmed));
             try {
                 call.out().println(action.run(commands));
             } finally {

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.commands.CancelAll;
@@ -24,6 +23,7 @@ import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -77,17 +77,21 @@ public final class Commands {
     /** How long a member may take to report a checkpoint. */
     private static final long REPORTS_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final Desk desk; private final Confirmation confirmation;
+    private final Desk desk;
+    private final Confirmation confirmation;
     private final long timeoutNs;
     private final ClusterQueries queries;
     private final CommandValidator validator;
     private final List<String> warnings = new ArrayList<>();
 
     /** @param timeoutNs for a complete response to a query */
-    public Commands(Desk desk, long timeoutNs) { this(desk, timeoutNs, Confirmation.unavailable()); }
+    public Commands(Desk desk, long timeoutNs) {
+        this(desk, timeoutNs, Confirmation.unavailable());
+    }
 
-/** @param confirmation replaces the second person in single-operator mode */
-public Commands(Desk desk, long timeoutNs, Confirmation confirmation) { this.confirmation = confirmation;
+    /** @param confirmation replaces the second person in single-operator mode */
+    public Commands(Desk desk, long timeoutNs, Confirmation confirmation) {
+        this.confirmation = confirmation;
         this.desk = desk;
         this.timeoutNs = timeoutNs;
         queries = new ClusterQueries(desk, timeoutNs);
@@ -160,21 +164,30 @@ public Commands(Desk desk, long timeoutNs, Confirmation confirmation) { this.con
     }
 
     boolean hasSingleOperator() throws IOException {
-return query(cell -> cell.hasDirectory() && cell.directory().level() >= Behaviour.SOLO_OPERATION.level() && cell.riskStatus().hasSingleOperator()); }
+        return query(cell -> cell.hasDirectory()
+                && cell.directory().level() >= Behaviour.SOLO_OPERATION.level()
+                && cell.riskStatus().hasSingleOperator());
+    }
 
-Confirmation.Answer ask(String question) { return confirmation.ask(question, desk); }
+    Confirmation.Answer ask(String question) {
+        return confirmation.ask(question, desk);
+    }
 
-/** Returns false if the change that the command has just requested stays pending. */
-private boolean confirm(ValidCommand command) throws IOException {
-final long changeId = desk.pendingChange();
-final Confirmation.Answer answer = hasSingleOperator() ? ask("Confirm \"" + command.summary() + "\"?") : Confirmation.Answer.UNAVAILABLE;
-if (answer == Confirmation.Answer.NO) {
-execute(new DecideChange(changeId, DecideChange.Decision.DROP));
-throw new IOException(command.subject() + " was not confirmed, and was dropped");
-} else if (answer == Confirmation.Answer.YES) { execute(new DecideChange(changeId, DecideChange.Decision.APPROVE)); }
-return answer == Confirmation.Answer.YES; }
+    /** Returns false if the change that the command has just requested stays pending. */
+    private boolean confirm(ValidCommand command) throws IOException {
+        final long changeId = desk.pendingChange();
+        final Confirmation.Answer answer =
+                hasSingleOperator() ? ask("Confirm \"" + command.summary() + "\"?") : Confirmation.Answer.UNAVAILABLE;
+        if (answer == Confirmation.Answer.NO) {
+            execute(new DecideChange(changeId, DecideChange.Decision.DROP));
+            throw new IOException(command.subject() + " was not confirmed, and was dropped");
+        } else if (answer == Confirmation.Answer.YES) {
+            execute(new DecideChange(changeId, DecideChange.Decision.APPROVE));
+        }
+        return answer == Confirmation.Answer.YES;
+    }
 
-/** Returns false if the command had no effect because its subject is not in a state that allows it. */
+    /** Returns false if the command had no effect because its subject is not in a state that allows it. */
     boolean executeIfApplicable(OperatorCommand command) throws IOException {
         try {
             execute(command);
@@ -196,7 +209,10 @@ return answer == Confirmation.Answer.YES; }
     }
 
     String awaitsApproval(String subject, long changeId) throws IOException {
-if (hasSingleOperator()) { return subject + " waits for your confirmation as change " + changeId + ". Confirm it with: ./lockstep command approve " + changeId + ". Next time, --yes does both"; }
+        if (hasSingleOperator()) {
+            return subject + " waits for your confirmation as change " + changeId
+                    + ". Confirm it with: ./lockstep command approve " + changeId + ". Next time, --yes does both";
+        }
         return subject + " waits for a second person (four-eyes approval) as change " + changeId
                 + ". That person approves it with: " + approvalCommand(changeId);
     }

@@ -32,8 +32,10 @@ public interface Desk extends MessageWriter {
     long pendingChange();
 
     /** Keeps the session alive, and returns the work count. */
-default int poll() { return 0; }
+    default int poll() {
+        return 0;
+    }
 
-/** Ends the session. */
+    /** Ends the session. */
     default void close() {}
 }

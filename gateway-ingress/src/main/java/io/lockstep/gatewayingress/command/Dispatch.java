@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.process.deployment.ConfigFiles;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -19,6 +20,10 @@ final class Dispatch {
 
     /** One cell, and where the output about it goes. */
     record Call(Recipient cell, OperatorConfig config, PrintWriter out, PrintWriter err) {
+        boolean requiresChoices() {
+            return ConfigFiles.load("operator", cell.file(), cell.settings()).getBoolean("require-choices");
+        }
+
         /** Prints an error, and returns the exit code. */
         int fail(int exitCode, Exception error) {
             err.println("lockstep command: " + error.getMessage());

@@ -214,7 +214,8 @@ public final class OperatorDesk implements Desk, AutoCloseable {
      *
      * @return the work count
      */
-    @Override public int poll() {
+    @Override
+    public int poll() {
         final long nowNs = ProcessClock.epochNs();
         return link.poll(nowNs) + writer.poll(nowNs, link);
     }

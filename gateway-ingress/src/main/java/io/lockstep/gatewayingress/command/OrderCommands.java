@@ -13,6 +13,7 @@ import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -324,19 +325,34 @@ final class OrderCommands {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();
 
-        @Option(
-                names = "--keep-exits",
-                description = "Keep the stops and take-profits of open positions. Without it they are cancelled too.")
+        @Option(names = "--keep-exits", description = "Keep the stops and take-profits of open positions.")
         boolean keepExits;
+
+        @Option(
+                names = "--with-exits",
+                description = "Cancel them too. This is the default, unless the setting require-choices is on.")
+        boolean withExits;
 
         @Override
         public Integer call() {
+            if (keepExits && withExits) {
+                throw usageError("--keep-exits and --with-exits exclude each other. Use one.");
+            }
             final CancelAll cancel = new CancelAll(scope.shard, scope.account(), scope.strategy, keepExits);
-            return parent.run(Routing.of(cancel), commands -> {
-                final String summary = commands.execute(cancel);
-                PositionReport.warnOfUnprotected(commands, cancel);
-                return summary;
-            });
+            return parent.dispatch(
+                    Routing.of(cancel),
+                    call -> keepExits || withExits || !call.requiresChoices()
+                            ? parent.run(call, commands -> execute(commands, cancel))
+                            : call.fail(
+                                    2,
+                                    new IllegalArgumentException(
+                                            "nothing was cancelled: add --keep-exits to keep the stops of open positions, or --with-exits to remove them")));
+        }
+
+        private static String execute(Commands commands, CancelAll cancel) throws IOException {
+            final String summary = commands.execute(cancel);
+            PositionReport.warnOfUnprotected(commands, cancel);
+            return summary;
         }
     }
 }

@@ -25,6 +25,14 @@ final class RemovedStrategies {
         return strategies.stream().map(Directory.Strategy::name).toList();
     }
 
+    void requireNone() throws IOException {
+        if (!strategies.isEmpty()) {
+            throw new IOException(
+                    "the file no longer lists " + String.join(", ", names())
+                            + ", which would keep trading. Nothing was changed. Add --prune to stop trading, or --keep-removed to continue");
+        }
+    }
+
     /** One line for each. */
     List<String> report() {
         return strategies.stream()

@@ -279,7 +279,9 @@ final class RiskCommands {
         }
     }
 
-    @Command(name = "approve", description = "Approves a change that another operator requested, or in single-operator mode your own.")
+    @Command(
+            name = "approve",
+            description = "Approves a change that another operator requested, or in single-operator mode your own.")
     static final class Approve extends Subcommand {
         @Parameters(index = "0", paramLabel = "CHANGE", description = "Its number.")
         long change;

@@ -142,9 +142,11 @@ final class RiskReport {
         };
     }
 
-    private String approval(Change change) { return status.hasSingleOperator() ? COMMAND + "approve " + change.id() : Commands.approvalCommand(change.id()); }
+    private String approval(Change change) {
+        return status.hasSingleOperator() ? COMMAND + "approve " + change.id() : Commands.approvalCommand(change.id());
+    }
 
-private List<String> limits() {
+    private List<String> limits() {
         final List<String> lines = new ArrayList<>();
         for (ScopeStatus scope : status.scopes()) {
             if (!scope.limits().isEmpty()) {

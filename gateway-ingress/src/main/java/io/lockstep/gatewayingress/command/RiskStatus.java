@@ -67,5 +67,7 @@ record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDisk
                 .toList();
     }
 
-boolean hasSingleOperator() { return scopes.stream().anyMatch(scope -> scope.limits().getOrDefault(RiskLimit.SINGLE_OPERATOR, 0L) == 1); }
+    boolean hasSingleOperator() {
+        return scopes.stream().anyMatch(scope -> scope.limits().getOrDefault(RiskLimit.SINGLE_OPERATOR, 0L) == 1);
+    }
 }
