@@ -200,7 +200,8 @@ public final class StateView {
             case STRATEGY -> names.strategy((int) (subject >>> 48));
             case ORDER_EXPIRY, ORDER_SLICE -> "order " + subject;
             case BACKSTOP_REVIEW -> names.shard((int) subject);
-            case CHANGE_EXPIRY -> "change " + subject; case RISK_REVIEW, HALT_END -> null;
+            case CHANGE_EXPIRY -> "change " + subject;
+            case RISK_REVIEW, HALT_END -> null;
         };
     }
 }

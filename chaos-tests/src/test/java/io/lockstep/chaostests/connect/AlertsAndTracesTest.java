@@ -55,9 +55,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class AlertsAndTracesTest {
     private static final ObjectMapper JSON = EventJson.newMapper();
     private static final String HALT =
-            "[lockstep] CRITICAL: Trading halted on the whole cell: daily loss limit exceeded";
-    private static final String LOST = "[lockstep] CRITICAL: The cluster is unreachable";
-    private static final String FOUND = "[lockstep] RESOLVED: The cluster is unreachable";
+            "[PAPER] [lockstep] CRITICAL: Trading halted on the whole cell: daily loss limit exceeded";
+    private static final String LOST = "[PAPER] [lockstep] CRITICAL: The cluster is unreachable";
+    private static final String FOUND = "[PAPER] [lockstep] RESOLVED: The cluster is unreachable";
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<Integer, CellProcess> instancesByPort = new TreeMap<>();

@@ -38,6 +38,7 @@ import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.headline.Obstacles;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import io.prometheus.client.Collector.MetricFamilySamples;
@@ -89,6 +90,14 @@ final class EngineSample {
         forEach(state.strategies().end(), state.strategies()::find, sample::strategy);
         forEach(state.books().end(), state.books()::find, sample::book);
         List.of(new Protection(state).positions()).forEach(sample::position);
+        Obstacles.of(state)
+                .forEach(each -> sample.add(
+                        TradingGauge.STRATEGY_SHARDS,
+                        each.count(),
+                        each.strategy(),
+                        Integer.toString(each.accountId()),
+                        each.obstacle().name(),
+                        each.subject()));
         sample.add(PENDING_APPROVALS, state.changes().pending().end());
         sample.add(LOG_TIME_SECONDS, state.clock().nowNs() / NS_PER_SECOND);
         return List.copyOf(sample.families.values());

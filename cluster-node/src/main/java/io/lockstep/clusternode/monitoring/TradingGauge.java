@@ -10,6 +10,12 @@ enum TradingGauge {
     TRADING_RESTRICTION("1 for each scope that is halted or reducing, with the cause", "scope", "state", "cause"),
     PENDING_APPROVALS("Changes that await four-eyes approval"),
     STRATEGY_STATE("1 for the current state of a strategy, 0 for the others", "strategy", "state"),
+    STRATEGY_SHARDS(
+            "Shards of a strategy, by what prevents an entry; NONE if nothing does",
+            "strategy",
+            "account",
+            "obstacle",
+            "subject"),
     POSITION("Signed position of a shard", "shard", "unit"),
     OWNED_POSITION("Signed position of one owner, with the state of its stop", "shard", "owner", "stop_state"),
     STOP_PRICE("Trigger price of a position's nearest stop", "shard", "owner"),

@@ -109,7 +109,8 @@ public final class Edge implements AutoCloseable {
         final SequencedMap<String, Api> apis = new LinkedHashMap<>();
         final Map<EdgeCell, Sections> sections = new LinkedHashMap<>();
         for (final EdgeCell cell : cells) {
-            final Members members = new Members(cell.config().cluster());
+            final Members members =
+                    new Members(cell.config().cluster(), cell.config().gateways());
             resources.addAll(List.of(cell.desk(), members));
             final Sections own =
                     new Sections(cell.history(), members, cell.config().mode());

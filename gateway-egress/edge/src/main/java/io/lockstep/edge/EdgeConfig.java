@@ -3,6 +3,7 @@ package io.lockstep.edge;
 import com.typesafe.config.Config;
 import io.lockstep.edge.telegram.TelegramSettings;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
@@ -36,7 +37,8 @@ public record EdgeConfig(
         @Nullable Path dataDir,
         Path history,
         IdentitySettings identity,
-        @Nullable TelegramSettings telegram) {
+        @Nullable TelegramSettings telegram,
+        List<HostPort> gateways) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -73,7 +75,8 @@ public record EdgeConfig(
                 dataDir,
                 HistorySettings.cache(null).root(),
                 IdentitySettings.DEFAULT,
-                null);
+                null,
+                List.of());
     }
 
     private static boolean isLoopback(String host) {
@@ -103,7 +106,10 @@ public record EdgeConfig(
                 path(config, "data-dir"),
                 Path.of(config.getString("history")),
                 IdentitySettings.of(config, secrets),
-                TelegramSettings.of(config.getConfig("telegram"), secrets));
+                TelegramSettings.of(config.getConfig("telegram"), secrets),
+                config.getStringList("gateways").stream()
+                        .map(text -> HostPort.parse("gateways", text))
+                        .toList());
     }
 
     private static @Nullable Path path(Config config, String name) {

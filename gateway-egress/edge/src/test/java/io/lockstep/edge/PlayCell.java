@@ -80,9 +80,11 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private long venueSequence;
 
     /** With the market and the strategies of cell.conf, which run. */
-    PlayCell(long startNs, long seed) throws IOException { this(startNs, seed, CellConfig.load(null, List.of())); }
+    PlayCell(long startNs, long seed) throws IOException {
+        this(startNs, seed, CellConfig.load(null, List.of()));
+    }
 
-PlayCell(long startNs, long seed, CellConfig config) throws IOException {
+    PlayCell(long startNs, long seed, CellConfig config) throws IOException {
         nowNs = startNs;
         random = new Random(seed);
         position = 64;

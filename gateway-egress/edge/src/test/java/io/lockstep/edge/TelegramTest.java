@@ -109,15 +109,17 @@ final class TelegramTest {
     @Test
     void shouldKeepStopsThroughPauseAndHaltAndStillClose() throws IOException, InterruptedException {
         hook.send("POST", "/v1/orders", "{'shard': 0, 'side': 'BUY', 'quantity': '0.01', 'price': 59000}");
-        assertThat(reply(message(USER, "/status@my_bot"))).contains("open orders: 2", "(chart), stop 50000");
+        assertThat(reply(message(USER, "/status@my_bot")))
+                .contains("chart can trade", "Open orders: 2", "(chart), stop 50000");
         telegram.limitsNextReply.set(true);
         assertThat(reply(message(USER, "/profit"))).contains("USDT: today");
-        assertThat(confirm("/pause")).isEqualTo("Accepted: pause chart");
-        assertThat(confirm("/halt")).startsWith("Accepted");
+        assertThat(confirm("/pause")).isEqualTo("[PAPER] Accepted: pause chart");
+        assertThat(confirm("/halt")).startsWith("[PAPER] Accepted");
         assertThat(hook.trades()).containsExactly("0.01 ARMED");
-        assertThat(reply(message(USER, "/status"))).contains("REDUCING, open orders: 1", "chart is PAUSED");
+        assertThat(reply(message(USER, "/status")))
+                .contains("REDUCING: everything", "Open orders: 1", "chart cannot trade: it is paused");
 
-        assertThat(confirm("/close btcusdt chart")).startsWith("Accepted: close 0.01");
+        assertThat(confirm("/close btcusdt chart")).startsWith("[PAPER] Accepted: close 0.01");
 
         assertThat(hook.trades()).isEmpty();
         try (Browser admin = new Browser(hook.edge.linkFor("admin"))) {
@@ -129,10 +131,11 @@ final class TelegramTest {
     @Test
     void shouldNotLoosenAKill() throws IOException, InterruptedException {
         hook.send("POST", "/v1/halts", "{}");
-        assertThat(confirm("/halt")).startsWith("FAILED").contains("already HALTED", "SUSPENDS ALL STOPS");
+        assertThat(confirm("/halt")).startsWith("[PAPER] FAILED").contains("already HALTED", "SUSPENDS ALL STOPS");
         assertThat(confirm("/pause")).contains("Accepted", "NOT WORKING");
 
-        assertThat(reply(message(USER, "/status"))).contains("trading is HALTED", "NOT WORKING");
+        assertThat(reply(message(USER, "/status")))
+                .contains("PAPER: NO STRATEGY CAN TRADE", "HALTED: everything", "NOT WORKING");
         assertThat(hook.send("GET", "/v1/changes", "")).contains("\"data\":[]");
     }
 

@@ -239,9 +239,15 @@ public enum Behaviour {
             8,
             "A kill, a reduce or a tighter shard limit drops the pending requests that would undo it.",
             "An older request's approval ended a newer kill."),
-    SOLO_OPERATION(9, "The limit SINGLE_OPERATOR lets an operator approve their own change, and RESUME_NEXT_DAY ends a daily loss halt at midnight UTC.", "One person had to act under two names, and to resume by hand after each daily loss."),
-EXPIRING_REQUESTS(9, "A pending change expires after 24 hours, and a request to resume is accepted even if PENDING_CHANGES is reached.", "Forgotten requests could be approved months later, and could block a resumption."),
-OWNED_POSITIONS(
+    SOLO_OPERATION(
+            9,
+            "The limit SINGLE_OPERATOR lets an operator approve their own change, and RESUME_NEXT_DAY ends a daily loss halt at midnight UTC.",
+            "One person had to act under two names, and to resume by hand after each daily loss."),
+    EXPIRING_REQUESTS(
+            9,
+            "A pending change expires after 24 hours, and a request to resume is accepted even if PENDING_CHANGES is reached.",
+            "Forgotten requests could be approved months later, and could block a resumption."),
+    OWNED_POSITIONS(
             9,
             "The operator and each tick strategy have their own position. An order's role is stored, and one reconciler derives all exits from it.",
             "A stop could open a position after a partial close, or be lost in a halt, and a tick strategy could sell a manual position.");

@@ -198,7 +198,8 @@ final class CommandHandler implements CommandInputs {
     public RejectReason onLevelRaised(int level) {
         final int before = levels.current();
         final ExitPolicy policy = desk.policy();
-        final RejectReason reason = levels.raise(level); changes.scheduleExpiries();
+        final RejectReason reason = levels.raise(level);
+        changes.scheduleExpiries();
         if (levels.current() != before) {
             out.levelChanged(level);
         }

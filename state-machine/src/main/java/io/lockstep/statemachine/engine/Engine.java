@@ -91,7 +91,8 @@ public final class Engine implements Inputs {
     private final Leases leases;
     private final OrderDesk desk;
     private final RiskEngine risk;
-    private final LossReview lossReview; private final Supervision supervision;
+    private final LossReview lossReview;
+    private final Supervision supervision;
     private final ChangeDesk changes;
     private final ProposalDesk proposalDesk;
     private final Rebalancer rebalancer;
@@ -135,7 +136,8 @@ public final class Engine implements Inputs {
         final Flattening flattening = new Flattening(shards, portfolio, policies);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
         final ValuationTerms terms = new ValuationTerms(books, shards, valuation);
-        changes = new ChangeDesk(clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
+        changes = new ChangeDesk(
+                clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
         recovery = new Recovery(
@@ -200,7 +202,9 @@ public final class Engine implements Inputs {
                 case ORDER_EXPIRY -> desk.onExpiryTimer(subject);
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
                 case BACKSTOP_REVIEW -> backstops.onTimer(shards.get((int) subject));
-                case CHANGE_EXPIRY -> changes.onExpiry(subject); case HALT_END -> supervision.onHaltEnd(subject); case RISK_REVIEW -> {
+                case CHANGE_EXPIRY -> changes.onExpiry(subject);
+                case HALT_END -> supervision.onHaltEnd(subject);
+                case RISK_REVIEW -> {
                     lossReview.onTimer();
                     budgets.reportExpiry();
                 }

@@ -192,7 +192,11 @@ final class ScopeTables {
 
     /** An older build cannot read a longer list than it knows. */
     private static int storedLimits(RiskScope scope) {
-        for (int i = RiskLimit.BACKSTOP_OWNERS.ordinal(); i < LIMITS.length; i++) { if (scope.limits().has(LIMITS[i])) { return LIMITS.length; } }
+        for (int i = RiskLimit.BACKSTOP_OWNERS.ordinal(); i < LIMITS.length; i++) {
+            if (scope.limits().has(LIMITS[i])) {
+                return LIMITS.length;
+            }
+        }
         final boolean needsLevel8 =
                 scope.limits().has(RiskLimit.CLOSE_ON_LOSS) || scope.limits().has(RiskLimit.BACKSTOP_PPM);
         return (needsLevel8 ? RiskLimit.BACKSTOP_OWNERS : RiskLimit.CLOSE_ON_LOSS).ordinal();

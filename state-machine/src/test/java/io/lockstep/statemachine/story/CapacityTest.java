@@ -252,11 +252,15 @@ final class CapacityTest {
         assertThat(say("adjust 0 USDT 1")).last().asString().contains("SECOND_PERSON");
     }
 
-@Test
-void shouldAcceptOneResumptionBeyondThePendingChanges() {
-say("trading HALTED");
-for (int i = 0; i < Limit.PENDING_CHANGES.standard(); i++) { say("adjust 0 USDT 1"); }
-assertThat(say("trading ACTIVE")).last().asString().contains("SECOND_PERSON");
-assertThat(String.join("\n", say("agreed trading ACTIVE"))).contains("change 65 dropped", "trading ACTIVE on everything");
-assertThat(say("adjust 0 USDT 1")).last().asString().contains("CAPACITY"); }
+    @Test
+    void shouldAcceptOneResumptionBeyondThePendingChanges() {
+        say("trading HALTED");
+        for (int i = 0; i < Limit.PENDING_CHANGES.standard(); i++) {
+            say("adjust 0 USDT 1");
+        }
+        assertThat(say("trading ACTIVE")).last().asString().contains("SECOND_PERSON");
+        assertThat(String.join("\n", say("agreed trading ACTIVE")))
+                .contains("dropped by", "trading ACTIVE on everything");
+        assertThat(say("adjust 0 USDT 1")).last().asString().contains("CAPACITY");
+    }
 }

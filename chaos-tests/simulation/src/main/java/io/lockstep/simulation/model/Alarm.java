@@ -5,7 +5,8 @@ record Alarm(long atNs, long number, Kind kind, long subject) implements Compara
     enum Kind {
         LEASE_ENDS,
         ORDER_EXPIRES,
-        SLICE, CHANGE_EXPIRES,
+        SLICE,
+        CHANGE_EXPIRES,
         REVIEW
     }
 

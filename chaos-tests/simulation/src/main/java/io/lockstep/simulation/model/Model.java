@@ -135,7 +135,8 @@ public final class Model {
                     worker.alarm(order);
                 }
             }
-            case CHANGE_EXPIRES -> changes.expire(alarm.subject()); case REVIEW -> changes.review();
+            case CHANGE_EXPIRES -> changes.expire(alarm.subject());
+            case REVIEW -> changes.review();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.lockstep.simulation.model;
 
-import java.util.Objects;
 import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.simulation.model.ModelLedger.LedgerKey;
@@ -11,6 +10,7 @@ import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +43,19 @@ final class ModelChanges {
 
     private RejectReason propose(Pending change) {
         if (pending.size() >= MOST_PENDING) {
-            if (!(change.request instanceof Input.SetState resume)) { return RejectReason.CAPACITY; }
-dropResumes(Objects.requireNonNull(world.scope(resume.scope(), resume.id())), TradingState.HALTED); }
-pending.put(++lastChange, change);
-world.schedule(world.nowNs + DAY_NS, Alarm.Kind.CHANGE_EXPIRES, lastChange);
-return RejectReason.SECOND_PERSON; }
+            if (!(change.request instanceof Input.SetState resume)) {
+                return RejectReason.CAPACITY;
+            }
+            dropResumes(Objects.requireNonNull(world.scope(resume.scope(), resume.id())), TradingState.HALTED);
+        }
+        pending.put(++lastChange, change);
+        world.schedule(world.nowNs + DAY_NS, Alarm.Kind.CHANGE_EXPIRES, lastChange);
+        return RejectReason.SECOND_PERSON;
+    }
 
-void expire(long change) { pending.remove(change); }
+    void expire(long change) {
+        pending.remove(change);
+    }
 
     ModelMarginInputs.Approval approvalFor(String person) {
         return change -> propose(person, () -> ModelMarginInputs.atOnce(change));

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 record RiskCommands(World world, Console console, int shardId, SplittableRandom random) {
     private static final List<RiskLimit> LIMITS = Stream.of(RiskLimit.values())
             .filter(each -> each != RiskLimit.NULL_VAL && each != RiskLimit.SBE_UNKNOWN)
-// A world always has an approver, and ends before midnight.
-.filter(each -> each != RiskLimit.SINGLE_OPERATOR && each != RiskLimit.RESUME_NEXT_DAY)
+            // A world always has an approver, and ends before midnight.
+            .filter(each -> each != RiskLimit.SINGLE_OPERATOR && each != RiskLimit.RESUME_NEXT_DAY)
             .toList();
 
     void cancelAll() {

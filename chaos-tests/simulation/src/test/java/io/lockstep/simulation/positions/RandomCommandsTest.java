@@ -64,7 +64,9 @@ final class RandomCommandsTest implements ClusterObserver {
                 .allSatisfy(message -> assertThat(inputs)
                         .as("RandomCommands sends " + message.group(1))
                         .contains(Integer.parseInt(message.group(2))));
-        assertThat(RiskLimit.values()).filteredOn(limit -> !limit.isPermission()).allSatisfy(limit -> assertThat(limits).contains(limit.name()));
+        assertThat(RiskLimit.values())
+                .filteredOn(limit -> !limit.isPermission())
+                .allSatisfy(limit -> assertThat(limits).contains(limit.name()));
     }
 
     @Override

@@ -136,6 +136,12 @@ final class Outbox {
         return routes.values().stream().anyMatch(route -> route.queue.hasUndeliverableCritical(now));
     }
 
+    synchronized boolean hasCritical() {
+        return cluster.lostAt() != null
+                || monitor.conditions().stream()
+                        .anyMatch(each -> each.fired() && each.alert().severity() == Severity.CRITICAL);
+    }
+
     synchronized NotifierState state() {
         final Map<String, List<Notification>> pending = new TreeMap<>();
         routes.forEach((id, route) -> pending.put(id, route.queue.pending()));

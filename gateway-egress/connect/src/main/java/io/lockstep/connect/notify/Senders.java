@@ -77,7 +77,7 @@ final class Senders implements AutoCloseable {
             return POLL_INTERVAL;
         }
         try {
-            destination.send(settings.message(batch));
+            destination.send(settings.message(batch).in(outbox.monitor().environment()));
             outbox.onSent(destination, batch, NotifyConnector.now());
             file.update(outbox::state, NotifyConnector.now());
         } catch (DeliveryException e) {
@@ -88,7 +88,8 @@ final class Senders implements AutoCloseable {
 
     /** The heartbeat also stops while a critical alert cannot be delivered, so that the monitoring service raises one instead. */
     private Duration beat(Destination heartbeat) throws InterruptedException {
-        if (outbox.hasUndeliverableCritical(NotifyConnector.now())) {
+        if (outbox.hasUndeliverableCritical(NotifyConnector.now())
+                || (settings.heartbeatStopsOnCritical() && outbox.hasCritical())) {
             return POLL_INTERVAL;
         }
         try {

@@ -78,7 +78,7 @@ final class NotifyConnectorTest {
                                 Objects.requireNonNullElse(outbox.monitor().cursor(), Cursor.START);
                         outbox.add(
                                 all.subList((int) cursor.position(), all.size()),
-                                new MonitorState("", Cursor.endOf(all.size()), now, List.of(), Map.of(), null));
+                                new MonitorState("", Cursor.endOf(all.size()), now, List.of(), Map.of(), null, null));
                         progress++;
                     }
                     return progress;
@@ -195,5 +195,25 @@ final class NotifyConnectorTest {
         haltAndAwait("halt");
         Await.until("the metric", () -> instance.metric("lockstep_notify_sent_total") == 1);
         assertThat(delivered()).containsExactly("firing halt");
+    }
+
+    @Test
+    void shouldWithholdTheHeartbeatWhileTheClusterIsLost() throws Exception {
+        final Instance instance =
+                new Instance("a", 0, "notify.heartbeat.stop-on-critical=true", "notify.cluster-timeout=1s");
+        isClusterUp = false;
+        Await.until("the alert", () -> !delivered().isEmpty());
+        instance.close();
+
+        // A new instance would send its first heartbeat at once.
+        final int heartbeats = services.accepted("heartbeat").size();
+        final Instance next = new Instance("a", 0, "notify.heartbeat.stop-on-critical=true");
+        Await.until("its election", () -> next.metric("lockstep_notify_pending") == 0);
+        next.close();
+        assertThat(services.accepted("heartbeat")).hasSize(heartbeats);
+
+        isClusterUp = true;
+        new Instance("a", 0, "notify.heartbeat.stop-on-critical=true");
+        Await.until("the next heartbeat", () -> services.accepted("heartbeat").size() > heartbeats);
     }
 }

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.headline.Headline;
 import java.util.List;
 
 @Doc("An overview of the cell")
@@ -21,7 +22,12 @@ public record Summary(
         @Doc("The scopes that are halted or reducing") List<Restriction> restricted,
         List<Change> changes,
         List<GatewayLease> gateways,
-        List<Member> members) {
+        List<Member> members,
+
+        @Doc("Whether each strategy can open a trade, and if not, why")
+        Headline headline,
+
+        @Doc("Whether a user may approve their own change") boolean singleOperator) {
     public record Strategy(String name, StrategyState state) {}
 
     public record Restriction(String scope, TradingState state) {}

@@ -12,6 +12,7 @@ import io.lockstep.edge.api.CommandDesk;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
 import io.lockstep.edge.model.CommandResult;
+import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.OpenTrade;
 import io.lockstep.edge.model.Summary;
@@ -24,6 +25,8 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.EngineHost;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -45,6 +48,13 @@ public final class CellControl {
 
         String text() {
             return open.quantity() + " " + open.quantityAsset() + " on " + open.shard() + " (" + open.owner() + ")";
+        }
+
+        String pnl() {
+            return open.pnl() == null
+                    ? ""
+                    : ", PnL " + rounded(open.pnl(), open.asset()) + " " + open.asset()
+                            + (open.returnPercent() == null ? "" : " (" + open.returnPercent() + "%)");
         }
 
         String stop() {
@@ -88,36 +98,53 @@ public final class CellControl {
                 : "";
     }
 
-    private String heading(Summary summary) {
-        return staleWarning() + prefix + summary.mode();
+    /** PAPER, TESTNET or LIVE, with the cell's name if there are several. */
+    String label() {
+        return prefix + summary().mode();
     }
 
     /** An empty replica would read as an active cell without trades. */
     String report(Function<CellControl, String> text) {
-        return replica.ask(EngineHost::inputCount) == 0 ? staleWarning().strip() : text.apply(this);
+        return replica.ask(EngineHost::inputCount) == 0 ? staleWarning() + label() : text.apply(this);
     }
 
     String status() {
+        sections.members().refresh();
         final Summary summary = summary();
+        final String stale = staleWarning();
         final List<String> lines = new ArrayList<>();
-        lines.add(heading(summary) + ", trading is " + summary.trading() + ", open orders: " + summary.openOrders());
+        lines.add(
+                stale.isEmpty()
+                        ? prefix + String.join("\n", summary.headline().lines())
+                        : stale + label() + ": it is unknown whether any strategy can trade");
         summary.restricted().forEach(each -> lines.add(each.state() + ": " + each.scope()));
-        summary.strategies().forEach(each -> lines.add(each.name() + " is " + each.state()));
+        lines.add("Open orders: " + summary.openOrders());
         lines.add("Open trades: " + trades().count());
-        trades().forEach(trade -> lines.add(trade.text() + ", " + trade.stop()));
+        trades().forEach(trade -> lines.add(trade.text() + ", " + trade.stop() + trade.pnl()));
         return String.join("\n", lines);
     }
 
     String profit() {
         final Summary summary = summary();
-        return heading(summary)
+        return staleWarning()
+                + label()
                 + (summary.profit().isEmpty() ? ", no PnL yet" : ", PnL after fees and funding")
                 + summary.profit().stream()
                         .map(each -> "\n" + each.pnl().asset() + ": "
                                 + (each.todaySince() == null ? "today (UTC)" : "since " + each.todaySince()) + " "
-                                + each.today() + ", total " + each.pnl().profit() + ", of which unrealised "
-                                + each.pnl().open())
+                                + rounded(each.today(), each.pnl().asset()) + ", total "
+                                + rounded(each.pnl().profit(), each.pnl().asset()) + ", of which unrealised "
+                                + rounded(each.pnl().open(), each.pnl().asset()))
                         .collect(Collectors.joining());
+    }
+
+    /** A hundredth of a coin such as BTC is too much to hide. */
+    private static String rounded(Decimal amount, String asset) {
+        return asset.matches(".*USD.*|EUR") && amount.text().matches("-?[0-9.]+")
+                ? new BigDecimal(amount.text())
+                        .setScale(2, RoundingMode.HALF_UP)
+                        .toPlainString()
+                : amount.text();
     }
 
     /** @param words a trade must match all of them */
@@ -145,7 +172,7 @@ public final class CellControl {
 
     List<Action> halt() {
         return List.of(new Action(
-                prefix + "cancel all entries and reject new ones, until two users resume trading",
+                prefix + "cancel all entries and reject new ones, until trading is resumed",
                 person -> withStopWarning(restrict(person))));
     }
 
@@ -170,7 +197,7 @@ public final class CellControl {
                             ProblemType.CONFLICT,
                             "trading is already HALTED"
                                     + (isKilled ? ", and the kill switch SUSPENDS ALL STOPS except backstops" : ""))
-                    .withRemedy("Nothing was changed. See /status; /close still works.");
+                    .withRemedy("It stays halted until an operator resumes it. See /status; /close still works.");
         }
         return result.outcome() == CommandResult.Outcome.DONE
                 ? send(person, new CancelAll(null, null, null, true))

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Conversations {
     private static final Duration MAX_AGE = Duration.ofSeconds(60);
     private static final String HELP = """
-        /status: trading state, open trades and their stops
+        /status: which strategies can trade, open trades and their stops
         /profit: PnL of today and in total
         /close SYMBOL, OWNER, both, or all: close trades at market
         /pause [STRATEGY]: pause one strategy, or all
@@ -73,7 +73,7 @@ public final class Conversations {
         if (linked != null) {
             people.setTelegramId(linked, id);
             audit.add(linked, origin(id), "/start", "done");
-            return new ChatReply(id, "Linked to the user " + linked + ".\n\n" + HELP, null);
+            return reply(id, "Linked to the user " + linked + ".\n\n" + HELP, null);
         }
         final Person person = people.findByTelegramId(id);
         if (person == null) {
@@ -82,6 +82,13 @@ public final class Conversations {
         }
         final Sender sender = new Sender(id, person);
         return isButton ? onButton(sender, content.path("data").asText()) : onMessage(sender, content, text);
+    }
+
+    private ChatReply reply(long chatId, String text, @Nullable String nonce) {
+        return new ChatReply(
+                chatId,
+                cells.stream().map(CellControl::label).collect(Collectors.joining(", ", "[", "] ")) + text,
+                nonce);
     }
 
     private static String origin(long id) {
@@ -114,7 +121,7 @@ public final class Conversations {
                 arguments.isEmpty()
                         ? propose(sender, text, Scope.HALT, CellControl::halt)
                         : refuse(sender, text, "/halt applies to everything, and takes no argument");
-            default -> new ChatReply(sender.id(), HELP, null);
+            default -> reply(sender.id(), HELP, null);
         };
     }
 
@@ -153,7 +160,7 @@ public final class Conversations {
                         right,
                         clock.instant().plus(MAX_AGE),
                         actions));
-        return new ChatReply(
+        return reply(
                 sender.id(),
                 actions.stream()
                         .map(CellControl.Action::text)
@@ -180,7 +187,7 @@ public final class Conversations {
                 .map(action -> CompletableFuture.supplyAsync(
                         () -> run(sender, request.command(), action), Thread::startVirtualThread))
                 .toList();
-        return new ChatReply(
+        return reply(
                 sender.id(), results.stream().map(CompletableFuture::join).collect(Collectors.joining("\n")), null);
     }
 
@@ -209,6 +216,6 @@ public final class Conversations {
 
     private ChatReply refuse(Sender sender, String command, String reason) {
         audit.add(sender.person().name(), origin(sender.id()), command, reason);
-        return new ChatReply(sender.id(), "Nothing was done: " + reason + ".", null);
+        return reply(sender.id(), "Nothing was done: " + reason + ".", null);
     }
 }

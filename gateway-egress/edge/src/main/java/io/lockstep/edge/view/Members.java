@@ -1,6 +1,7 @@
 package io.lockstep.edge.view;
 
 import io.lockstep.edge.model.Member;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.process.status.MemberStatus;
@@ -8,6 +9,7 @@ import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -15,7 +17,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls the members' status once a second, while a client has requested it within the last five seconds. */
+/** Polls the status of members and gateways once a second, while a client has requested it within the last five seconds. */
 public final class Members implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Members.class);
     private static final Duration TIMEOUT = Duration.ofMillis(800);
@@ -25,9 +27,10 @@ public final class Members implements AutoCloseable {
     /** Longer than a poll in which every member times out. */
     private static final long REFRESH_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
 
-    private record Poll(List<Member> members, long startNs) {}
+    private record Poll(List<Member> members, Set<Integer> blockedAccounts, long startNs) {}
 
     private final ClusterAddress cluster;
+    private final List<HostPort> gateways;
     private final LongSupplier clock;
     private final StatusClient http = new StatusClient(TIMEOUT);
     private final Thread thread;
@@ -36,15 +39,20 @@ public final class Members implements AutoCloseable {
     private volatile boolean running = true;
 
     public Members(ClusterAddress cluster) {
-        this(cluster, System::nanoTime);
+        this(cluster, List.of());
+    }
+
+    public Members(ClusterAddress cluster, List<HostPort> gateways) {
+        this(cluster, gateways, System::nanoTime);
     }
 
     /** @param clock in nanoseconds */
-    Members(ClusterAddress cluster, LongSupplier clock) {
+    Members(ClusterAddress cluster, List<HostPort> gateways, LongSupplier clock) {
+        this.gateways = gateways;
         this.cluster = cluster;
         this.clock = clock;
         requestedNs = clock.getAsLong();
-        latest = new Poll(List.of(), requestedNs - 2 * MAX_AGE_NS);
+        latest = new Poll(List.of(), Set.of(), requestedNs - 2 * MAX_AGE_NS);
         thread = Thread.ofVirtual().name("members").start(this::run);
     }
 
@@ -56,6 +64,7 @@ public final class Members implements AutoCloseable {
                         IntStream.range(0, cluster.members().size())
                                 .mapToObj(this::poll)
                                 .toList(),
+                        GatewayReport.blockedAccounts(http, gateways),
                         nowNs);
             }
             LockSupport.parkNanos(PERIOD_NS);
@@ -96,6 +105,10 @@ public final class Members implements AutoCloseable {
     public List<Member> latest() {
         requestedNs = clock.getAsLong();
         return latest.members();
+    }
+
+    Set<Integer> blockedAccounts() {
+        return latest.blockedAccounts();
     }
 
     @Override

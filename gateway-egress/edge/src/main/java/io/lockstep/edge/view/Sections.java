@@ -22,7 +22,10 @@ import io.lockstep.edge.model.Summary;
 import io.lockstep.edge.model.TrialBalance;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.Obstacles;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +165,9 @@ public final class Sections {
                         .toList(),
                 Risks.changes(state),
                 Accounts.leases(state),
-                members.latest());
+                members.latest(),
+                Headline.of(Badge.of(state, mode), Obstacles.of(state), members.blockedAccounts()),
+                state.scopes().allows(RiskLimit.SINGLE_OPERATOR));
     }
 
     public List<OpenTrade> openTrades(EngineState state) {

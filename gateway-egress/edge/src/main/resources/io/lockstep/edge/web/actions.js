@@ -6,9 +6,9 @@ import { call, cell, command, explain, note } from './live.js';
 import { decimals } from './parts.js';
 
 export async function haltEverything() {
-  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open, and their stops are suspended. Resuming needs the approval of a second user.';
-  if (await confirmed(cell.name ? `Halt all trading in all ${cell.names.length} cells?` : 'Halt all trading?', text, 'Halt everything')) {
-    await command('Halt trading', 'POST', '/v1/halts', {}, () => 'All trading halted');
+  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open, and their STOPS ARE SUSPENDED. To stop only entries, use Reduce-only on the Risk page.';
+  if (await confirmed(cell.name ? `Kill all trading in all ${cell.names.length} cells?` : 'Kill all trading?', text, 'Kill and suspend stops')) {
+    await command('Kill switch', 'POST', '/v1/halts', {}, () => 'All trading halted');
   }
 }
 

@@ -144,20 +144,41 @@ function Top() {
     <${CellChoice} />
     <span class="mode ${summary?.mode ?? ''}">${summary?.mode ?? '…'}</span>
     ${cell.demoMarket && html`<span class="demo-market dim">${cell.demoMarket}</span>`}
-    ${summary && html`<${State} state=${trading(summary)} text=${{ ACTIVE: 'Trading', REDUCING: 'Reduce-only', HALTED: 'Halted' }[trading(summary)]} />`}
+    ${summary && html`<${TradingBadge} summary=${summary} />`}
     <${Lag} />
     <span class="space"></span>
     ${summary?.profit.map((each) => html`<span class="today" key=${each.asset} title=${today(each)}><small>today</small> <${Profit} value=${each.today} /> <small>${each.asset}</small></span>`)}
     <${Bell} />
     <button class="icon wide" aria-label="toggle theme" title="Toggle theme ( t )" onClick=${turnTheme}><${Icon} d="M12 3a9 9 0 109 9 7 7 0 01-9-9z" /></button>
     <button class="icon" aria-label="profile of ${cell.me?.person}" title=${cell.me?.person} onClick=${() => location.assign('#profile')}><${Icon} d="M12 12a4 4 0 100-8 4 4 0 000 8zM4 21c0-4 4-6 8-6s8 2 8 6" /></button>
-    ${may('halt') && html`<button class="halt" onClick=${haltEverything} title="Halt trading ( k k )">Halt<span class="wide"> trading</span></button>`}
+    ${may('halt') && html`<button class="halt" onClick=${haltEverything} title="Kill switch ( k k )">Kill<span class="wide"> switch</span></button>`}
   </header>`;
 }
 
 function OldData() {
   return cell.figures.summary && isOld() && html`<div class="banner" role="status"><b>The state of trading is unknown.</b>
     <span>${cell.figures.summary.position === '0' ? 'There are no figures yet' : `These figures are from ${clock(cell.figures.summary.time)}`}. The edge may still be replaying the log. If the cell is down, stops do not work, except backstops at the exchange.</span></div>`;
+}
+
+function Headline() {
+  const headline = cell.figures.summary?.data.headline;
+  if (!headline || isOld()) {
+    return null;
+  }
+  const blocked = headline.strategies.filter((each) => each.canTrade !== 'YES' && (!each.isStopped || headline.canTrade === 'NO'));
+  return html`<section class="headline ${headline.canTrade}" aria-label="headline"><b>${headline.text}</b>
+    ${blocked.map((each) => html`<span key=${each.name}>${each.text}</span>`)}</section>`;
+}
+
+/** @param {{summary: Api<'Summary'>}} props */
+function TradingBadge({ summary }) {
+  const state = trading(summary);
+  const { canTrade } = summary.headline;
+  if (state === 'ACTIVE' && canTrade !== 'YES' && summary.headline.strategies.length > 0) {
+    return html`<a href="#overview" title=${summary.headline.text}>
+      <${State} state=${canTrade === 'NO' ? 'HALTED' : 'REDUCING'} text=${canTrade === 'NO' ? 'Not trading' : 'Partly trading'} /></a>`;
+  }
+  return html`<${State} state=${state} text=${{ ACTIVE: 'Trading', REDUCING: 'Reduce-only', HALTED: 'Halted' }[state]} />`;
 }
 
 function Election() {
@@ -178,13 +199,13 @@ function Halted() {
   return html`<div class="banner" role="status">
     <b>${isAll ? (isHalted ? 'All trading is halted.' : 'Trading is reduce-only.') : 'Trading is restricted:'}</b>
     <span>${isAll ? (isHalted ? 'New orders are rejected, but positions can be closed.' : 'Orders that would increase a position are rejected.') : summary.restricted.map((each) => `${scopeName(each.scope)} is ${each.state === 'HALTED' ? 'halted' : 'reduce-only'}`).join('; ')}</span>
-    ${waits ? html`<a href="#risk">Resumption is pending approval</a>` : isAll && may('risk') && html`<button onClick=${resume}>Request resumption</button>`}
+    ${waits ? html`<a href="#risk">Resumption is pending approval</a>` : isAll && may('risk') && html`<button onClick=${resume}>${summary.singleOperator ? 'Resume trading' : 'Request resumption'}</button>`}
   </div>`;
 }
 
 function HelpDialog() {
   const close = () => show('help', false);
-  const shortcuts = [...BY_KEY.map((each, i) => [`${i}`, each.name]), ['k k', 'Halt trading'], ['/', 'Filter orders'], ['t', 'Toggle theme'], ['?', 'Keyboard shortcuts']];
+  const shortcuts = [...BY_KEY.map((each, i) => [`${i}`, each.name]), ['k k', 'Kill switch'], ['/', 'Filter orders'], ['t', 'Toggle theme'], ['?', 'Keyboard shortcuts']];
   return html`<dialog ref=${openModal} onClose=${close} aria-labelledby="help-title"><h2 id="help-title">Keyboard shortcuts</h2>
     <dl class="keys">${shortcuts.map(([key, what]) => html`<dt><kbd>${key}</kbd></dt><dd>${what}</dd>`)}</dl>
     <footer><button onClick=${close} autofocus>Close</button></footer></dialog>`;
@@ -207,7 +228,8 @@ function App() {
   return html`<${Top} /><nav class="pages" aria-label="pages">${listed().map(
     (each) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${BY_KEY.includes(each) ? `${each.name} ( ${BY_KEY.indexOf(each)} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
   )}</nav>
-  <main><${OldData} /><${Election} /><${FullDisks} /><${ExpiredBudget} /><${Halted} /><h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
+  <main><${OldData} /><${Election} /><${FullDisks} /><${ExpiredBudget} /><${Halted} />${chosen.page === overview && html`<${Headline} />`}
+    <h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
   <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}`;
 }
 

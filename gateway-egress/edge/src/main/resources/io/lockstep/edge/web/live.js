@@ -1,5 +1,6 @@
 // @ts-check
 // The cell's state, kept up to date by the stream, and the functions that send commands.
+import { confirmed } from './dialogs.js';
 
 /**
  * @typedef {{id: number, kind: 'good' | 'bad' | 'waits', text: string, more?: string}} Note
@@ -315,6 +316,11 @@ export async function command(what, method, path, body, success) {
   inFlight.delete(id);
   if (problem) {
     note('bad', `${what}: ${problem.reason ? 'rejected' : problem.title.toLowerCase()}`, explain(problem));
+  } else if (data.outcome === 'waits' && cell.figures.summary?.data.singleOperator) {
+    const change = (await call('GET', '/v1/changes')).data?.data.find((each) => each.id === data.change);
+    const isConfirmed = await confirmed(`${what}?`, `${change?.text ?? what}. ${data.warning ?? ''}`, 'Confirm');
+    const outcome = () => `${what}: ${isConfirmed ? 'confirmed' : 'dropped'}`;
+    return command(what, 'PUT', `/v1/changes/${data.change}`, { decision: isConfirmed ? 'approve' : 'drop' }, outcome);
   } else if (data.outcome === 'waits') {
     note('waits', `${what}: pending approval`, `A second user must approve change ${data.change} on the Risk page. ${data.warning ?? ''}`);
   } else if (data.outcome === 'unknown') {

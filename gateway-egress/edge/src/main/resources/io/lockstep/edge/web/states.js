@@ -33,5 +33,9 @@ export function ScopeState({ row }) {
 export function StrategyState({ strategy }) {
   const { shards } = strategy;
   const strictest = strategy.state === 'RUNNING' && restriction([`strategy ${strategy.name}`, ...shards.flatMap(around)]);
+  const line = cell.figures.summary?.data.headline.strategies.find((each) => each.name === strategy.name);
+  if (!strictest && strategy.state === 'RUNNING' && line?.canTrade === 'NO') {
+    return html`<span title=${line.text}><${State} state="HALTED" text="Cannot trade" /></span>`;
+  }
   return html`<${State} state=${strictest ? strictest.state : strategy.state} />`;
 }

@@ -41,7 +41,7 @@ final class MembersTest {
         });
         member.start();
         final String address = "127.0.0.1:" + (member.getAddress().getPort() - STATUS);
-        try (Members members = new Members(new ClusterAddress(List.of(address), "127.0.0.1"), nowNs::get)) {
+        try (Members members = new Members(new ClusterAddress(List.of(address), "127.0.0.1"), List.of(), nowNs::get)) {
             final long untilNs = System.nanoTime() + LIMIT_NS;
             while (!told(members).contains("LEADER")) { // one that answers late is silent
                 assertThat(System.nanoTime()).isLessThan(untilNs);

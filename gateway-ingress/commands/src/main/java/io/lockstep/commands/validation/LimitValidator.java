@@ -149,8 +149,8 @@ final class LimitValidator {
                     "must be above 0% and at most 50%, but is " + unit.format(value),
                     "To turn backstops off, remove the limit.");
         } else if (!limit.permits(value) && (limit.isPermission() || limit == RiskLimit.CLOSE_ON_LOSS)) {
-throw arguments.invalid(field, "must be 0 or 1 for " + limit + ", but is " + value, "Use 1 to turn it on.");
-} else if (!limit.permits(value)) {
+            throw arguments.invalid(field, "must be 0 or 1 for " + limit + ", but is " + value, "Use 1 to turn it on.");
+        } else if (!limit.permits(value)) {
             throw arguments.invalid(
                     field,
                     "is too large for " + limit + ": " + unit.format(value),

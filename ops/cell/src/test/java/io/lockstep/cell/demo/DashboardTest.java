@@ -257,9 +257,9 @@ final class DashboardTest {
     }
 
     private static void halt(Dashboard you) throws IOException {
-        you.click("Halt trading");
-        you.awaitText("Halt all trading?");
-        you.click("Halt everything");
+        you.click("Kill switch");
+        you.awaitText("Kill all trading?");
+        you.click("Kill and suspend stops");
         you.awaitText("All trading is halted.");
     }
 

@@ -324,7 +324,7 @@ final class TraderTasks {
         final String states = "section[aria-label=\"Trading states\"]";
         you.await("document.querySelector('" + states + " button.danger')");
         you.ask("document.querySelector('" + states + " button.danger').click()");
-        you.confirm("Halt all trading?");
+        you.confirm("Kill all trading?");
         you.await(Dashboard.shows("Halted by cell") + " && !document.querySelector('" + states + " .state.good')");
         look("halted");
         you.go("strategies");

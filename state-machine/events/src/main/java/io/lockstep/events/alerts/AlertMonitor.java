@@ -14,6 +14,7 @@ import io.lockstep.events.Notice;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.statemachine.engine.AnomalyKind;
+import io.lockstep.statemachine.headline.Headline;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -212,7 +213,8 @@ public final class AlertMonitor implements EventListener {
                 now,
                 tracker.conditions(),
                 tracker.recentEvents(),
-                rules().summary().day());
+                rules().summary().day(),
+                Headline.environment(rules().context().state()));
     }
 
     /** Sets the conditions that the log does not record. Any thread may call it. */

@@ -4,6 +4,7 @@ import io.lockstep.events.Cursor;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param cursor null until the monitor has read an entry
  * @param time of the entry at the cursor. Without a cursor, entries before this time are history and produce no notification
  * @param recentEvents by key: when a repeatable event was last reported
+ * @param environment null until the monitor has read an entry
  */
 public record MonitorState(
         String cell,
@@ -22,7 +24,8 @@ public record MonitorState(
         Instant time,
         List<Condition> conditions,
         Map<String, Instant> recentEvents,
-        @Nullable Day day) {
+        @Nullable Day day,
+        @Nullable VenueEnvironment environment) {
     /**
      * A condition that holds, or has only just ended.
      *
@@ -47,12 +50,12 @@ public record MonitorState(
 
     /** For a monitor that ignores what happened before this time, but reports the conditions that still hold then. */
     public static MonitorState startingAt(Instant time) {
-        return new MonitorState("", null, time, List.of(), Map.of(), null);
+        return new MonitorState("", null, time, List.of(), Map.of(), null, null);
     }
 
     /** Gives up a cursor that the log does not have. The conditions stay, so that they resolve and do not fire again. */
     public MonitorState restartedAt(Instant newTime) {
-        return new MonitorState("", null, newTime, conditions, recentEvents, null);
+        return new MonitorState("", null, newTime, conditions, recentEvents, null, environment);
     }
 
     public StreamStart streamStart() {

@@ -17,6 +17,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -112,7 +113,9 @@ final class RiskConditions {
                                         + (stopsWork ? " Their exits still work." : " Their stops are suspended.")
                                         + positions(scope, stopsWork)
                                 : "Only orders that reduce a position are accepted.")
-                        + " \"lockstep command show\" prints the command that resumes trading.");
+                        + (Supervision.resumesAtMidnight(state, scope)
+                                ? " Trading resumes at midnight UTC."
+                                : " \"lockstep command show\" prints the command that resumes trading."));
     }
 
     /** A space and a sentence that lists a scope's open positions; empty without any. */
@@ -244,7 +247,8 @@ final class RiskConditions {
                 "Change " + change.changeId() + " needs approval: " + request + " "
                         + labels.name(wanted.scope(), wanted.scopeId()),
                 "Requested by " + change.person()
-                        + ". A second person can review it on the dashboard's Risk page, or with \"lockstep command show\".");
+                        + (state.scopes().allows(RiskLimit.SINGLE_OPERATOR) ? ". You" : ". A second person")
+                        + " can review it on the dashboard's Risk page, or with \"lockstep command show\".");
     }
 
     private String name(RiskScope scope) {

@@ -1,8 +1,5 @@
 package io.lockstep.statemachine.engine.risk;
 
-import io.lockstep.statemachine.engine.time.Timers;
-import io.lockstep.statemachine.engine.time.TimerKind;
-import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -12,6 +9,9 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.session.Sessions;
+import io.lockstep.statemachine.engine.time.EngineClock;
+import io.lockstep.statemachine.engine.time.TimerKind;
+import io.lockstep.statemachine.engine.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeDesk {
     /** In place of the person who dropped a change. */
-private static final String EXPIRY = "expiry";
+    private static final String EXPIRY = "expiry";
 
-private static final long LIFETIME_NS = 86_400_000_000_000L;
-private static final RiskLimit[] LIMITS = RiskLimit.values();
+    private static final long LIFETIME_NS = 86_400_000_000_000L;
+    private static final RiskLimit[] LIMITS = RiskLimit.values();
 
-    private final EngineClock clock; private final Timers timers; private final Limits limits;
+    private final EngineClock clock;
+    private final Timers timers;
+    private final Limits limits;
     private final Levels levels;
     private final Sessions sessions;
     private final RiskScopes scopes;
@@ -37,7 +39,9 @@ private static final RiskLimit[] LIMITS = RiskLimit.values();
     private Slots<PendingChange> pending = new Slots<>();
     private long nextChangeId = 1;
 
-    public ChangeDesk(EngineClock clock, Timers timers,
+    public ChangeDesk(
+            EngineClock clock,
+            Timers timers,
             Limits limits,
             Levels levels,
             Sessions sessions,
@@ -47,7 +51,9 @@ private static final RiskLimit[] LIMITS = RiskLimit.values();
             Corrections corrections,
             ValuationTerms terms,
             Outputs out) {
-        this.clock = clock; this.timers = timers; this.limits = limits;
+        this.clock = clock;
+        this.timers = timers;
+        this.limits = limits;
         this.levels = levels;
         this.sessions = sessions;
         this.scopes = scopes;
@@ -59,7 +65,10 @@ private static final RiskLimit[] LIMITS = RiskLimit.values();
     }
 
     public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
-        if (state == TradingState.REDUCING) { supervision.keepHalted(scope); } if (scope.state().isNarrowerThan(state)) {
+        if (state == TradingState.REDUCING) {
+            supervision.keepHalted(scope);
+        }
+        if (scope.state().isNarrowerThan(state)) {
             return propose(sessionId, new PendingChange.NewState(scope.kind(), scope.id(), state));
         }
         if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
@@ -82,9 +91,11 @@ private static final RiskLimit[] LIMITS = RiskLimit.values();
 
     /** An unset tolerance is zero, whereas any other unset limit is unlimited. */
     private boolean loosens(RiskScope scope, RiskLimit limit, long value) {
-if (limit.isPermission()) {
-final boolean isNewCell = scopes.end(Scope.SHARD) == 0 && !scope.limits().has(limit);
-return value == 1 && !scopes.allows(limit) && !isNewCell; }
+        if (limit.isPermission()) {
+            final boolean isNewCell =
+                    scopes.end(Scope.SHARD) == 0 && !scope.limits().has(limit);
+            return value == 1 && !scopes.allows(limit) && !isNewCell;
+        }
         return (limit == RiskLimit.DIFFERENCE_UNITS && levels.has(Behaviour.ASSET_TOLERANCES))
                 ? value > Math.max(0, scope.limits().of(limit))
                 : scope.isLoosenedBy(limit, value);
@@ -158,24 +169,36 @@ return value == 1 && !scopes.allows(limit) && !isNewCell; }
     /** Makes a change wait for approval by a second person. */
     public RejectReason propose(long sessionId, PendingChange.Wanted wanted) {
         if (pending.end() >= limits.of(Limit.PENDING_CHANGES)) {
-            if (!(wanted instanceof PendingChange.NewState) || !levels.has(Behaviour.EXPIRING_REQUESTS)) { return RejectReason.CAPACITY;
-        } 
-// Beyond the capacity, each scope has at most one request to resume.
-dropResumes(scopes.get(wanted.scope(), wanted.scopeId()), TradingState.HALTED, sessions.person(sessionId)); }
+            if (!(wanted instanceof PendingChange.NewState) || !levels.has(Behaviour.EXPIRING_REQUESTS)) {
+                return RejectReason.CAPACITY;
+            }
+            // Beyond the capacity, each scope has at most one request to resume.
+            dropResumes(scopes.get(wanted.scope(), wanted.scopeId()), TradingState.HALTED, sessions.person(sessionId));
+        }
         final PendingChange change = new PendingChange(nextChangeId++, sessions.person(sessionId), wanted);
         pending.add(change);
-        scheduleExpiry(change.changeId()); out.changeProposed(change);
+        scheduleExpiry(change.changeId());
+        out.changeProposed(change);
         return RejectReason.SECOND_PERSON;
     }
 
-/** Requests from before {@link Behaviour#EXPIRING_REQUESTS} get their full lifetime when the level is raised. */
-public void scheduleExpiries() { for (int i = 0; i < pending.end(); i++) { scheduleExpiry(pending.get(i).changeId()); } }
+    /** Requests from before {@link Behaviour#EXPIRING_REQUESTS} get their full lifetime when the level is raised. */
+    public void scheduleExpiries() {
+        for (int i = 0; i < pending.end(); i++) {
+            scheduleExpiry(pending.get(i).changeId());
+        }
+    }
 
-private void scheduleExpiry(long changeId) {
-if (levels.has(Behaviour.EXPIRING_REQUESTS) && timers.find(TimerKind.CHANGE_EXPIRY, changeId) == Timers.NONE) {
-timers.scheduleBeyondCapacity(clock.nowNs() + LIFETIME_NS, TimerKind.CHANGE_EXPIRY, changeId); } }
+    private void scheduleExpiry(long changeId) {
+        if (levels.has(Behaviour.EXPIRING_REQUESTS) && timers.find(TimerKind.CHANGE_EXPIRY, changeId) == Timers.NONE) {
+            timers.scheduleBeyondCapacity(clock.nowNs() + LIFETIME_NS, TimerKind.CHANGE_EXPIRY, changeId);
+        }
+    }
 
-public void onExpiry(long changeId) { remove(changeId); out.changeResolved(changeId, false, EXPIRY); }
+    public void onExpiry(long changeId) {
+        remove(changeId);
+        out.changeResolved(changeId, false, EXPIRY);
+    }
 
     /** Another person consents, or anybody drops it. */
     public RejectReason decide(long sessionId, long changeId, boolean approved) {
@@ -286,7 +309,8 @@ public void onExpiry(long changeId) { remove(changeId); out.changeResolved(chang
         return null;
     }
 
-    private void remove(long changeId) { timers.cancel(timers.find(TimerKind.CHANGE_EXPIRY, changeId));
+    private void remove(long changeId) {
+        timers.cancel(timers.find(TimerKind.CHANGE_EXPIRY, changeId));
         final Slots<PendingChange> old = pending;
         pending = new Slots<>();
         for (int i = 0; i < old.end(); i++) {

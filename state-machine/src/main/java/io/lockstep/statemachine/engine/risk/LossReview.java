@@ -91,10 +91,15 @@ public final class LossReview {
             scopes.budget().setLossUnits(dayStart - profit);
         }
         final boolean exceedsDay = exceeds(limits, RiskLimit.DAILY_LOSS_UNITS, dayStart, profit);
-if (exceedsDay) { supervision.haltForDailyLoss(scope, (today + 1) * DAY_NS); }
-if (exceeds(limits, RiskLimit.DRAWDOWN_UNITS, peak, profit)) { supervision.halt(scope, StateCause.DRAWDOWN);
-} else if (!exceedsDay && scope.cause() != StateCause.DAILY_LOSS && scope.cause() != StateCause.DRAWDOWN) { return; }
-if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
+        if (exceedsDay) {
+            supervision.haltForDailyLoss(scope, (today + 1) * DAY_NS);
+        }
+        if (exceeds(limits, RiskLimit.DRAWDOWN_UNITS, peak, profit)) {
+            supervision.halt(scope, StateCause.DRAWDOWN);
+        } else if (!exceedsDay && scope.cause() != StateCause.DAILY_LOSS && scope.cause() != StateCause.DRAWDOWN) {
+            return;
+        }
+        if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
             flattening.close(scope);
         }
     }
@@ -102,6 +107,4 @@ if (limits.of(RiskLimit.CLOSE_ON_LOSS) == 1) {
     private static boolean exceeds(RiskLimits limits, RiskLimit limit, long from, long profit) {
         return limits.has(limit) && from - profit > limits.of(limit);
     }
-
-
 }

@@ -34,8 +34,8 @@ public enum RiskLimit {
     BACKSTOP_PPM(
             false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
     BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
-SINGLE_OPERATOR(false, "whole cell only; 1: a confirmation replaces four-eyes approval; 0: it does not"),
-RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not");
+    SINGLE_OPERATOR(false, "whole cell only; 1: a confirmation replaces four-eyes approval; 0: it does not"),
+    RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -68,9 +68,11 @@ RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit end
     }
 
     /** Whether it is a switch of the whole cell that relaxes a rule. Unlike a limit, it is strictest while unset. */
-public boolean isPermission() { return this == SINGLE_OPERATOR || this == RESUME_NEXT_DAY; }
+    public boolean isPermission() {
+        return this == SINGLE_OPERATOR || this == RESUME_NEXT_DAY;
+    }
 
-/** Whether a value makes sense. */
+    /** Whether a value makes sense. */
     public boolean permits(long value) {
         if (this == BACKSTOP_PPM) {
             return value == NONE || (value > 0 && value <= Money.PPM / 2);

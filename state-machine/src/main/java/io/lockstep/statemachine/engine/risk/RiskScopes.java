@@ -26,9 +26,11 @@ public final class RiskScopes {
     }
 
     /** Whether a {@link RiskLimit#isPermission permission} is on. */
-public boolean allows(RiskLimit permission) { return total.limits().of(permission) == 1; }
+    public boolean allows(RiskLimit permission) {
+        return total.limits().of(permission) == 1;
+    }
 
-/** The cell's share of the firm's limits. */
+    /** The cell's share of the firm's limits. */
     public Budget budget() {
         return budget;
     }

@@ -14,8 +14,8 @@ public enum TimerKind {
     RISK_REVIEW,
     /** Subject: shard id. */
     BACKSTOP_REVIEW,
-/** Subject: change id. */
-CHANGE_EXPIRY,
-/** Subject: a scope, as Supervision packs it. */
-HALT_END
+    /** Subject: change id. */
+    CHANGE_EXPIRY,
+    /** Subject: a scope, as Supervision packs it. */
+    HALT_END
 }

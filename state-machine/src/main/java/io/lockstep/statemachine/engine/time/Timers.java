@@ -51,11 +51,16 @@ public final class Timers {
     }
 
     /** Scans all timers for one with this kind and subject, and returns its id or {@link #NONE}. */
-public long find(TimerKind kind, long subject) {
-for (int slot = 0; slot < size; slot++) { if (kinds[slot] == kind && subjects[slot] == subject) { return ids[slot]; } }
-return NONE; }
+    public long find(TimerKind kind, long subject) {
+        for (int slot = 0; slot < size; slot++) {
+            if (kinds[slot] == kind && subjects[slot] == subject) {
+                return ids[slot];
+            }
+        }
+        return NONE;
+    }
 
-/** Whether so many more may run. */
+    /** Whether so many more may run. */
     public boolean hasRoom(int more) {
         return size + more <= limits.of(Limit.TIMERS);
     }

@@ -7,6 +7,7 @@ import io.lockstep.connect.endpoint.Section;
 import io.lockstep.process.net.Proxy;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -124,7 +125,8 @@ final class EmailChannel implements Channel {
         try {
             final Session session = session(null);
             session.getTransport("smtp").close();
-            compose(session, new Message("0", "", "", "", "", List.of())).writeTo(OutputStream.nullOutputStream());
+            compose(session, new Message("0", "", "", "", "", List.of(), VenueEnvironment.UNKNOWN))
+                    .writeTo(OutputStream.nullOutputStream());
         } catch (MessagingException e) {
             throw new IOException("cannot load the mail library: " + e.getMessage(), e);
         }

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lockstep.events.alerts.Notification;
 import io.lockstep.events.alerts.Severity;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One notification, or a digest of several, as plain text.
@@ -18,7 +20,13 @@ import java.util.stream.Collectors;
  * @param link to the dashboard's inbox; empty if its URL is not set
  */
 public record Message(
-        String id, String cellName, String subject, String body, String link, List<Notification> notifications) {
+        String id,
+        String cellName,
+        String subject,
+        String body,
+        String link,
+        List<Notification> notifications,
+        VenueEnvironment mode) {
     private static final int MAX_SUBJECT_LENGTH = 200;
     private static final int MAX_DIGEST_LINES = 30;
     private static final DateTimeFormatter TIME =
@@ -31,7 +39,7 @@ public record Message(
         final String subject = truncate("[" + cellName + "] " + headline(first), MAX_SUBJECT_LENGTH);
         if (others == 0) {
             final String body = first.text() + "\n\n" + TIME.format(first.time());
-            return new Message(first.id(), cellName, subject, body, link, List.of(first));
+            return new Message(first.id(), cellName, subject, body, link, List.of(first), VenueEnvironment.UNKNOWN);
         }
         final String ids = notifications.stream().map(Notification::id).collect(Collectors.joining());
         // The newest lines show the current state of a condition that fired and resolved repeatedly.
@@ -45,7 +53,15 @@ public record Message(
                 subject + " (and " + others + " more)",
                 lines + (omitted == 0 ? "" : "\nEarlier notifications that are not listed: " + omitted),
                 link,
-                List.copyOf(notifications));
+                List.copyOf(notifications),
+                VenueEnvironment.UNKNOWN);
+    }
+
+    /** Begins the subject with PAPER, TESTNET or LIVE, if that is known. */
+    public Message in(@Nullable VenueEnvironment environment) {
+        return environment == null || environment == VenueEnvironment.UNKNOWN
+                ? this
+                : new Message(id, cellName, "[" + environment + "] " + subject, body, link, notifications, environment);
     }
 
     private static String headline(Notification notification) {

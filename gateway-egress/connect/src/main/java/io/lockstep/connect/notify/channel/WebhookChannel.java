@@ -6,6 +6,7 @@ import io.lockstep.connect.endpoint.CachedSecret;
 import io.lockstep.connect.endpoint.HttpSender;
 import io.lockstep.connect.endpoint.Section;
 import io.lockstep.events.alerts.Notification;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -20,7 +21,8 @@ final class WebhookChannel implements Channel {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int MIN_KEY_BYTES = 24;
 
-    private record Payload(String type, Instant timestamp, String cell, List<Notification> data) {}
+    private record Payload(
+            String type, Instant timestamp, String cell, VenueEnvironment mode, List<Notification> data) {}
 
     private final CachedSecret url;
     private final CachedSecret secret;
@@ -36,7 +38,7 @@ final class WebhookChannel implements Channel {
     public void send(Message message) throws IOException, InterruptedException {
         final List<Notification> data = message.notifications();
         final byte[] body = HttpSender.JSON.writeValueAsBytes(
-                new Payload("notifications", data.getLast().time(), message.cellName(), data));
+                new Payload("notifications", data.getLast().time(), message.cellName(), message.mode(), data));
         final long timestamp = Instant.now().getEpochSecond();
         http.send(HttpSender.postJson(url.read(), body)
                 .header("webhook-id", message.id())

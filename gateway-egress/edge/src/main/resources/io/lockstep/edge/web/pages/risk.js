@@ -1,5 +1,6 @@
 // @ts-check
 import { haltEverything } from '../actions.js';
+import { confirmed } from '../dialogs.js';
 import { label, scopeName } from '../format.js';
 import { html } from '../lib.js';
 import { call, cell, changed, command, may } from '../live.js';
@@ -20,17 +21,20 @@ async function invite() {
   changed();
 }
 
+/** @param {Api<'Change'>} change */
+const needsOther = (change) => cell.me?.principal === change.askedBy && !cell.figures.summary?.data.singleOperator;
+
 function Changes() {
   const changes = cell.figures.changes?.data;
   const decide = (/** @type {Api<'Change'>} */ change, /** @type {'approve' | 'drop'} */ decision) =>
     command(`${decision === 'approve' ? 'Approve' : 'Reject'} change ${change.id}`, 'PUT', `/v1/changes/${change.id}`, { decision });
   return html`<${Panel} title="Pending approval" value=${changes} isEmpty=${changes?.length === 0} class="w12"
-      why="No change is pending. One user can halt trading or tighten a limit; resuming or loosening needs four-eyes approval.">
+      why="No change is pending. One user can halt trading or tighten a limit; resuming or loosening needs ${cell.figures.summary?.data.singleOperator ? 'a confirmation' : 'four-eyes approval'}.">
     <ul class="changes">${changes?.map(
       (change) => html`<li key=${change.id}>
         <span><b>${change.text}</b><small>requested by ${change.askedBy}</small></span>
-        ${may('risk') && html`<button class="primary" disabled=${cell.me?.principal === change.askedBy}
-            title=${cell.me?.principal === change.askedBy ? 'Another user must approve your own request' : ''}
+        ${may('risk') && html`<button class="primary" disabled=${needsOther(change)}
+            title=${needsOther(change) ? 'Another user must approve your own request' : ''}
             onClick=${() => decide(change, 'approve')}>Approve</button>
           <button onClick=${() => decide(change, 'drop')}>Reject</button>`}
       </li>`,
@@ -79,19 +83,30 @@ function NewLimit({ scopes, types }) {
     </form><small>${view.limit}: ${type?.meaning}. Enter ${type?.accepts}.</small><//>`;
 }
 
+/** @param {Api<'ScopeState'>} row */
+async function kill(row) {
+  const action = `Kill ${scopeName(row.scope)}`;
+  if (row.scope === 'everything') {
+    await haltEverything();
+  } else if (await confirmed(`${action}?`, 'Its orders are cancelled. Its positions stay open, and their STOPS ARE SUSPENDED.', 'Kill and suspend stops')) {
+    await command(action, 'POST', '/v1/halts', scope(row));
+  }
+}
+
 export function Page() {
   const states = cell.figures['trading-states']?.data;
   const limits = cell.figures.limits?.data;
   const resume = (/** @type {Api<'ScopeState'>} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
-  const halt = (/** @type {Api<'ScopeState'>} */ row) =>
-    (row.scope === 'everything' ? haltEverything() : command(`Halt ${scopeName(row.scope)}`, 'POST', '/v1/halts', scope(row)));
+  const reduce = (/** @type {Api<'ScopeState'>} */ row) =>
+    command(`Make ${scopeName(row.scope)} reduce-only`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'REDUCING' });
   return html`<div class="grid">
     <${Changes} />
     <${Panel} title="Trading states" value=${states} class="w12">
       <ul class="lines columns">${states?.map(
         (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
           ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
-          ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => halt(row)}>Halt</button>`}</span></li>`,
+          ${row.state === 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => reduce(row)}>Reduce-only</button>`}
+          ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => kill(row)}>Kill</button>`}</span></li>`,
       )}</ul>
     <//>
     ${may('risk') && html`<${Fetched} path="/v1/limit-types" isLast=${Boolean} show=${(/** @type {Api<'LimitType'>[] | undefined} */ types) =>

@@ -3,13 +3,17 @@ package io.lockstep.cell.deploy.status;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +43,9 @@ public record CellStatus(
         @Nullable String leader,
         List<String> restrictions,
         List<Position> positions,
-        List<Row> processes) {
+        List<Row> processes,
+        VenueEnvironment mode,
+        Headline headline) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @param status the process's own {@code /status}; null if it does not respond */
@@ -75,6 +81,7 @@ public record CellStatus(
         final boolean processesReady =
                 leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty());
         final List<String> obstacles = leader.isPresent() ? trading.obstacles() : List.of();
+        final VenueEnvironment mode = trading.environment().orElseGet(() -> configuredMode(deployment));
         return new CellStatus(
                 deployment.name(),
                 leader.map(row -> field(row, "cellIdentity")).orElse(CellIdentity.format(deployment.cellIdentity())),
@@ -84,7 +91,26 @@ public record CellStatus(
                 leader.map(Row::name).orElse(null),
                 trading.restrictions(),
                 trading.positions(),
-                rows);
+                rows,
+                mode,
+                leader.isPresent()
+                        ? trading.headline(mode)
+                        : Headline.unknown(
+                                mode,
+                                "NO STRATEGY CAN TRADE: no leader responds. Start the members with ./lockstep up"));
+    }
+
+    /** The gateways' settings may need variables that only their own machines have. */
+    private static VenueEnvironment configuredMode(Deployment deployment) {
+        try {
+            return deployment.all(ProcessKind.GATEWAY).stream()
+                    .map(gateway -> ConfigFiles.load("gateway", deployment.file(), List.of("id=" + gateway.id()))
+                            .getEnum(VenueEnvironment.class, "venue-environment"))
+                    .findFirst()
+                    .orElse(VenueEnvironment.UNKNOWN);
+        } catch (ConfigException | IllegalArgumentException _) {
+            return VenueEnvironment.UNKNOWN;
+        }
     }
 
     /** Whether the cell can trade although a process is down or not ready. */
@@ -164,6 +190,7 @@ public record CellStatus(
     }
 
     public void print(Consumer<String> lines) {
+        headline.lines().forEach(lines);
         lines.accept("cell " + name + (cellIdentity.isEmpty() ? "" : " (" + cellIdentity + ")") + ": "
                 + (ready ? "ready" : degraded() ? "DEGRADED, but able to trade" : "NOT READY")
                 + (leader == null ? ", no leader" : ", " + leader + " leads"));

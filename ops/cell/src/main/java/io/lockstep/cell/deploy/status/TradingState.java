@@ -3,10 +3,15 @@ package io.lockstep.cell.deploy.status;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusJson;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.Obstacle;
+import io.lockstep.statemachine.headline.ShardGroup;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +45,11 @@ final class TradingState {
             Pattern.compile("(?m)^lockstep_backstop_price\\{shard=\"(.*?)\",owner=\"(.*?)\",?} (\\S+)");
     private static final Pattern BACKSTOP = Pattern.compile(
             "(?m)^lockstep_backstop_quantity\\{shard=\"(.*?)\",owner=\"(.*?)\",state=\"(.*?)\",?} (\\S+)");
+
+    private static final Pattern ENVIRONMENT =
+            Pattern.compile("(?m)^lockstep_account_environment\\{.*?environment=\"(\\w+)\",?} 1");
+    private static final Pattern STRATEGY_SHARDS = Pattern.compile(
+            "(?m)^lockstep_strategy_shards\\{strategy=\"(.*?)\",account=\"(.*?)\",obstacle=\"(.*?)\",subject=\"(.*?)\",?} (\\d+)");
 
     private final @Nullable String metrics;
 
@@ -91,6 +101,47 @@ final class TradingState {
             obstacles.add("no order book is in sync; check the feeds");
         }
         return obstacles;
+    }
+
+    /** Empty until a gateway has recorded it. */
+    Optional<VenueEnvironment> environment() {
+        return samples(ENVIRONMENT)
+                .map(each -> VenueEnvironment.valueOf(each.group(1)))
+                .filter(each -> each != VenueEnvironment.UNKNOWN)
+                .max(Comparator.naturalOrder());
+    }
+
+    Headline headline(VenueEnvironment environment) {
+        final List<ShardGroup> groups = samples(STRATEGY_SHARDS)
+                .map(each -> new ShardGroup(
+                        each.group(1),
+                        Integer.parseInt(each.group(2)),
+                        obstacle(each.group(3)),
+                        each.group(4),
+                        Integer.parseInt(each.group(5))))
+                .toList();
+        if (metrics == null) {
+            return Headline.unknown(environment, NO_METRICS);
+        } else if (groups.isEmpty() && metrics.contains("lockstep_strategy_state{")) {
+            return Headline.unknown(environment, "the leader's release does not report whether strategies can trade");
+        }
+        return Headline.of(
+                environment,
+                groups,
+                accounts.entrySet().stream()
+                        .filter(each -> !each.getValue().isEmpty()
+                                && each.getValue().values().stream()
+                                        .allMatch(account -> cause(account).isPresent()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** A newer leader may have obstacles that this release does not. */
+    private static Obstacle obstacle(String name) {
+        return Stream.of(Obstacle.values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(Obstacle.RESTRICTED);
     }
 
     /** Why a gateway sends no orders for an account; empty if it does. */

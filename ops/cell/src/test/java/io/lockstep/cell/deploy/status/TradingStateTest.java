@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.headline.Headline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +54,20 @@ final class TradingStateTest {
 
     private static String headline(@Nullable String leader, List<String> obstacles) {
         final List<String> lines = new ArrayList<>();
-        new CellStatus("a", "", false, false, obstacles, leader, List.of(), List.of(), List.of()).print(lines::add);
-        return lines.getFirst();
+        new CellStatus(
+                        "a",
+                        "",
+                        false,
+                        false,
+                        obstacles,
+                        leader,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        VenueEnvironment.PAPER,
+                        Headline.unknown(VenueEnvironment.PAPER, ""))
+                .print(lines::add);
+        return lines.get(1);
     }
 
     @Test
@@ -141,5 +155,24 @@ final class TradingStateTest {
                                 BackstopState.NONE,
                                 null,
                                 null));
+    }
+
+    @Test
+    void shouldCombineTheLeadersObstaclesWithTheGateways() {
+        final String metrics = METRICS + """
+                lockstep_account_environment{account="0",environment="TESTNET",} 1.0
+                lockstep_account_environment{account="0",environment="LIVE",} 0.0
+                lockstep_strategy_shards{strategy="swing",account="0",obstacle="NONE",subject="",} 19.0
+                lockstep_strategy_shards{strategy="swing",account="0",obstacle="STALE_PRICES",subject="ADA",} 1.0
+                """;
+        final TradingState state = new TradingState(metrics, List.of(ACTIVE));
+        assertThat(state.headline(state.environment().orElseThrow()).lines())
+                .containsExactly(
+                        "TESTNET: swing can trade, but not on all markets",
+                        "swing can trade on 19 of 20 markets: the prices of ADA are stale. Check the feed and its log");
+        assertThat(new TradingState(metrics, List.of(STANDBY))
+                        .headline(VenueEnvironment.LIVE)
+                        .text())
+                .isEqualTo("LIVE: NO STRATEGY CAN TRADE");
     }
 }

@@ -1,0 +1,68 @@
+package io.lockstep.statemachine.headline;
+
+import java.util.List;
+
+/** Why a strategy cannot open a trade on a shard. In the texts, {@code %s} is the subject. */
+public enum Obstacle {
+    NONE("", ""),
+    STOPPED("it is stopped", "To start it: ./lockstep strategy start %s"),
+    BOT_STOPPED("it is stopped", "To start it: ./lockstep bot start %s"),
+    PAUSED("it is paused", "To resume it: ./lockstep strategy resume %s"),
+    EXITING("it is closing its positions", "To trade again afterwards: ./lockstep strategy start %s"),
+    FAULTED(
+            "its code has failed",
+            "Find the error in the bot's or a member's log, correct it, and start the strategy again"),
+    BOT_OFFLINE(
+            "the bot is OFFLINE", "Read its log (./lockstep bot logs %s if it is supervised), and start its process"),
+    KILLED("the kill switch has halted %s, and suspends its stops", "To resume: ./lockstep command unkill%s"),
+    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: ./lockstep command unkill%s"),
+    DAILY_LOSS_UNTIL_MIDNIGHT("the daily loss limit has halted %s", "Trading resumes at midnight UTC"),
+    DAILY_LOSS(
+            "the daily loss limit has halted %s",
+            "Raise it or wait until midnight UTC, then run ./lockstep command unkill%s"),
+    DRAWDOWN("the drawdown limit has halted %s", "Raise it, then run ./lockstep command unkill%s"),
+    DIFFERENCE("a ledger difference has halted %s", "Review it with ./lockstep command ledger"),
+    RECOVERY("%s is halted after a possible loss of records", "./lockstep command show prints how to resume"),
+    RESTRICTED("the engine has restricted %s", "./lockstep command show prints the cause, and how to resume"),
+    LOW_DISK_SPACE("the members' disks are nearly full", "Free disk space"),
+    NO_LIMITS("no limits are set for %s", "Run ./lockstep command apply"),
+    NO_GATEWAY("no gateway serves %s", "Start the gateway, or read its log"),
+    KILL_FILE("a gateway's kill file blocks %s", "Delete the file, which ./lockstep status names"),
+    GATEWAY_NOT_TRADING(
+            "the gateway of %s is disconnected, reconciling or blocked",
+            "If this lasts, see ./lockstep status and the gateway's log"),
+    INSTRUMENT_CLOSED("the venue does not trade %s", "If it was delisted, remove it from the strategy"),
+    STALE_PRICES("the prices of %s are stale", "Check the feed and its log"),
+    PRICES_NOT_LIVE("the prices of %s are not the exchange's", "Run only feeds whose source is the exchange"),
+    NO_BUDGET("%s has no budget from the firm's risk service", "Check the service and its log"),
+    UNOWNED_POSITION("a position on %s has no owner", "Assign or close it on the dashboard's Trades page"),
+    IN_DOUBT("an order on %s is in doubt", "If this lasts, read the gateway's log"),
+    WARMING_UP("it is warming up on %s", "Wait for more bars; ./lockstep command show STRATEGY counts them");
+
+    static final String WHOLE_CELL = "the cell";
+
+    private static final int MAX_SUBJECTS = 3;
+
+    private final String reason;
+    private final String remedy;
+
+    Obstacle(String reason, String remedy) {
+        this.reason = reason;
+        this.remedy = remedy;
+    }
+
+    /** The reason, and the remedy for the first subject. A scope such as "account 0" is also the option that selects it. */
+    String explain(List<String> subjects) {
+        final int listed = Math.min(subjects.size(), MAX_SUBJECTS);
+        final String all = String.join(", ", subjects.subList(0, listed))
+                + (listed < subjects.size() ? " and " + (subjects.size() - listed) + " more" : "");
+        final String first = subjects.getFirst();
+        return reason.replace("%s", all) + ". "
+                + remedy.replace("unkill%s", first.equals(WHOLE_CELL) ? "unkill" : "unkill --%s")
+                        .replace("%s", first);
+    }
+
+    boolean isStop() {
+        return this == STOPPED || this == BOT_STOPPED;
+    }
+}

@@ -1,0 +1,150 @@
+package io.lockstep.statemachine.headline;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
+import io.lockstep.statemachine.engine.deployment.Deployment;
+import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.engine.risk.Supervision;
+import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.wire.Names;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Finds in the engine's state what would stop any entry. Limits that depend on the order are not considered. */
+public final class Obstacles {
+    private record Found(Obstacle obstacle, String subject) {}
+
+    private final EngineState state;
+    private final Names names;
+
+    private Obstacles(EngineState state) {
+        this.state = state;
+        names = new Names(state);
+    }
+
+    public static List<ShardGroup> of(EngineState state) {
+        final Obstacles obstacles = new Obstacles(state);
+        final Map<ShardGroup, Integer> counts = new LinkedHashMap<>();
+        for (int id = 0; id < state.strategies().end(); id++) {
+            final StrategySlot slot = state.strategies().find(id);
+            for (int leg = 0; slot != null && leg < slot.shards().end(); leg++) {
+                final Found found = obstacles.find(slot, leg);
+                final int accountId = slot.shards().get(leg).account().accountId();
+                counts.merge(
+                        new ShardGroup(slot.name(), accountId, found.obstacle(), found.subject(), 0), 1, Integer::sum);
+            }
+        }
+        for (int i = 0; i < state.deployments().size(); i++) {
+            final Deployment bot = state.deployments().get(i);
+            if (bot.isStarted() && DeploymentDesk.strategyOf(state, bot.name()) == null) {
+                counts.put(new ShardGroup(bot.name(), ShardGroup.NO_ACCOUNT, Obstacle.BOT_OFFLINE, bot.name(), 0), 1);
+            }
+        }
+        return counts.entrySet().stream()
+                .map(each -> each.getKey().withCount(each.getValue()))
+                .toList();
+    }
+
+    private Found find(StrategySlot slot, int leg) {
+        final Obstacle own = ofStrategy(slot);
+        if (own != Obstacle.NONE) {
+            return new Found(own, slot.name());
+        }
+        final Shard shard = slot.shards().get(leg);
+        for (final RiskScope scope : state.scopes().of(shard, slot.strategyId())) {
+            if (scope.state() != TradingState.ACTIVE) {
+                return new Found(ofRestricted(scope), name(scope));
+            }
+        }
+        final Obstacle ofAccount = ofAccount(shard);
+        if (ofAccount != Obstacle.NONE) {
+            return new Found(ofAccount, "account " + shard.account().accountId());
+        }
+        final StrategyPortfolio portfolio = slot.portfolio();
+        final Obstacle ofShard = ofShard(shard, portfolio == null || portfolio.legs()[leg].isWarm());
+        return new Found(ofShard, ofShard == Obstacle.NONE ? "" : names.shard(shard.shardId()));
+    }
+
+    private Obstacle ofStrategy(StrategySlot slot) {
+        final BotStrategy bot = BotStrategy.of(slot);
+        final Deployment deployment = state.deployments().find(slot.name());
+        final boolean isOffline = bot != null && !bot.lease().isOnline();
+        if (isOffline && deployment != null && slot.state() != StrategyState.FAULTED) {
+            return deployment.isStarted() ? Obstacle.BOT_OFFLINE : Obstacle.BOT_STOPPED;
+        }
+        return switch (slot.state()) {
+            case STOPPED -> Obstacle.STOPPED;
+            case PAUSED -> Obstacle.PAUSED;
+            case EXITING -> Obstacle.EXITING;
+            case FAULTED -> Obstacle.FAULTED;
+            case RUNNING -> isOffline ? Obstacle.BOT_OFFLINE : Obstacle.NONE;
+        };
+    }
+
+    private Obstacle ofRestricted(RiskScope scope) {
+        return switch (Objects.requireNonNullElse(scope.cause(), StateCause.COMMAND)) {
+            case COMMAND -> scope.suspendsExits() ? Obstacle.KILLED : Obstacle.REDUCE_ONLY;
+            case DAILY_LOSS ->
+                Supervision.resumesAtMidnight(state, scope) ? Obstacle.DAILY_LOSS_UNTIL_MIDNIGHT : Obstacle.DAILY_LOSS;
+            case DRAWDOWN -> Obstacle.DRAWDOWN;
+            case DIFFERENCE -> Obstacle.DIFFERENCE;
+            case LOG_LOSS, SEND_JOURNAL_LOSS -> Obstacle.RECOVERY;
+            default -> Obstacle.RESTRICTED;
+        };
+    }
+
+    private String name(RiskScope scope) {
+        return switch (scope.kind()) {
+            case TOTAL -> Obstacle.WHOLE_CELL;
+            case SHARD -> "shard " + names.shard(scope.id());
+            case ACCOUNT, STRATEGY -> names.scope(scope.kind().name(), scope.id());
+        };
+    }
+
+    private Obstacle ofAccount(Shard shard) {
+        final Account account = shard.account();
+        if (state.scopes().atMost() != TradingState.ACTIVE) {
+            return Obstacle.LOW_DISK_SPACE;
+        } else if (!account.isLeased()) {
+            return Obstacle.NO_GATEWAY;
+        } else if (account.hasKillFile(shard.shardId())) {
+            return Obstacle.KILL_FILE;
+        }
+        return state.scopes().budget().expiresNs(account.accountId())
+                        > state.clock().nowNs()
+                ? Obstacle.NONE
+                : Obstacle.NO_BUDGET;
+    }
+
+    private Obstacle ofShard(Shard shard, boolean isWarm) {
+        final long nowNs = state.clock().nowNs();
+        final Instrument instrument = shard.instrument();
+        if (!shard.scope().limits().isComplete()) {
+            return Obstacle.NO_LIMITS;
+        } else if (instrument.status() != InstrumentStatus.TRADING
+                || (instrument.expiryNs() != 0 && nowNs >= instrument.expiryNs())) {
+            return Obstacle.INSTRUMENT_CLOSED;
+        } else if (!shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS))) {
+            return Obstacle.STALE_PRICES;
+        } else if (shard.lacksLivePrices()) {
+            return Obstacle.PRICES_NOT_LIVE;
+        } else if (shard.owners().unowned().exists()) {
+            return Obstacle.UNOWNED_POSITION;
+        } else if (shard.inDoubt() > 0) {
+            return Obstacle.IN_DOUBT;
+        }
+        return isWarm ? Obstacle.NONE : Obstacle.WARMING_UP;
+    }
+}
