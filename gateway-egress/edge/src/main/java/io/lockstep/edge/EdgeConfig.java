@@ -3,6 +3,7 @@ package io.lockstep.edge;
 import com.typesafe.config.Config;
 import io.lockstep.edge.telegram.TelegramSettings;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
@@ -28,7 +29,7 @@ public record EdgeConfig(
         int port,
         @Nullable Path certificate,
         @Nullable Secret certificateKey,
-        String mode,
+        String mode, boolean isStrict,
         PrincipalsSource principals,
         @Nullable Path people,
         int sourceId,
@@ -36,7 +37,8 @@ public record EdgeConfig(
         @Nullable Path dataDir,
         Path history,
         IdentitySettings identity,
-        @Nullable TelegramSettings telegram) {
+        @Nullable TelegramSettings telegram,
+        List<HostPort> gateways) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -65,15 +67,15 @@ public record EdgeConfig(
                 0,
                 null,
                 null,
-                "PAPER",
-                PrincipalsSource.inFile(principals),
+                "PAPER", false, PrincipalsSource.inFile(principals),
                 null,
                 sourceId,
                 "",
                 dataDir,
                 HistorySettings.cache(null).root(),
                 IdentitySettings.DEFAULT,
-                null);
+                null,
+                List.of());
     }
 
     private static boolean isLoopback(String host) {
@@ -95,7 +97,7 @@ public record EdgeConfig(
                 config.getInt("port"),
                 path(config, "certificate"),
                 key.isEmpty() ? null : secrets.value(key),
-                config.getString("mode"),
+                config.getString("mode"), config.getBoolean("strict"),
                 PrincipalsSource.of(config, secrets),
                 Path.of(config.getString("people")),
                 config.getInt("source-id"),
@@ -103,7 +105,10 @@ public record EdgeConfig(
                 path(config, "data-dir"),
                 Path.of(config.getString("history")),
                 IdentitySettings.of(config, secrets),
-                TelegramSettings.of(config.getConfig("telegram"), secrets));
+                TelegramSettings.of(config.getConfig("telegram"), secrets),
+                config.getStringList("gateways").stream()
+                        .map(text -> HostPort.parse("gateways", text))
+                        .toList());
     }
 
     private static @Nullable Path path(Config config, String name) {

@@ -1,5 +1,8 @@
 package io.lockstep.edge;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.edge.view.Outcomes;
@@ -285,4 +288,15 @@ final class OrderApiTest {
         assertThat(get("/v1/report"))
                 .containsPattern("'profit':\\[\\{'asset':'USDT','profit':'-?[0-9.]+'.*'fees':'[0-9.]+'");
     }
+
+@Test void shouldRequireTypeAndUnitsInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
+final Path file = Files.writeString(directory.resolve("lockstep.conf"), "deployment { strict = true, members = [\"127.0.0.1:1\"] }");
+close();
+edge = PlayMain.edge(cell, EdgeConfig.load(file, List.of("port=0", "source-id=" + PlayCell.SOURCE)));
+user = new Browser(edge.linkFor("operator"));
+assertThat(place(BUY)).containsEntry("field", "type");
+assertThat(place(BUY + ", 'type': 'MARKET'")).containsKey("order");
+assertThat(send("PUT", INTERVAL, "'value': '500'").get("detail")).contains("must have a unit");
+assertThat(send("PUT", INTERVAL, "'value': '500ms'")).containsEntry("outcome", "DONE");
+}
 }

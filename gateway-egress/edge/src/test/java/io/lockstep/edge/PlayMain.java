@@ -46,7 +46,7 @@ public final class PlayMain {
                 port,
                 null,
                 null,
-                "PAPER",
+                "PAPER", false,
                 PrincipalsSource.inFile(Path.of("none")),
                 people,
                 PlayCell.SOURCE,
@@ -54,7 +54,8 @@ public final class PlayMain {
                 null,
                 history,
                 identity,
-                telegram);
+                telegram,
+                List.of());
     }
 
     static Edge edge(PlayCell cell, EdgeConfig config) throws IOException {

@@ -30,6 +30,11 @@ final class CellCommands {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
 
+        @Option(
+                names = "--keep-removed",
+                description = "Leave them running. This is the default, unless the setting require-choices is on.")
+        boolean keepsRemoved;
+
         @Option(names = "--if-new", description = "Do nothing if the cell already has shards.")
         boolean ifNew;
 
@@ -78,6 +83,9 @@ final class CellCommands {
 
         @Override
         public Integer call() {
+            if (prune && keepsRemoved) {
+                throw usageError("--prune and --keep-removed exclude each other. Use one.");
+            }
             final int exitCode =
                     parent.dispatch(parent.hasCellFile() ? Routing.ONE_CELL : Routing.ALL_CELLS, this::apply);
             final Path file = deploymentFile;
@@ -125,19 +133,29 @@ final class CellCommands {
 
         private String apply(Dispatch.Call call, Commands commands, ListedStrategies.Plan listed, HistorySource history)
                 throws IOException {
+
             final CellConfig cell = listed.cell();
+
+            if (!prune && !keepsRemoved && call.requiresChoices()) {
+                new RemovedStrategies(commands.directory(), cell).requireNone();
+            }
+
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.addAll(listed.changes());
             plan.forEach(line -> call.out().println("to change: " + line));
+call.out().flush();
             if (isDryRun) {
                 return "dry run: " + plan.size() + " change(s), nothing was applied";
-            }
-            listed.prepare();
+            } else if (!ifNew && !plan.isEmpty() && commands.hasSingleOperator() && commands.ask("Apply these changes?") == Confirmation.Answer.NO) {
+throw new IOException("the changes were not confirmed: nothing was applied");
+}
+listed.prepare();
             // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
             final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
-            final String summary = new CellApply(commands.desk(), cell, timeoutNs, history).apply(prune, startsStopped);
+            final String summary = new CellApply(commands, cell, timeoutNs, history).apply(prune, startsStopped);
             listed.finish();
             return summary;
+
         }
     }
 

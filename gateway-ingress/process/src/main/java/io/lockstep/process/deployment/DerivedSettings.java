@@ -76,6 +76,8 @@ public final class DerivedSettings {
         derived.put("principals", deployment.secrets());
         derived.put("strategies", deployment.strategies());
         derived.put("zookeeper", deployment.zookeeper());
+final boolean isStrict = Deployment.isStrict(deployment.file());
+List.of("strict", "require-choices", "require-units").forEach(path -> derived.put(path, isStrict));
         derived.put("data-dir", deployment.dataDir().resolve(section).toString());
     }
 
@@ -143,12 +145,7 @@ public final class DerivedSettings {
             }
             case EDGE -> deriveEdge(process);
             case RISK -> usePrincipal(process.name());
-            case CONNECT ->
-                derived.put(
-                        "notify.gateways",
-                        deployment.all(ProcessKind.GATEWAY).stream()
-                                .map(gateway -> gateway.status().toString())
-                                .toList());
+            case CONNECT -> derived.put("notify.gateways", gatewayAddresses());
             case MEMBER, BACKUP, OFFSITE -> {}
         }
     }
@@ -222,7 +219,14 @@ public final class DerivedSettings {
         deployment.addresses(ProcessKind.VENUE).forEach(venue -> derived.put(venuePath, "http://" + venue));
     }
 
+    private List<String> gatewayAddresses() {
+        return deployment.all(ProcessKind.GATEWAY).stream()
+                .map(gateway -> gateway.status().toString())
+                .toList();
+    }
+
     private void deriveEdge(DeployedProcess edge) {
+        derived.put("gateways", gatewayAddresses());
         if (!settings.getString("certificate").isEmpty()) {
             derived.put("host", edge.host());
         }
