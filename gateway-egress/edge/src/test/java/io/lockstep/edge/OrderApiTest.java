@@ -1,8 +1,5 @@
 package io.lockstep.edge;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.edge.view.Outcomes;
@@ -13,6 +10,8 @@ import java.math.MathContext;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An order, a parameter or a limit means what was sent, and the history of orders and fills can be filtered and exported. */
 final class OrderApiTest {
@@ -289,14 +289,16 @@ final class OrderApiTest {
                 .containsPattern("'profit':\\[\\{'asset':'USDT','profit':'-?[0-9.]+'.*'fees':'[0-9.]+'");
     }
 
-@Test void shouldRequireTypeAndUnitsInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
-final Path file = Files.writeString(directory.resolve("lockstep.conf"), "deployment { strict = true, members = [\"127.0.0.1:1\"] }");
-close();
-edge = PlayMain.edge(cell, EdgeConfig.load(file, List.of("port=0", "source-id=" + PlayCell.SOURCE)));
-user = new Browser(edge.linkFor("operator"));
-assertThat(place(BUY)).containsEntry("field", "type");
-assertThat(place(BUY + ", 'type': 'MARKET'")).containsKey("order");
-assertThat(send("PUT", INTERVAL, "'value': '500'").get("detail")).contains("must have a unit");
-assertThat(send("PUT", INTERVAL, "'value': '500ms'")).containsEntry("outcome", "DONE");
-}
+    @Test
+    void shouldRequireTypeAndUnitsInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
+        final Path file = Files.writeString(
+                directory.resolve("lockstep.conf"), "deployment { strict = true, members = [\"127.0.0.1:1\"] }");
+        close();
+        edge = PlayMain.edge(cell, EdgeConfig.load(file, List.of("port=0", "source-id=" + PlayCell.SOURCE)));
+        user = new Browser(edge.linkFor("operator"));
+        assertThat(place(BUY)).containsEntry("field", "type");
+        assertThat(place(BUY + ", 'type': 'MARKET'")).containsKey("order");
+        assertThat(send("PUT", INTERVAL, "'value': '500'").get("detail")).contains("must have a unit");
+        assertThat(send("PUT", INTERVAL, "'value': '500ms'")).containsEntry("outcome", "DONE");
+    }
 }

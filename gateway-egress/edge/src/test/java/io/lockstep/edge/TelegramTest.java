@@ -1,8 +1,8 @@
 package io.lockstep.edge;
 
-import io.lockstep.commands.validation.Conventions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.CommandRoutes;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.people.Audit;

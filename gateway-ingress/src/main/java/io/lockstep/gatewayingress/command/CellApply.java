@@ -233,7 +233,9 @@ public final class CellApply {
                             Integer.toString(shard.instrumentId()),
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
-for (final SetLimit limit : optionalLimitsOf(shard)) { setLimits("limits of shard " + id, limit, requests); }
+            for (final SetLimit limit : optionalLimitsOf(shard)) {
+                setLimits("limits of shard " + id, limit, requests);
+            }
         }
         setCellLimits(limit -> !limit.isPermission(), requests);
         requests.requireNone();
@@ -256,11 +258,14 @@ for (final SetLimit limit : optionalLimitsOf(shard)) { setLimits("limits of shar
     }
 
     static List<SetLimit> optionalLimitsOf(CellConfig.Shard shard) {
-final String value = shard.limits().maxPositionNotional();
-return value.isEmpty() ? List.of() : List.of(new SetLimit(RiskLimit.GROSS_EXPOSURE_UNITS, value, false, Integer.toString(shard.id()), null, null));
-}
+        final String value = shard.limits().maxPositionNotional();
+        return value.isEmpty()
+                ? List.of()
+                : List.of(new SetLimit(
+                        RiskLimit.GROSS_EXPOSURE_UNITS, value, false, Integer.toString(shard.id()), null, null));
+    }
 
-static SetShardLimits limitsOf(CellConfig.Shard shard) {
+    static SetShardLimits limitsOf(CellConfig.Shard shard) {
         final CellConfig.Limits limits = shard.limits();
         return new SetShardLimits(
                 Integer.toString(shard.id()),

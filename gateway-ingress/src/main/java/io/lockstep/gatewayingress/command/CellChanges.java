@@ -72,8 +72,9 @@ public final class CellChanges {
                             shard.accountId()));
         }
         final List<String> lines = new ArrayList<>(commands.validator().changes(CellApply.limitsOf(shard)));
-CellApply.optionalLimitsOf(shard).forEach(limit -> lines.addAll(commands.validator().changes(limit)));
-return lines;
+        CellApply.optionalLimitsOf(shard)
+                .forEach(limit -> lines.addAll(commands.validator().changes(limit)));
+        return lines;
     }
 
     private List<String> compare(CellConfig.Strategy strategy, Directory directory) {

@@ -143,19 +143,21 @@ final class CellCommands {
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.addAll(listed.changes());
             plan.forEach(line -> call.out().println("to change: " + line));
-call.out().flush();
+            call.out().flush();
             if (isDryRun) {
                 return "dry run: " + plan.size() + " change(s), nothing was applied";
-            } else if (!ifNew && !plan.isEmpty() && commands.hasSingleOperator() && commands.ask("Apply these changes?") == Confirmation.Answer.NO) {
-throw new IOException("the changes were not confirmed: nothing was applied");
-}
-listed.prepare();
+            } else if (!ifNew
+                    && !plan.isEmpty()
+                    && commands.hasSingleOperator()
+                    && commands.ask("Apply these changes?") == Confirmation.Answer.NO) {
+                throw new IOException("the changes were not confirmed: nothing was applied");
+            }
+            listed.prepare();
             // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
             final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
             final String summary = new CellApply(commands, cell, timeoutNs, history).apply(prune, startsStopped);
             listed.finish();
             return summary;
-
         }
     }
 

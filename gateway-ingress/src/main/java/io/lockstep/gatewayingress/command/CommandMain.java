@@ -179,7 +179,10 @@ public final class CommandMain {
     int run(Dispatch.Call call, Action action) {
         try {
             final Commands commands = new Commands(
-                    connector.connect(call.config()), call.config().timeoutNs(), Confirmation.atTerminal(isConfirmed), call.isStrict());
+                    connector.connect(call.config()),
+                    call.config().timeoutNs(),
+                    Confirmation.atTerminal(isConfirmed),
+                    call.isStrict());
             try {
                 call.out().println(action.run(commands));
             } finally {

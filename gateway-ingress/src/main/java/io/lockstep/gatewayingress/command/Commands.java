@@ -90,9 +90,11 @@ public final class Commands {
     }
 
     /** @param confirmation replaces the second person in single-operator mode */
-    public Commands(Desk desk, long timeoutNs, Confirmation confirmation) { this(desk, timeoutNs, confirmation, false); }
+    public Commands(Desk desk, long timeoutNs, Confirmation confirmation) {
+        this(desk, timeoutNs, confirmation, false);
+    }
 
-Commands(Desk desk, long timeoutNs, Confirmation confirmation, boolean isStrict) {
+    Commands(Desk desk, long timeoutNs, Confirmation confirmation, boolean isStrict) {
         this.confirmation = confirmation;
         this.desk = desk;
         this.timeoutNs = timeoutNs;

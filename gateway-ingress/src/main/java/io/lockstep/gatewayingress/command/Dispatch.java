@@ -20,9 +20,11 @@ final class Dispatch {
 
     /** One cell, and where the output about it goes. */
     record Call(Recipient cell, OperatorConfig config, PrintWriter out, PrintWriter err) {
-        boolean isStrict() { return ConfigFiles.load("operator", cell.file(), cell.settings()).getBoolean("require-units"); }
+        boolean isStrict() {
+            return ConfigFiles.load("operator", cell.file(), cell.settings()).getBoolean("require-units");
+        }
 
-boolean requiresChoices() {
+        boolean requiresChoices() {
             return ConfigFiles.load("operator", cell.file(), cell.settings()).getBoolean("require-choices");
         }
 

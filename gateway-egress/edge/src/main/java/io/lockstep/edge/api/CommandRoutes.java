@@ -33,7 +33,8 @@ public final class CommandRoutes {
         final CommandValidator validator =
                 new CommandValidator(new EngineQueries(replica::ask), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
-        orders = new OrderRoutes(replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());
+        orders = new OrderRoutes(
+                replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());
         halts = new HaltRoutes(replica, validator, this.desk);
         final Runners connected = new Runners(System::nanoTime);
         bots = new BotRoutes(replica, desk, this.desk, connected);

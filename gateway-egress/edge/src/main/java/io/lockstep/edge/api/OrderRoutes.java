@@ -23,9 +23,11 @@ final class OrderRoutes {
     private final OrderPreview preview;
     private final CommandValidator validator;
     private final CommandDesk desk;
-private final boolean requiresType;
+    private final boolean requiresType;
 
-    OrderRoutes(Replica replica, OrderPreview preview, CommandValidator validator, CommandDesk desk, boolean requiresType) { this.requiresType = requiresType;
+    OrderRoutes(
+            Replica replica, OrderPreview preview, CommandValidator validator, CommandDesk desk, boolean requiresType) {
+        this.requiresType = requiresType;
         this.replica = replica;
         this.preview = preview;
         this.validator = validator;
@@ -52,12 +54,17 @@ private final boolean requiresType;
     }
 
     private PlaceOrder order(Call call) {
-final PlaceOrder order = call.body(PlaceOrder.class);
-if (requiresType && order.type() == null) { throw Problem.invalid("type", "is required, so that a missing price is never a market order", "Add type, such as LIMIT or MARKET."); }
-return order;
-}
+        final PlaceOrder order = call.body(PlaceOrder.class);
+        if (requiresType && order.type() == null) {
+            throw Problem.invalid(
+                    "type",
+                    "is required, so that a missing price is never a market order",
+                    "Add type, such as LIMIT or MARKET.");
+        }
+        return order;
+    }
 
-private Reply<CommandResult> place(Call call) {
+    private Reply<CommandResult> place(Call call) {
         final PlaceOrder command = order(call);
         return desk.execute(call, command, valid -> {
             final ValidOrder order = validator.order(command);

@@ -76,8 +76,8 @@ public final class DerivedSettings {
         derived.put("principals", deployment.secrets());
         derived.put("strategies", deployment.strategies());
         derived.put("zookeeper", deployment.zookeeper());
-final boolean isStrict = Deployment.isStrict(deployment.file());
-List.of("strict", "require-choices", "require-units").forEach(path -> derived.put(path, isStrict));
+        final boolean isStrict = Deployment.isStrict(deployment.file());
+        List.of("strict", "require-choices", "require-units").forEach(path -> derived.put(path, isStrict));
         derived.put("data-dir", deployment.dataDir().resolve(section).toString());
     }
 
