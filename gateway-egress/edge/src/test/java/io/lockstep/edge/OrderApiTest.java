@@ -299,6 +299,6 @@ final class OrderApiTest {
         assertThat(place(BUY)).containsEntry("field", "type");
         assertThat(place(BUY + ", 'type': 'MARKET'")).containsKey("order");
         assertThat(send("PUT", INTERVAL, "'value': '500'").get("detail")).contains("must have a unit");
-        assertThat(send("PUT", INTERVAL, "'value': '500ms'")).containsEntry("outcome", "DONE");
+        assertThat(send("PUT", INTERVAL, "'value': '500ms'")).containsEntry("outcome", "done");
     }
 }
