@@ -47,6 +47,7 @@ public final class PlayMain {
                 null,
                 null,
                 "PAPER",
+                false,
                 PrincipalsSource.inFile(Path.of("none")),
                 people,
                 PlayCell.SOURCE,
@@ -54,7 +55,8 @@ public final class PlayMain {
                 null,
                 history,
                 identity,
-                telegram);
+                telegram,
+                List.of());
     }
 
     static Edge edge(PlayCell cell, EdgeConfig config) throws IOException {

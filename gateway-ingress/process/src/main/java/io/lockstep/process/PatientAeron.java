@@ -25,6 +25,9 @@ public final class PatientAeron {
     /** Fits IPv6's minimum MTU, so clients' datagrams pass any tunnel unfragmented. Members have a setting instead. */
     private static final int PORTABLE_MTU = 1_216;
 
+    /** Room for 8,192 counters. Aeron's default takes 40 MB of memory in every process. */
+    private static final int COUNTER_VALUES_BYTES = 1 << 20;
+
     private PatientAeron() {}
 
     /** How such a driver is to be launched. */
@@ -32,6 +35,7 @@ public final class PatientAeron {
         return ExecutorQueue.install(new MediaDriver.Context())
                 .epochClock(ProcessClock::epochMs)
                 .mtuLength(PORTABLE_MTU)
+                .counterValuesBufferLength(COUNTER_VALUES_BYTES)
                 .clientLivenessTimeoutNs(PATIENCE_NS)
                 .publicationUnblockTimeoutNs(2 * PATIENCE_NS);
     }

@@ -26,7 +26,7 @@ public final class CellChanges {
             for (final CellConfig.Shard shard : cell.shards()) {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
             }
-            CellApply.cellLimitsOf(cell)
+            cell.limits()
                     .forEach((setting, limit) -> lines.addAll(
                             orError(setting, () -> commands.validator().changes(limit))));
             for (final CellConfig.Strategy strategy : cell.strategies()) {
@@ -43,6 +43,9 @@ public final class CellChanges {
         cell.strategies().stream()
                 .filter(each -> each.start() && CellApply.mayStart(directory.findStrategy(each.id()), startsStopped))
                 .forEach(each -> lines.add(each.name() + ": start"));
+        for (final CellConfig.Strategy strategy : cell.strategies()) {
+            lines.addAll(new RemovedShards(commands, strategy).plan());
+        }
         if (prune) {
             new RemovedStrategies(directory, cell).names().forEach(name -> lines.add(name + ": stop"));
         }
@@ -68,7 +71,10 @@ public final class CellChanges {
                             shard.instrumentId(),
                             shard.accountId()));
         }
-        return commands.validator().changes(CellApply.limitsOf(shard));
+        final List<String> lines = new ArrayList<>(commands.validator().changes(CellApply.limitsOf(shard)));
+        CellApply.optionalLimitsOf(shard)
+                .forEach(limit -> lines.addAll(commands.validator().changes(limit)));
+        return lines;
     }
 
     private List<String> compare(CellConfig.Strategy strategy, Directory directory) {

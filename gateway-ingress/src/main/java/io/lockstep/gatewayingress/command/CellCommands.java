@@ -4,6 +4,7 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import java.io.IOException;
@@ -28,6 +29,11 @@ final class CellCommands {
     static final class Apply extends Subcommand {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
+
+        @Option(
+                names = "--keep-removed",
+                description = "Leave them running. This is the default, unless the setting require-choices is on.")
+        boolean keepsRemoved;
 
         @Option(names = "--if-new", description = "Do nothing if the cell already has shards.")
         boolean ifNew;
@@ -77,6 +83,9 @@ final class CellCommands {
 
         @Override
         public Integer call() {
+            if (prune && keepsRemoved) {
+                throw usageError("--prune and --keep-removed exclude each other. Use one.");
+            }
             final int exitCode =
                     parent.dispatch(parent.hasCellFile() ? Routing.ONE_CELL : Routing.ALL_CELLS, this::apply);
             final Path file = deploymentFile;
@@ -95,27 +104,60 @@ final class CellCommands {
         private int apply(Dispatch.Call call) {
             final CellConfig cell;
             final HistorySource history;
+            final ListedStrategies listed;
             try {
-                history = history();
                 deploymentFile = call.cell().deploymentFile();
                 cell = CellConfig.load(parent.cellFile(call.cell()), List.of());
-            } catch (RuntimeException e) {
+                if (Deployment.isStrict(deploymentFile)) {
+                    StrictChecks.require(cell);
+                }
+                listed = ListedStrategies.in(parent.cellFile(call.cell()));
+                download |= listed != null && listed.downloadsHistory();
+                history = history();
+            } catch (IOException | RuntimeException e) {
                 return call.fail(2, e);
             }
             return parent.run(
                     call,
                     commands -> ifNew && !commands.directory().shards().isEmpty()
                             ? "the cell already has shards: nothing was applied"
-                            : apply(call, commands, cell, history));
+                            : apply(
+                                    call,
+                                    commands,
+                                    listed == null
+                                            ? new ListedStrategies.OnlyCell(cell)
+                                            : listed.plan(
+                                                    commands, call.config(), prune, startsStopped, call.out()::println),
+                                    history));
         }
 
-        private String apply(Dispatch.Call call, Commands commands, CellConfig cell, HistorySource history)
+        private String apply(Dispatch.Call call, Commands commands, ListedStrategies.Plan listed, HistorySource history)
                 throws IOException {
+
+            final CellConfig cell = listed.cell();
+
+            if (!prune && !keepsRemoved && call.requiresChoices()) {
+                new RemovedStrategies(commands.directory(), cell).requireNone();
+            }
+
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
+            plan.addAll(listed.changes());
             plan.forEach(line -> call.out().println("to change: " + line));
-            return isDryRun
-                    ? "dry run: " + plan.size() + " change(s), nothing was applied"
-                    : new CellApply(commands.desk(), cell, commands.timeoutNs(), history).apply(prune, startsStopped);
+            call.out().flush();
+            if (isDryRun) {
+                return "dry run: " + plan.size() + " change(s), nothing was applied";
+            } else if (!ifNew
+                    && !plan.isEmpty()
+                    && commands.hasSingleOperator()
+                    && commands.ask("Apply these changes?") == Confirmation.Answer.NO) {
+                throw new IOException("the changes were not confirmed: nothing was applied");
+            }
+            listed.prepare();
+            // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
+            final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
+            final String summary = new CellApply(commands, cell, timeoutNs, history).apply(prune, startsStopped);
+            listed.finish();
+            return summary;
         }
     }
 

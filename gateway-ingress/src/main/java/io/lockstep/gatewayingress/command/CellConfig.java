@@ -6,10 +6,10 @@ import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.DefineShard;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +22,10 @@ import org.slf4j.LoggerFactory;
  * The settings that all members share, in user units; {@code ops/config/cell.conf} documents them. Quantities
  * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
  *
- * @param backstop the distance of backstops from their stops; empty leaves the engine's setting as it is
- * @param backstopOwners the most owners with backstops on one derivative position; empty leaves the engine's setting as it is
+ * @param limits of the whole cell, by setting; one that is absent stays as it is in the engine
  */
 public record CellConfig(
-        List<Instrument> instruments,
-        List<Shard> shards,
-        List<Strategy> strategies,
-        String backstop,
-        String backstopOwners) {
+        List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, Map<String, SetLimit> limits) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -72,7 +67,7 @@ public record CellConfig(
         }
     }
 
-    /** A shard's mandatory limits. */
+    /** @param maxPositionNotional empty leaves the shard's gross exposure limit as it is */
     public record Limits(
             String maxOrder,
             String maxOrderNotional,
@@ -81,7 +76,30 @@ public record CellConfig(
             long maxOrders,
             long windowNs,
             long staleAfterNs,
-            long placeWithinNs) {}
+            long placeWithinNs,
+            String maxPositionNotional) {
+        /** Only the mandatory limits. */
+        public Limits(
+                String maxOrder,
+                String maxOrderNotional,
+                long priceCollarPpm,
+                String maxPosition,
+                long maxOrders,
+                long windowNs,
+                long staleAfterNs,
+                long placeWithinNs) {
+            this(
+                    maxOrder,
+                    maxOrderNotional,
+                    priceCollarPpm,
+                    maxPosition,
+                    maxOrders,
+                    windowNs,
+                    staleAfterNs,
+                    placeWithinNs,
+                    "");
+        }
+    }
 
     /**
      * A strategy.
@@ -138,29 +156,7 @@ public record CellConfig(
     }
 
     public CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
-        this(instruments, shards, strategies, "", "");
-    }
-
-    /** A bare number would be in ppm, and put the backstop right at the stop. */
-    private static String backstop(String distance) {
-        if (distance.isEmpty()) {
-            return distance;
-        }
-        if (!Character.isDigit(distance.charAt(0))
-                || Character.isDigit(distance.charAt(distance.length() - 1))
-                || !RiskLimit.BACKSTOP_PPM.permits(Unit.PPM.parse("backstop", distance))) {
-            throw new IllegalArgumentException("backstop must be above 0% and at most 50%, with its unit, but is \""
-                    + distance + "\". To turn backstops off, see ops/docs/trading/backstops.md");
-        }
-        return distance;
-    }
-
-    private static String backstopOwners(String count) {
-        if (!count.matches("([1-9][0-9]{0,3})?")) {
-            throw new IllegalArgumentException(
-                    "backstop-owners must be a whole number from 1 to 9999, but is \"" + count + "\"");
-        }
-        return count;
+        this(instruments, shards, strategies, Map.of());
     }
 
     /** @throws RuntimeException that names the invalid setting */
@@ -172,8 +168,7 @@ public record CellConfig(
                 config.getConfigList("strategies").stream()
                         .map(CellConfig::strategy)
                         .toList(),
-                backstop(config.getString("backstop").strip()),
-                backstopOwners(config.getString("backstop-owners").strip()));
+                CellLimits.of(config));
     }
 
     /** Reads only the instruments, for a feed, which rereads the file while it runs. */
@@ -205,7 +200,8 @@ public record CellConfig(
                         limits.getLong("max-orders"),
                         durationNs(limits, "window"),
                         durationNs(limits, "stale-after"),
-                        durationNs(limits, "place-within")),
+                        durationNs(limits, "place-within"),
+                        limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : ""),
                 config.hasPath("position-side")
                         ? config.getEnum(PositionSide.class, "position-side")
                         : PositionSide.NET);
@@ -247,6 +243,12 @@ public record CellConfig(
                     + " has shards, and also shard or other-shard. Keep only shards");
         }
         return strategy.getIntList("shards");
+    }
+
+    /** The distance of backstops from their stops; empty if the file does not set it. */
+    public String backstop() {
+        final SetLimit limit = limits.get("backstop");
+        return limit == null ? "" : String.valueOf(limit.value());
     }
 
     /** Null for a number that no instrument has. */

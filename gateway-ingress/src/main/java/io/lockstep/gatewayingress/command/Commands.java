@@ -23,6 +23,7 @@ import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -77,6 +78,7 @@ public final class Commands {
     private static final long REPORTS_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Desk desk;
+    private final Confirmation confirmation;
     private final long timeoutNs;
     private final ClusterQueries queries;
     private final CommandValidator validator;
@@ -84,13 +86,23 @@ public final class Commands {
 
     /** @param timeoutNs for a complete response to a query */
     public Commands(Desk desk, long timeoutNs) {
+        this(desk, timeoutNs, Confirmation.unavailable());
+    }
+
+    /** @param confirmation replaces the second person in single-operator mode */
+    public Commands(Desk desk, long timeoutNs, Confirmation confirmation) {
+        this(desk, timeoutNs, confirmation, false);
+    }
+
+    Commands(Desk desk, long timeoutNs, Confirmation confirmation, boolean isStrict) {
+        this.confirmation = confirmation;
         this.desk = desk;
         this.timeoutNs = timeoutNs;
         queries = new ClusterQueries(desk, timeoutNs);
-        validator = new CommandValidator(queries, CONVENTIONS, ProcessClock::epochNs);
+        validator = new CommandValidator(queries, CONVENTIONS.strict(isStrict), ProcessClock::epochNs);
     }
 
-    Desk desk() {
+    public Desk desk() {
         return desk;
     }
 
@@ -119,7 +131,7 @@ public final class Commands {
         }
     }
 
-    Directory directory() throws IOException {
+    public Directory directory() throws IOException {
         return query(ClusterQueries::directory);
     }
 
@@ -139,7 +151,7 @@ public final class Commands {
             final MessageEncoderFlyweight message = input.encode(desk);
             final RejectReason reason =
                     RejectReason.valueOf(desk.carryOut(message).name());
-            if (reason != RejectReason.NONE) {
+            if (reason != RejectReason.NONE && !(reason == RejectReason.SECOND_PERSON && confirm(valid))) {
                 throw new RejectedCommandException(
                         reason,
                         valid.subject(),
@@ -155,6 +167,30 @@ public final class Commands {
                 : valid.summary();
     }
 
+    boolean hasSingleOperator() throws IOException {
+        return query(cell -> cell.hasDirectory()
+                && cell.directory().level() >= Behaviour.SOLO_OPERATION.level()
+                && cell.riskStatus().hasSingleOperator());
+    }
+
+    Confirmation.Answer ask(String question) {
+        return confirmation.ask(question, desk);
+    }
+
+    /** Returns false if the change that the command has just requested stays pending. */
+    private boolean confirm(ValidCommand command) throws IOException {
+        final long changeId = desk.pendingChange();
+        final Confirmation.Answer answer =
+                hasSingleOperator() ? ask("Confirm \"" + command.summary() + "\"?") : Confirmation.Answer.UNAVAILABLE;
+        if (answer == Confirmation.Answer.NO) {
+            execute(new DecideChange(changeId, DecideChange.Decision.DROP));
+            throw new IOException(command.subject() + " was not confirmed, and was dropped");
+        } else if (answer == Confirmation.Answer.YES) {
+            execute(new DecideChange(changeId, DecideChange.Decision.APPROVE));
+        }
+        return answer == Confirmation.Answer.YES;
+    }
+
     /** Returns false if the command had no effect because its subject is not in a state that allows it. */
     boolean executeIfApplicable(OperatorCommand command) throws IOException {
         try {
@@ -168,7 +204,7 @@ public final class Commands {
         }
     }
 
-    private String rejection(ValidCommand command, RejectReason reason) {
+    private String rejection(ValidCommand command, RejectReason reason) throws IOException {
         if (reason == RejectReason.SECOND_PERSON) {
             return awaitsApproval(command.subject(), desk.pendingChange());
         }
@@ -176,7 +212,11 @@ public final class Commands {
         return (command.subject() + " rejected: " + reason + " (" + reason.meaning() + "). " + remedy).strip();
     }
 
-    static String awaitsApproval(String subject, long changeId) {
+    String awaitsApproval(String subject, long changeId) throws IOException {
+        if (hasSingleOperator()) {
+            return subject + " waits for your confirmation as change " + changeId
+                    + ". Confirm it with: ./lockstep command approve " + changeId + ". Next time, --yes does both";
+        }
         return subject + " waits for a second person (four-eyes approval) as change " + changeId
                 + ". That person approves it with: " + approvalCommand(changeId);
     }

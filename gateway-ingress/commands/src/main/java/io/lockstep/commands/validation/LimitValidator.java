@@ -142,12 +142,18 @@ final class LimitValidator {
     }
 
     private long value(String field, String text, RiskLimit limit, Unit unit) {
+        if (text.equals(SetShardLimits.UNLIMITED)
+                && (limit == RiskLimit.MAX_ORDER_LOTS || limit == RiskLimit.MAX_POSITION_LOTS)) {
+            return RiskLimit.MOST;
+        }
         final long value = arguments.setting(field, limit.name(), text, unit, 0, Long.MAX_VALUE);
         if (limit == RiskLimit.BACKSTOP_PPM && !limit.permits(value)) {
             throw arguments.invalid(
                     field,
                     "must be above 0% and at most 50%, but is " + unit.format(value),
                     "To turn backstops off, remove the limit.");
+        } else if (!limit.permits(value) && (limit.isPermission() || limit == RiskLimit.CLOSE_ON_LOSS)) {
+            throw arguments.invalid(field, "must be 0 or 1 for " + limit + ", but is " + value, "Use 1 to turn it on.");
         } else if (!limit.permits(value)) {
             throw arguments.invalid(
                     field,

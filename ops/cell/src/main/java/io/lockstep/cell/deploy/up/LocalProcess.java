@@ -79,6 +79,10 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
     }
 
     private boolean isUnderUp() throws IOException {
+        return isUnderUp(deployment);
+    }
+
+    public static boolean isUnderUp(Deployment deployment) throws IOException {
         final Path lock = PidFile.directory(deployment).resolve(Supervisor.LOCK);
         if (!Files.exists(lock)) {
             return false;
