@@ -72,6 +72,7 @@
             <validValue name="TRAILING_ACTIVATION" description="value: ticks; follows TRAILING_STOP">15</validValue>
             <validValue name="PARTIAL_EXIT" description="value: ppm of the position">16</validValue>
             <validValue name="TAG" description="value: 8 bytes of the next trade's tag; key: their index">17</validValue>
+            <validValue name="LEVERAGE" description="value: the leverage to set at the venue; key: 1 for isolated margin, 0 for cross">18</validValue>
         </enum>
         <enum name="DecisionEnd" encodingType="uint8" description="What follows one message of a bot's decision.">
             <validValue name="MORE" description="The decision continues in the next message. Nothing takes effect yet.">1</validValue>
@@ -594,6 +595,9 @@
         <field name="acknowledgedSequence" id="4" type="Sequence" description="Outbox entries up to here are in the gateway's hands."/>
         <field name="environment" id="5" type="VenueEnvironment" sinceVersion="3" description="Repeated, so that a cell records it as soon as it is raised to level 6."/>
         <field name="supportsOwnerTags" id="8" type="uint8" sinceVersion="6" description="Repeated, so that a cell records it as soon as it is raised to level 9."/>
+        <field name="comparedNs" id="9" type="TimeNs" sinceVersion="6" description="When the latest reported holdings were read. All earlier fills and bookings precede this message. 0 is unknown."/>
+        <field name="hasBookmark" id="10" type="uint8" sinceVersion="6" description="1 if the gateway has this lease's LeaseBookmark."/>
+        <field name="isRefused" id="11" type="uint8" sinceVersion="6" description="1 if the venue does not accept the account's requests."/>
         <group name="killFiles" id="6" sinceVersion="5" description="The shards whose orders a kill file of the gateway blocks. May be omitted.">
             <field name="shardId" id="7" type="ShardId" description="65535 for the whole account."/>
         </group>
@@ -738,5 +742,42 @@
         <group name="accounts" id="6" dimensionType="groupSizeEncoding" description="The accounts that may take new risk.">
             <field name="accountId" id="1" type="AccountId"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="LeverageRequested" id="87" sinceVersion="6" description="Sets a shard's margin mode and leverage at the venue.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="marginMode" id="3" type="MarginMode"/>
+        <field name="leverage" id="4" type="uint16" description="0 withdraws the request, and accepts whatever the venue has."/>
+        <field name="target" id="5" type="NameDigest" description="Of the shard."/>
+    </sbe:message>
+
+    <sbe:message name="BalancesAccepted" id="88" sinceVersion="6" description="Books an account's wallet differences and resumes its shards. Needs approval.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="accountId" id="2" type="AccountId"/>
+        <field name="reason" id="3" type="Reason"/>
+    </sbe:message>
+
+    <sbe:message name="HoldingAdopted" id="89" sinceVersion="6" description="Makes unowned coins, or a position that only the venue has, an owner's position. Needs approval.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="strategyId" id="3" type="StrategyId"/>
+        <field name="quantityLots" id="4" type="Lots" description="Negative for a short position."/>
+        <field name="priceTicks" id="5" type="Ticks" description="The entry price."/>
+        <field name="stopTicks" id="6" type="Ticks" description="0 sets no stop."/>
+        <field name="target" id="7" type="NameDigest" description="Of the shard."/>
+    </sbe:message>
+
+    <sbe:message name="MarginQuery" id="59" sinceVersion="6" description="Response: MarginInfo.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+    </sbe:message>
+
+    <sbe:message name="LeverageReport" id="61" sinceVersion="6" description="The result of LeaseLeverage. It follows a MarginReport that was read afterwards. Counts only from the lease holder.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="shardId" id="2" type="ShardId"/>
+        <field name="epoch" id="3" type="Epoch"/>
+        <field name="requestId" id="4" type="int64"/>
+        <field name="venueCode" id="5" type="VenueCode" description="0 if the venue accepted the request."/>
     </sbe:message>
 </sbe:messageSchema>

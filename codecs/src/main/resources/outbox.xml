@@ -119,6 +119,10 @@
             <validValue name="SIGNAL_TOO_LARGE">83</validValue>
             <validValue name="SIGNAL_UNPROTECTED">84</validValue>
             <validValue name="SHARED_BACKSTOP">85</validValue>
+            <validValue name="DELISTING">86</validValue>
+            <validValue name="LEVERAGE_PENDING">87</validValue>
+            <validValue name="LEVERAGE_DIFFERS">88</validValue>
+            <validValue name="LEVERAGE_LIMIT">89</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>
@@ -694,5 +698,41 @@
         <field name="status" id="5" type="CalculationStatus"/>
         <field name="elapsedNs" id="6" type="DurationNs" description="Since the request, by the log's time."/>
         <field name="name" id="7" type="Name"/>
+    </sbe:message>
+
+    <sbe:message name="LeaseBookmark" id="88" description="How far the log has an account's history. It precedes LeaseGranted.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="sinceNs" id="3" type="TimeNs" description="The first comparison."/>
+        <field name="comparedNs" id="4" type="TimeNs" description="The latest comparison."/>
+        <field name="fillsNs" id="5" type="TimeNs" description="The same; 0 if a shard was added since."/>
+        <field name="bookedNs" id="6" type="TimeNs" description="The venue's time of the latest funding payment or transfer."/>
+        <group name="transfers" id="7" dimensionType="groupSizeEncoding" description="The latest transfers, oldest first.">
+            <field name="transactionId" id="1" type="TransactionId"/>
+            <field name="amountUnits" id="2" type="Units"/>
+            <field name="venueTimeNs" id="3" type="TimeNs"/>
+            <field name="asset" id="4" type="Asset"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="LeaseLeverage" id="89" description="A shard's requested margin settings. It follows each grant, and each renewal while it is pending.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="epoch" id="2" type="Epoch"/>
+        <field name="shardId" id="3" type="ShardId"/>
+        <field name="requestId" id="4" type="int64"/>
+        <field name="marginMode" id="5" type="MarginMode"/>
+        <field name="leverage" id="6" type="uint16"/>
+        <field name="isPending" id="7" type="uint8" description="1: set them at the venue. 0: only name the mode in orders that need it."/>
+    </sbe:message>
+
+    <sbe:message name="MarginInfo" id="97" description="Response to MarginQuery.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="marginMode" id="2" type="MarginMode"/>
+        <field name="leverage" id="3" type="uint16" description="0 is unknown."/>
+        <field name="wantedMode" id="4" type="MarginMode"/>
+        <field name="wantedLeverage" id="5" type="uint16" description="0 if none was requested."/>
+        <field name="isPending" id="6" type="uint8"/>
+        <field name="venueCode" id="7" type="VenueCode"/>
+        <field name="liquidationTicks" id="8" type="Ticks" description="0 is none or unknown."/>
     </sbe:message>
 </sbe:messageSchema>

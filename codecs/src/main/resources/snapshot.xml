@@ -554,4 +554,30 @@
         <field name="rowCount" id="1" type="Count" description="Messages before this one, SnapshotBegin included."/>
         <field name="checksum" id="2" type="Hash" description="Of the bytes of all of them."/>
     </sbe:message>
+
+    <sbe:message name="BookmarkRow" id="150" description="How far the log has an account's history, and whether the venue refuses its requests.">
+        <field name="accountId" id="1" type="AccountId"/>
+        <field name="isRefused" id="2" type="uint8"/>
+        <field name="sinceNs" id="3" type="TimeNs"/>
+        <field name="comparedNs" id="4" type="TimeNs"/>
+        <field name="bookedNs" id="5" type="TimeNs"/>
+        <field name="shardAddedNs" id="6" type="TimeNs"/>
+        <group name="transfers" id="7" dimensionType="groupSizeEncoding" description="The latest transfers, oldest first.">
+            <field name="transactionId" id="1" type="TransactionId"/>
+            <field name="amountUnits" id="2" type="Units"/>
+            <field name="venueTimeNs" id="3" type="TimeNs"/>
+            <field name="assetId" id="4" type="uint16"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="ShardVenueRow" id="151" description="A shard's requested margin settings, and the fills that its wallets had before it was defined.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="marginMode" id="2" type="MarginMode"/>
+        <field name="leverage" id="3" type="uint16"/>
+        <field name="requestId" id="4" type="int64"/>
+        <field name="requestedNs" id="5" type="TimeNs"/>
+        <field name="isPending" id="6" type="uint8"/>
+        <field name="venueCode" id="7" type="VenueCode"/>
+        <field name="prepaidUntilNs" id="8" type="TimeNs"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -267,6 +267,7 @@
         <validValue name="CLOSE_ON_LOSS" description="1: a loss limit of the scope also closes its positions.">22</validValue>
         <validValue name="BACKSTOP_PPM" description="A stop also has an order at the venue, this far beyond its price.">23</validValue>
         <validValue name="BACKSTOP_OWNERS" description="The most owners with backstops on one derivative position.">24</validValue>
+        <validValue name="MAX_LEVERAGE" description="The highest leverage that may be requested, or used for an entry.">25</validValue>
     </enum>
     <enum name="MarginMode" encodingType="uint8" description="What stands behind a derivative's position.">
         <validValue name="CROSS" description="All of the account's wallet of the settlement asset.">1</validValue>
@@ -282,6 +283,9 @@
         <validValue name="MARGIN" description="A shard's margin mode or leverage.">7</validValue>
         <validValue name="MARGIN_BRACKETS" description="An instrument's margin brackets.">8</validValue>
         <validValue name="REPORTING_ASSET">9</validValue>
+        <validValue name="LEVERAGE" description="A shard's margin mode or leverage at the venue.">10</validValue>
+        <validValue name="RESUMPTION" description="The shards that one cause has halted resume, with any accepted balances.">11</validValue>
+        <validValue name="ADOPTION" description="A holding becomes an owner's position.">12</validValue>
     </enum>
     <enum name="TradingState" encodingType="uint8" description="What may be done within a scope.">
         <validValue name="ACTIVE">1</validValue>

@@ -92,8 +92,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Account> accounts = new ArrayList<>();
-    private final ExecutorService fileWriter = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("file-writer").factory());
+    
     private final KeyRotation keys;
     private final SendJournal journal;
     private final GatewayDisk disk;
@@ -186,8 +185,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         gateway),
                 gateway,
                 gate,
-                gateway.watch(
-                        new CoverageFile(config.dataDir().resolve("transfers-" + account.id() + ".json"), fileWriter)));
+                gateway.watch());
     }
 
     @Override
@@ -308,7 +306,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             CloseHelper.quietClose(recording);
             return true;
         });
-        CloseHelper.quietCloseAll(driver, runtime, journal, fileWriter);
+        CloseHelper.quietCloseAll(driver, runtime, journal);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 }

@@ -1,5 +1,9 @@
 package io.lockstep.gatewayegress.account;
 
+import java.util.Set;
+import io.lockstep.gatewayegress.venue.TradePayment;
+import java.util.Comparator;
+import java.util.stream.Collectors;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -18,6 +22,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     private final BookingReader bookings;
     private final VenueSession session;
     private @Nullable MissedTransfers missed;
+private @Nullable HistoryMark mark;
 
     /** @param shards the account's, live */
     AccountBooks(
@@ -30,15 +35,37 @@ final class AccountBooks implements HoldingsCheck.Books {
 
     private void query(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         if (missed == null) {
-            session.bookings(nowNs, fromNs, then);
-        } else {
-            missed.bookings(nowNs, fromNs, then);
-        }
-    }
+            list(nowNs, fromNs, then); } else { missed.bookings(nowNs, fromNs, then); } }
 
-    void readMissedTransfers(CoverageFile file, BooleanSupplier isTrading) {
+/** Without a mark it is unknown which trades the opening balances include, so trades outside the cell are not booked. */
+private void list(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+if (mark == null) { session.bookings(nowNs, fromNs, then); }
+else {
+final long sinceNs = mark.sinceNs();
+session.statement(nowNs, fromNs, VenueAnswer.map(all -> relevant(all, sinceNs), then));
+}
+}
+
+private List<VenueBooking> relevant(List<VenueBooking> all, long sinceNs) {
+final Set<String> symbols = shards.stream().map(VenueShard::symbol).collect(Collectors.toSet());
+final List<String> wallets = Holdings.assets(shards);
+return all.stream().filter(each -> !(each instanceof TradePayment trade) || (trade.venueTimeNs() > sinceNs && !trade.symbol().isEmpty() && !symbols.contains(trade.symbol()) && wallets.contains(trade.asset())))
+.sorted(Comparator.comparingLong(VenueBooking::venueTimeNs)).toList();
+}
+
+void onMark(HistoryMark newMark) { mark = newMark; }
+
+boolean hasMark() { return mark != null; }
+
+/** The lease or the connection is new. */
+void onTakeover(long nowNs) {
+session.onEventsMissed();
+missed().ifPresent(each -> each.onTakeover(nowNs));
+}
+
+    void readMissedTransfers( BooleanSupplier isTrading) {
         if (session.hasTransferHistory()) {
-            missed = new MissedTransfers(session, isTrading, file.read(), file::write);
+            missed = new MissedTransfers(session, isTrading, this::list);
         }
     }
 
@@ -47,8 +74,15 @@ final class AccountBooks implements HoldingsCheck.Books {
         return Optional.ofNullable(missed);
     }
 
-    void onLease(long nowNs) {
-        bookings.onLease(nowNs);
+    void onLease(long nowNs, long epoch) {
+mark = mark != null && mark.epoch() == epoch ? mark : null;
+bookings.onLease(nowNs);
+if (missed != null) { missed.onLease(nowNs, mark); }
+if (mark != null) {
+// A streamed transfer may have overtaken older ones that only the history has.
+bookings.resumeAt(nowNs, Math.max(mark.comparedNs(), missed == null ? mark.bookedNs() : 0));
+trades.resumeAt(shards, mark);
+}
     }
 
     /** To be called while orders are sent. */

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.outbox.LeaseExtras;
 import io.lockstep.gatewayegress.outbox.AccountBudget;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.OrderHistory;
@@ -59,6 +60,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     private final OpenOrders openOrders;
     private final Takeover takeover;
     private final MarginReporter margins;
+private final AccountExtras extras;
     private final HoldingsCheck holdingsCheck;
     private final LostOrders lostOrders;
     private State state = State.NO_LEASE;
@@ -105,16 +107,12 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         openOrders = new OpenOrders(
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
+extras = new AccountExtras(accountId, settings.cell(), session, shards, reports, books, margins);
         holdingsCheck = new HoldingsCheck(session, bookings::count, books, bookings::seen, bookings.holdings());
         takeover = new Takeover(session, tradeReader, openOrders, books, holdingsCheck, this::onReconciled);
     }
 
-    /**
-     * Time passes.
-     *
-     * @param newNowNs on the log's clock, as near as this machine knows it
-     * @return number of things done
-     */
+    /** Returns the amount of work done. The time is that of the log, as closely as this machine has it. */
     public int poll(long newNowNs) {
         nowNs = newNowNs;
         orders.at(nowNs);
@@ -152,13 +150,9 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     /** Adds what only a gateway process needs. The caller polls the result. */
-    public AccountWatch watch(CoverageFile file) {
-        books.readMissedTransfers(file, this::isTrading);
-        sender.refusals().onSuspect(shard -> margins.refresh(shard.symbol()));
-        sender.refusals().onSuspect(bookings.funds()::refresh);
-        final AccountSurvey survey = new AccountSurvey(accountId, settings.cell(), session, shards.values());
-        return new AccountWatch(this, (ProtocolSession) session, sender.refusals(), survey);
-    }
+    public AccountWatch watch() { return extras.watch(this, sender.refusals(), bookings.funds()); }
+
+@Override public LeaseExtras extras() { return extras; }
 
     boolean hasLease() {
         return state != State.NO_LEASE;
@@ -207,7 +201,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         endLease();
         doubts.clear();
         cancels.clear();
-        books.onLease(nowNs);
+        books.onLease(nowNs, epoch);
         bookings.onLease(nowNs);
         sender.onLease();
         takeOver();
@@ -369,7 +363,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     private void takeOver() {
         state = State.RECONCILING;
-        books.missed().ifPresent(missed -> missed.onTakeover(nowNs, epoch));
+        books.onTakeover(nowNs);
         takeover.begin(nowNs, shards.values());
         PositionMode.compare(nowNs, accountId, session, List.copyOf(shards.values()));
     }

@@ -13,9 +13,8 @@ import java.util.function.Consumer;
  * Reads what the venue booked on the account beside trades, and hands on what is new.
  *
  * <p>What was handed on under an earlier lease is not known here: it is handed on again, and the engine knows it by its
- * number. The engine remembers a bounded number of them, so under a new lease no more are handed on than it surely still
- * knows: the latest, of the latest days. What nobody read for so long is missing in the ledger, and shows as a
- * difference.
+ * number. The engine remembers a bounded number of them. Without its bookmark, a new lease therefore reports only the latest
+ * bookings of the last days, and older ones show as a difference.
  */
 final class BookingReader {
     /** The venue, as far as it is needed here. */
@@ -35,7 +34,10 @@ final class BookingReader {
     /** A venue may list a booking so long after its time. */
     static final long LATE_NS = TimeUnit.MINUTES.toNanos(2);
 
-    private static final int REMEMBERED = 10_000;
+    /** The venues keep three months. */
+static final long HISTORY_NS = TimeUnit.DAYS.toNanos(88);
+
+private static final int REMEMBERED = 10_000;
 
     private final Source source;
     private final Consumer<VenueBooking> sink;
@@ -69,7 +71,13 @@ final class BookingReader {
         nextNs = nowNs;
     }
 
-    /** The venue says that there is something new; it may list it some moments later. */
+    /** Follows {@link #onLease} if the log is known to have all bookings until this time. */
+void resumeAt(long nowNs, long completeNs) {
+isFirstOfLease = false;
+fromNs = Math.max(completeNs - LATE_NS, nowNs - HISTORY_NS);
+}
+
+/** The venue says that there is something new; it may list it some moments later. */
     void onBooked(long nowNs) {
         nextNs = Math.min(nextNs, nowNs + ASK_AGAIN_NS);
     }

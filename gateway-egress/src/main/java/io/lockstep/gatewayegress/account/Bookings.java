@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
@@ -70,7 +71,8 @@ final class Bookings {
                         .ifPresentOrElse(
                                 shard -> reports.funding(shard.shardId(), funding),
                                 () -> transfer(funding.asTransfer()));
-            case VenueTransfer transfer -> transfer(transfer);
+            case TradePayment payment -> transfer(payment.asTransfer());
+case VenueTransfer transfer -> transfer(transfer);
         }
     }
 

@@ -43,6 +43,7 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
             }
         }
         sample(others, 0, timeNs);
+reports.onCompared(timeNs);
     }
 
     /** Wallets and positions come from two requests, so each is a sample of its own moment. */
@@ -50,6 +51,7 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
     public void onSample(Holdings holdings, long uncertainBookings, long timeNs) {
         sample(positions(holdings), uncertainBookings, orElse(holdings.positionsTimeNs(), timeNs));
         sample(wallets(holdings), uncertainBookings, orElse(holdings.balancesTimeNs(), timeNs));
+reports.onCompared(timeNs);
     }
 
     private static long orElse(long venueTimeNs, long timeNs) {

@@ -70,7 +70,17 @@ final class MarginReporter {
         }
     }
 
-    /** To be called while the lease is held. */
+    /** The other side of a hedged symbol shares the leverage, and at Bybit all symbols share the mode. */
+void onSet(VenueShard shard, VenueMargin margin) {
+final Entry old = entries.put(shard.shardId(), new Entry(shard));
+refresh(shard.symbol());
+if (session.sharesMarginMode() && old != null && old.margin != null && old.margin.isIsolated() != margin.isIsolated()) {
+entries.values().forEach(entry -> entry.queryAtNs = 0);
+}
+reports.margin(shard.shardId(), margin);
+}
+
+/** To be called while the lease is held. */
     void poll(long newNowNs) {
         nowNs = newNowNs;
         if (nowNs < dueNs || !session.isReady()) {
@@ -116,7 +126,7 @@ final class MarginReporter {
     }
 
     private void report(Entry entry) {
-        if (entry.margin != null) {
+        if (entry.margin != null && entry.equals(entries.get(entry.shard.shardId()))) { // not read before a change
             entry.reportAtNs = nowNs + REPEAT_NS;
             reports.margin(entry.shard.shardId(), entry.margin);
         }

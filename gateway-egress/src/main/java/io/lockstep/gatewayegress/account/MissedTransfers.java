@@ -18,16 +18,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the transfers that occurred while no stream reported them, at a venue whose history and stream use different ids. The engine
- * cannot recognise such a repetition, so a file records what this gateway has covered. That is conclusive only if its leases were
- * consecutive. After another gateway's lease nothing is read, and a missed transfer shows as a ledger difference.
+ * cannot recognise such a repetition, so its bookmark lists the latest transfers. Without a bookmark, only the outages within
+ * this lease are read.
  */
 final class MissedTransfers implements BookingReader.Source {
     /**
-     * @param sinceNs the start of this gateway's consecutive leases
+     * @param sinceNs earlier transfers may be in the log, although they are not listed here
      * @param untilNs the stream has reported all transfers until about then
      * @param streamed the latest of them
      */
-    record Coverage(long epoch, long sinceNs, long untilNs, List<VenueTransfer> streamed) {}
+    record Coverage( long sinceNs, long untilNs, List<VenueTransfer> streamed) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(MissedTransfers.class);
 
@@ -41,51 +41,47 @@ final class MissedTransfers implements BookingReader.Source {
 
     private final VenueSession session;
     private final BooleanSupplier isTrading;
-    private final Consumer<Coverage> store;
-    private Coverage coverage;
+    private final BookingReader.Source others;
+private Coverage coverage = new Coverage(0, 0, List.of());
     private long gapEndNs;
     private long nextReadNs;
     private int failures;
     private int generation;
 
-    /** @param saved what the store was last given; null if nothing */
-    MissedTransfers(
-            VenueSession session, BooleanSupplier isTrading, @Nullable Coverage saved, Consumer<Coverage> store) {
-        this.session = session;
-        this.isTrading = isTrading;
-        this.store = store;
-        coverage = saved == null ? new Coverage(-1, 0, 0, List.of()) : saved;
-    }
+    /** @param others lists the bookings that the stream does not report as transfers */
+MissedTransfers(VenueSession session, BooleanSupplier isTrading, BookingReader.Source others) { this.session = session; this.isTrading = isTrading; this.others = others; }
 
-    /** The lease or the connection is new. */
-    void onTakeover(long nowNs, long epoch) {
-        generation++;
-        gapEndNs = nowNs;
-        if (epoch == coverage.epoch + 1) {
-            save(new Coverage(epoch, coverage.sinceNs, coverage.untilNs, coverage.streamed));
-        } else if (epoch != coverage.epoch) {
-            save(new Coverage(epoch, nowNs, nowNs, List.of()));
-        }
-    }
+void onLease(long nowNs, @Nullable HistoryMark mark) {
+coverage = mark == null ? new Coverage(nowNs, nowNs, List.of()) : new Coverage(mark.transfersSinceNs(), mark.comparedNs(), mark.transfers().stream().filter(each -> (each.transactionId() & VenueTransfer.STREAMED) != 0).toList());
+}
 
-    void onLeaseLost() {
+/** The lease or the connection is new. */
+void onTakeover(long nowNs) { generation++; gapEndNs = nowNs; }
+
+void onLeaseLost() {
         generation++;
         gapEndNs = 0;
     }
 
     /** To be called only while the lease is held. */
     void onStreamed(VenueTransfer transfer) {
-        save(new Coverage(
-                coverage.epoch,
+        coverage = new Coverage(
                 coverage.sinceNs,
                 coverage.untilNs,
                 Stream.concat(coverage.streamed.stream(), Stream.of(transfer))
                         .distinct()
-                        .toList()));
+                        .toList());
     }
 
     @Override
-    public void bookings(long nowNs, long ignoredFromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+    public void bookings(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+// The transfers come last, because a failure after them would lose them.
+final Consumer<List<VenueBooking>> addTransfers = listed -> transfers(nowNs, VenueAnswer.map(missed -> Stream.concat(listed.stream(), missed.stream()).sorted(Comparator.comparingLong(VenueBooking::venueTimeNs)).toList(), then));
+final int ofGeneration = generation;
+others.bookings(nowNs, fromNs, answer -> VenueAnswer.onOk(addTransfers, then).accept(ofGeneration == generation ? answer : new VenueAnswer.Unknown<>("the connection has changed")));
+}
+
+private void transfers(long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         if (!hasGap()) {
             if (isTrading.getAsBoolean() && nowNs - coverage.untilNs >= SLACK_NS) {
                 cover(nowNs);
@@ -113,7 +109,7 @@ final class MissedTransfers implements BookingReader.Source {
         nextReadNs = nowNs + PAUSE_NS;
         final int ofGeneration = generation;
         final long fromNs =
-                Math.max(Math.max(coverage.sinceNs, coverage.untilNs - SLACK_NS), nowNs - BookingReader.LOOK_BACK_NS);
+                Math.max(Math.max(coverage.sinceNs, coverage.untilNs - SLACK_NS), nowNs - BookingReader.HISTORY_NS);
         session.transferHistory(nowNs, fromNs - 2 * SLACK_NS, answer -> {
             if (ofGeneration == generation && answer instanceof VenueAnswer.Ok<List<VenueTransfer>>(var history)) {
                 final List<VenueTransfer> missed = new ArrayList<>(history);
@@ -151,17 +147,13 @@ final class MissedTransfers implements BookingReader.Source {
     }
 
     private void cover(long nowNs) {
-        save(new Coverage(
-                coverage.epoch,
+        coverage = new Coverage(
                 coverage.sinceNs,
                 nowNs,
                 coverage.streamed.stream()
                         .filter(each -> each.venueTimeNs() >= nowNs - 2 * SLACK_NS)
-                        .toList()));
+                        .toList());
     }
 
-    private void save(Coverage next) {
-        coverage = next;
-        store.accept(next);
-    }
+    
 }

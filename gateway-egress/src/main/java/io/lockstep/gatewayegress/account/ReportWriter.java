@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.codecs.log.LeverageReportEncoder;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.WideUnits;
@@ -56,6 +57,7 @@ final class ReportWriter {
     private boolean hasLease;
     private long epoch;
     private long executions;
+private long comparedNs;
 
     ReportWriter(int accountId, LogWriter writer) {
         this.accountId = accountId;
@@ -65,6 +67,7 @@ final class ReportWriter {
     void onLease(long newEpoch) {
         hasLease = true;
         epoch = newEpoch;
+comparedNs = 0;
     }
 
     void onLeaseLost() {
@@ -174,7 +177,18 @@ final class ReportWriter {
         });
     }
 
-    void spotFunds(int shardId, long takerFeePpm, long lockedUnits, boolean isSettled) {
+    void leverage(int shardId, long requestId, int code) {
+add(under -> writer.commit(writer.begin(new LeverageReportEncoder()).shardId(shardId).epoch(under).requestId(requestId).venueCode(code)));
+}
+
+boolean holds(long leaseEpoch) { return hasLease && epoch == leaseEpoch; }
+
+/** Holdings of this time were reported. It counts once all earlier reports have been written. */
+void onCompared(long timeNs) { add(under -> comparedNs = under == epoch ? timeNs : comparedNs); }
+
+long comparedNs() { return comparedNs; }
+
+void spotFunds(int shardId, long takerFeePpm, long lockedUnits, boolean isSettled) {
         add(under -> writer.commit(writer.begin(new SpotFundsReportEncoder())
                 .shardId(shardId)
                 .epoch(under)

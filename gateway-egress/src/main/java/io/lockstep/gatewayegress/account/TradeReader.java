@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import java.util.Collection;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.gatewayegress.outbox.AttemptId;
@@ -36,7 +37,7 @@ final class TradeReader {
     private static final int ONE_BY_ONE = 4;
 
     private final int cell;
-    private final long sinceNs;
+    private long sinceNs;
     private final VenueSession session;
     private final Sink sink;
     private final TriggeredStops stops;
@@ -96,7 +97,15 @@ final class TradeReader {
         }
     }
 
-    /** A trade was handed on that the venue told by itself. */
+    /** Skips the time for which the log has all fills. What others have traded since then belongs to the cell's positions. */
+void resumeAt(Collection<VenueShard> shards, HistoryMark mark) {
+if (mark.fillsNs() > 0) {
+shards.forEach(shard -> cursor(shard.shardId()).onRead(mark.fillsNs(), shard, List.of()));
+sinceNs = Math.min(sinceNs, mark.fillsNs());
+}
+}
+
+/** A trade was handed on that the venue told by itself. */
     void onTold(int shardId, VenueTrade trade) {
         cursor(shardId).onReported(trade);
     }

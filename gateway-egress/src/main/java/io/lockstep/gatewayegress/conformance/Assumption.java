@@ -20,7 +20,10 @@ public enum Assumption {
     BACKSTOP_OVERLAP("a stop and its replacement can rest together"),
     BACKSTOP_FILL("a triggered stop closes the position, and its fills can be identified"),
     WALLET("the settlement wallet changes by exactly the fills, fees and bookings"),
-    TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
+    STATEMENT("the account's statement lists what each trade has paid, under its symbol"),
+LEVERAGE("a new leverage can be set and read back"),
+ISOLATED_MARGIN("an isolated position can be opened and closed, and its margin stays in the wallet's balance"),
+TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
 
     private final String statement;
 

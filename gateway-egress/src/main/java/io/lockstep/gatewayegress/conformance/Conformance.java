@@ -29,6 +29,7 @@ public final class Conformance {
     private final Probe probe;
     private final TestOrders orders;
     private final AccountTrials account;
+private final MarginTrials margins;
     private boolean hasBegun;
     private boolean hadPosition;
     private boolean isCountingDown;
@@ -44,6 +45,7 @@ public final class Conformance {
         this.probe = probe;
         orders = new TestOrders(probe, plan);
         account = new AccountTrials(probe, plan, orders);
+margins = new MarginTrials(probe, plan.shard(), orders);
     }
 
     /** Takes at most four and a half minutes. */
@@ -67,6 +69,7 @@ public final class Conformance {
             probe.limit(CLEANUP_NS, false);
             stopCountdown(leftovers);
             leftovers.addAll(orders.cleanUp());
+leftovers.addAll(margins.restore());
         }
         return new Findings(findings, isComplete, leftovers);
     }
@@ -90,7 +93,10 @@ public final class Conformance {
                 case BACKSTOP_FILL -> backstopFill();
                 case ACCOUNT_LISTS -> account.lists(doStopsRest);
                 case WALLET -> account.wallet();
-                case TAKEOVER -> account.takeover();
+                case STATEMENT -> account.statement();
+case LEVERAGE -> margins.leverage();
+case ISOLATED_MARGIN -> { requireNoForeignOrders(); margins.isolated(account); }
+case TAKEOVER -> account.takeover();
             }
             return new Findings.Finding(assumption, Verdict.HELD, "");
         } catch (CheckEnded e) {

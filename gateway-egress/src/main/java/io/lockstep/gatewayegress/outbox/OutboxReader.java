@@ -69,6 +69,8 @@ public final class OutboxReader {
         default OrderHistory history() {
             return OrderHistory.NONE;
         }
+
+default LeaseExtras extras() { return LeaseExtras.NONE; }
     }
 
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -189,7 +191,8 @@ public final class OutboxReader {
         for (int i = 0; i < killed.size(); i++) {
             files.next().shardId(killed.get(i));
         }
-        writer.commit(leaseRenew);
+        listener.extras().describe(leaseRenew);
+writer.commit(leaseRenew);
     }
 
     /** Another session: whatever lease the old one had has ended, or ends now. */
@@ -229,7 +232,7 @@ public final class OutboxReader {
                 onRenewed(nowNs, renewed.wrapAndApplyHeader(buffer, offset, header));
             case LeaseRefusedDecoder.TEMPLATE_ID ->
                 onRefused(new LeaseRefusedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            default -> false;
+            default -> listener.extras().onMessage(nowNs, header, buffer, offset);
         };
     }
 

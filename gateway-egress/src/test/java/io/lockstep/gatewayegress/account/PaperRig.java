@@ -1,5 +1,10 @@
 package io.lockstep.gatewayegress.account;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
+import io.lockstep.codecs.outbox.LeaseBookmarkEncoder;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.ClientOrderId;
@@ -74,6 +79,7 @@ final class PaperRig implements AutoCloseable {
     long roundTripNs;
     long feeUnits;
     long epoch;
+boolean keepsBookmark;
 
     @SuppressWarnings("NullAway.Init")
     AccountGateway gateway;
@@ -96,6 +102,9 @@ final class PaperRig implements AutoCloseable {
     private final LogWriter writer = new LogWriter(1, 1, 1 << 20);
     private final SendJournal journal;
     private long orderId;
+private final Set<VenueTransfer> booked = new LinkedHashSet<>();
+private long sinceNs;
+private long comparedNs;
 
     PaperRig(Path directory, Venue market, int symbols, String... settings) throws IOException {
         this.market = market;
@@ -171,7 +180,7 @@ final class PaperRig implements AutoCloseable {
                 new GatewayStatistics(),
                 this::open);
         gateway.reportFunds();
-        watch = gateway.watch(new CoverageFile(directory.resolve("transfers.json"), Runnable::run));
+        watch = gateway.watch();
         election = new WhileConnected(Election.ALWAYS, gateway::isConnected);
         run(1);
     }
@@ -193,7 +202,8 @@ final class PaperRig implements AutoCloseable {
 
     /** Grants a lease, and waits until the account trades. */
     void lease(List<VenueShard> leased, List<AttemptId> onBook) {
-        gateway.onGranted(nowNs);
+        sendBookmark();
+gateway.onGranted(nowNs);
         gateway.onLease(++epoch, leased, onBook);
         await(120, gateway::isTrading);
     }
@@ -275,10 +285,13 @@ final class PaperRig implements AutoCloseable {
         } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {
             final var report = new BalanceReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.asset() + " " + report.walletUnits());
+comparedNs = report.venueTimeNs();
+sinceNs = sinceNs == 0 ? comparedNs : sinceNs;
         } else if (header.templateId() == TransferReportDecoder.TEMPLATE_ID) {
             final var report = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             transfers.put(report.transactionId(), report.asset() + " " + report.amountUnits());
             reports.add("TRANSFER");
+booked.add(new VenueTransfer(report.asset(), report.transactionId(), report.amountUnits(), report.venueTimeNs()));
         }
         return true;
     }
@@ -288,4 +301,12 @@ final class PaperRig implements AutoCloseable {
         gateway.close();
         journal.close();
     }
+
+private void sendBookmark() {
+if (!keepsBookmark || sinceNs == 0) { return; }
+final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4_096]);
+final var group = new LeaseBookmarkEncoder().wrapAndApplyHeader(buffer, 0, new io.lockstep.codecs.outbox.MessageHeaderEncoder()).epoch(epoch + 1).sinceNs(sinceNs).comparedNs(comparedNs).transfersCount(booked.size());
+booked.forEach(each -> group.next().transactionId(each.transactionId()).amountUnits(each.amountUnits()).venueTimeNs(each.venueTimeNs()).asset(each.asset()));
+gateway.extras().onMessage(nowNs, new io.lockstep.codecs.outbox.MessageHeaderDecoder().wrap(buffer, 0), buffer, 0);
+}
 }

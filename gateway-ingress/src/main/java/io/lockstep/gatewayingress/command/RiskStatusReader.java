@@ -63,7 +63,7 @@ final class RiskStatusReader {
     private void onChange(ChangeInfoDecoder m) {
         final long[] values = termValues.remove(m.changeId());
         final boolean isComplete = switch (m.kind()) {
-            case MARGIN, MARGIN_BRACKETS, REPORTING_ASSET -> values != null;
+            case MARGIN, MARGIN_BRACKETS, REPORTING_ASSET, LEVERAGE, RESUMPTION, ADOPTION -> values != null;
             default -> true;
         };
         if (!isComplete) {

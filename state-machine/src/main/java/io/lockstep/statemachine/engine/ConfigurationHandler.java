@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -43,11 +44,13 @@ final class ConfigurationHandler implements ConfigurationInputs {
     private final Leases leases;
 
     private final Levels levels;
+private final EngineClock clock;
     private final ExitPolicies policies;
 
     ConfigurationHandler(EngineState state, LimitValidator validator, Leases leases) {
         limits = state.limits();
         levels = state.levels();
+clock = state.clock();
         books = state.books();
         accounts = state.accounts();
         shards = state.shards();
@@ -120,6 +123,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         final RiskScope scope = scopes.define(Scope.SHARD, shardId);
         final Shard shard = new Shard(shardId, account, book, side, shardAccounts, scope, levels, strategies.calls());
         shards.put(shardId, shard);
+account.bookmark().onShardAdded(shard, clock.nowNs());
         if (book.instrument().kind().isSpot()) {
             shardAccounts.joinWallet(shard);
         }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.bot.BotDesk;
 import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
@@ -104,6 +105,7 @@ public final class Engine implements Inputs {
     private final LedgerDesk ledgerDesk;
     private final BotDesk bots;
     private final BudgetDesk budgets;
+private final VenueDesk venues;
 
     public Engine(
             Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
@@ -148,10 +150,9 @@ public final class Engine implements Inputs {
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
-        policies.install(
-                new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out),
-                legacy,
-                today);
+        final var parts = new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out);
+policies.install(parts, legacy, today);
+venues = new VenueDesk(parts, leases, supervision, corrections);
     }
 
     /** What a snapshot holds. */
@@ -326,6 +327,8 @@ public final class Engine implements Inputs {
     public BudgetDesk budgets() {
         return budgets;
     }
+
+@Override public VenueDesk venues() { return venues; }
 
     @Override
     public CalculationDesk calculations() {

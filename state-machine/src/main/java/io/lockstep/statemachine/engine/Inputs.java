@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.bot.BotDesk;
 import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
@@ -73,6 +74,8 @@ public interface Inputs {
     HookDesk hooks();
 
     BudgetDesk budgets();
+
+VenueDesk venues();
 
     /** The responses of calculation workers. */
     CalculationDesk calculations();

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.ShardAccounts;
@@ -42,6 +43,7 @@ public final class Shard {
     private final RiskScope scope;
     private MarginMode marginMode = MarginMode.CROSS;
     private int leverage;
+private final LeverageRequest leverageRequest = new LeverageRequest();
     private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
     private final ShardOwners owners;
@@ -161,7 +163,9 @@ public final class Shard {
         return leverage;
     }
 
-    public void setMargin(MarginMode newMode, int newLeverage) {
+    public LeverageRequest leverageRequest() { return leverageRequest; }
+
+public void setMargin(MarginMode newMode, int newLeverage) {
         marginMode = newMode;
         leverage = newLeverage;
         dependents.invalidate();

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.hosting;
 
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Money;
@@ -221,7 +222,12 @@ final class HostedInstrument implements Instrument {
         TradeRequest.PAUSE_ENTRIES.apply(leg, TradeValues.nanos("pauseEntries", duration), 0);
     }
 
-    @Override
+    @Override public void leverage(int leverage, boolean isolated) {
+require("leverage", "leverage", leverage, 1, LeverageRequest.MAX_LEVERAGE);
+TradeRequest.LEVERAGE.apply(leg, leverage, isolated ? 1 : 0);
+}
+
+@Override
     public void stopLoss(double price) {
         setExit("stopLoss", ExitKind.STOP_LOSS, price);
     }

@@ -104,7 +104,8 @@ final class ExternalText {
             case PAUSE_ENTRIES -> "pause entries for " + seconds(value) + on;
             case TRAILING_ACTIVATION -> "trail from " + names.price(shard, value) + on;
             case PARTIAL_EXIT -> "close " + percent(value) + on;
-            case TAG -> "tag \"" + tag(m, i) + "\"" + on;
+            case LEVERAGE -> TermsText.leverage(m.key(i) == 0 ? "CROSS" : "ISOLATED", (int) value) + on;
+case TAG -> "tag \"" + tag(m, i) + "\"" + on;
         };
     }
 

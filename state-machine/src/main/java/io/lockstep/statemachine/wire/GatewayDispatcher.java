@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FillIdsReportDecoder;
@@ -24,6 +25,7 @@ final class GatewayDispatcher {
     private static final VenueEnvironment[] ENVIRONMENTS = VenueEnvironment.values();
 
     private final GatewayInputs inputs;
+private final VenueDesk venues;
     private final LeaseRequestDecoder leaseRequest = new LeaseRequestDecoder();
     private final SendHistoryView sendHistory = new SendHistoryView(leaseRequest);
     private final LeaseRenewDecoder leaseRenew = new LeaseRenewDecoder();
@@ -40,7 +42,8 @@ final class GatewayDispatcher {
     private final MarginReportView marginReport = new MarginReportView();
     private final ExecutionReportView executionReport = new ExecutionReportView();
 
-    GatewayDispatcher(GatewayInputs inputs) {
+    GatewayDispatcher(GatewayInputs inputs, VenueDesk venues) {
+this.venues = venues;
         this.inputs = inputs;
     }
 
@@ -139,7 +142,7 @@ final class GatewayDispatcher {
         final VenueEnvironment environment = blockLength < LeaseRenewDecoder.supportsOwnerTagsEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
-        return inputs.onLeaseRenew(
+        final RejectReason reason = inputs.onLeaseRenew(
                 sessionId,
                 message.accountId(),
                 message.epoch(),
@@ -147,6 +150,10 @@ final class GatewayDispatcher {
                 environment,
                 killFiles,
                 blockLength > LeaseRenewDecoder.supportsOwnerTagsEncodingOffset() && message.supportsOwnerTags() == 1);
+if (reason == RejectReason.NONE && blockLength > LeaseRenewDecoder.isRefusedEncodingOffset()) {
+venues.onRenewed(message.accountId(), message.comparedNs(), message.hasBookmark() == 1, message.isRefused() == 1);
+}
+return reason;
     }
 
     private RejectReason onLeaseRelease(long sessionId, LeaseReleaseDecoder message) {

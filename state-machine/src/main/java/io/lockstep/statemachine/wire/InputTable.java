@@ -1,5 +1,10 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.log.LeverageRequestedDecoder;
+import io.lockstep.codecs.log.LeverageReportDecoder;
+import io.lockstep.codecs.log.MarginQueryDecoder;
+import io.lockstep.codecs.log.BalancesAcceptedDecoder;
+import io.lockstep.codecs.log.HoldingAdoptedDecoder;
 import static io.lockstep.statemachine.engine.session.Role.FEED;
 import static io.lockstep.statemachine.engine.session.Role.GATEWAY;
 import static io.lockstep.statemachine.engine.session.Role.OPERATOR;
@@ -139,6 +144,10 @@ final class InputTable {
         add(ShardStatusQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(PortfolioQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(SignalMessages.TEMPLATE_ID, COMMANDS, OPERATOR);
+add(LeverageRequestedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+add(MarginQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+add(HoldingAdoptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+add(BalancesAcceptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
     }
 
     private static void addProcessMessages() {
@@ -169,6 +178,7 @@ final class InputTable {
         add(HoldingsSampledDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(SpotFundsReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(MarginReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+add(LeverageReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
     }
 
     /**
@@ -176,10 +186,9 @@ final class InputTable {
      * same, so a new message takes an id that is reserved for its role.
      */
     private static void addReservedIds() {
-        reserve(CONFIGURATION, OPERATOR, 84, 85, 86, 87, 88, 89);
-        reserve(COMMANDS, OPERATOR, 59);
+        reserve(CONFIGURATION, OPERATOR, 84, 85, 86);
         reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
-        reserve(GATEWAYS, GATEWAY, 60, 61, 63, 64, 66, 69);
+        reserve(GATEWAYS, GATEWAY, 60, 63, 64, 66, 69);
     }
 
     private static void reserve(InputFamily family, Role sender, int... templateIds) {

@@ -26,6 +26,7 @@ public final class InputText {
     private final Family configuration;
     private final Family commands;
     private final LedgerText ledger;
+private final VenueText venues;
     private final PortfolioText portfolios;
     private final ExternalText external;
 
@@ -35,6 +36,7 @@ public final class InputText {
         configuration = new ConfigurationText(names);
         commands = new CommandText(names);
         ledger = new LedgerText(names);
+venues = new VenueText(names);
         portfolios = new PortfolioText(names);
         external = new ExternalText(names);
     }
@@ -93,7 +95,8 @@ public final class InputText {
         if (ofPortfolio != null) {
             return ofPortfolio;
         }
-        if (LedgerDispatcher.handles(header.templateId())) {
+        if (VenueDispatcher.handles(header.templateId())) { return venues.input(buffer, offset, header); }
+if (LedgerDispatcher.handles(header.templateId())) {
             return ledger.input(buffer, offset, header);
         }
         return switch (InputFamily.of(header.templateId())) {

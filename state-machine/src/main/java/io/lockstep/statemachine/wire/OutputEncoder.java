@@ -44,7 +44,7 @@ import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** What the engine says, as messages of {@code outbox.xml}: answers here, on top of events. */
-public final class OutputEncoder extends ExternalEncoder implements Outputs {
+public final class OutputEncoder extends VenueEncoder implements Outputs {
     private final SourceWelcomeEncoder sourceWelcome = new SourceWelcomeEncoder();
     private final InputAckEncoder inputAck = new InputAckEncoder();
     private final InputRejectedEncoder inputRejected = new InputRejectedEncoder();

@@ -179,7 +179,7 @@ final class ScopeTables {
                 case RISK_LIMIT -> new PendingChange.NewLimit(scopeKind, scopeId, limit, values[0]);
                 case SHARD_LIMITS -> new PendingChange.NewShardLimits(scopeId, values);
                 case ADJUSTMENT -> new PendingChange.Adjustment(scopeId, (int) values[1], values[0]);
-                case MARGIN, MARGIN_BRACKETS, REPORTING_ASSET -> TermsChange.of(kind, scopeId, values);
+                case MARGIN, MARGIN_BRACKETS, REPORTING_ASSET, LEVERAGE, RESUMPTION, ADOPTION -> TermsChange.of(kind, scopeId, values);
                 case CORRECTION, TOLERANCE ->
                     throw new CorruptSnapshotException("corrupt snapshot: " + kind + " in a ChangeRow");
             };
@@ -192,7 +192,7 @@ final class ScopeTables {
 
     /** An older build cannot read a longer list than it knows. */
     private static int storedLimits(RiskScope scope) {
-        if (scope.limits().has(RiskLimit.BACKSTOP_OWNERS)) {
+        if (scope.limits().has(RiskLimit.BACKSTOP_OWNERS) || scope.limits().has(RiskLimit.MAX_LEVERAGE)) {
             return LIMITS.length;
         }
         final boolean needsLevel8 =

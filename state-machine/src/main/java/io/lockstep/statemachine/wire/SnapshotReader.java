@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.snapshot.BookmarkRowDecoder;
+import io.lockstep.codecs.snapshot.ShardVenueRowDecoder;
 import static io.lockstep.statemachine.wire.WireEnums.require;
 
 import io.lockstep.codecs.CellIdentity;
@@ -257,7 +259,9 @@ public final class SnapshotReader {
                 OwnerTables.read(wrap(new AttemptOwnerRowDecoder(), buffer, at), state);
             case OrderPurposeRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OrderPurposeRowDecoder(), buffer, at), state);
-            case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
+            case BookmarkRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new BookmarkRowDecoder(), buffer, at), state);
+case ShardVenueRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new ShardVenueRowDecoder(), buffer, at), state);
+case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);
             default -> throw corrupt("unknown row " + templateId);

@@ -72,7 +72,8 @@ public final class SnapshotWriter {
         OwnerTables.write(writer.rows, state.shards());
         OwnerTables.writeAccounts(writer.rows, state.accounts());
         LostStopTable.write(writer.rows, state.shards());
-        writer.rows.end();
+        VenueTables.write(writer.rows, state);
+writer.rows.end();
     }
 
     private void begin(EngineHost host, EngineState state, boolean heartbeatRunning) {

@@ -32,7 +32,8 @@ final class Targets {
         return switch (limit) {
             case BUDGET_LIFETIME_NS -> state.levels().has(Behaviour.FIRM_BUDGETS);
             case BACKSTOP_PPM -> state.levels().has(Behaviour.BACKSTOPS);
-            case BACKSTOP_OWNERS -> state.levels().has(Behaviour.OWNED_POSITIONS);
+            case MAX_LEVERAGE -> state.levels().has(Behaviour.VENUE_EVENTS);
+case BACKSTOP_OWNERS -> state.levels().has(Behaviour.OWNED_POSITIONS);
             case CLOSE_ON_LOSS -> state.levels().has(Behaviour.PROTECTED_POSITIONS);
             default -> true;
         };

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.wire;
 
+import org.agrona.concurrent.UnsafeBuffer;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.TermsChangeInfoDecoder;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -26,7 +28,10 @@ public final class TermsText {
     public static String of(TermsChange change, IntFunction<String> assetNames) {
         return switch (change) {
             case TermsChange.Margin to -> "margin becomes " + to.mode() + " with leverage " + to.leverage();
-            case TermsChange.ReportingAsset to -> "the reporting asset becomes " + assetNames.apply(to.assetId());
+            case TermsChange.Leverage to -> leverage(to.mode().name(), to.leverage());
+case TermsChange.Resumption to -> IntStream.range(0, to.wallets()).mapToObj(wallet -> difference(to, wallet)).collect(Collectors.joining()) + "the halted shards resume";
+case TermsChange.Adoption to -> (to.ownerId() == SyntheticOrder.NO_STRATEGY ? "the operator" : "strategy " + to.ownerId()) + " adopts " + Decimals.plain(to.lots(), to.quantityExponent()) + " at " + Decimals.plain(to.priceTicks(), to.priceExponent()) + (to.stopTicks() == 0 ? "" : " with the stop " + Decimals.plain(to.stopTicks(), to.priceExponent()));
+case TermsChange.ReportingAsset to -> "the reporting asset becomes " + assetNames.apply(to.assetId());
             case TermsChange.Brackets to ->
                 "the margin brackets of instrument " + to.instrumentId() + " become "
                         + IntStream.range(0, to.brackets().size())
@@ -40,4 +45,14 @@ public final class TermsText {
                 + Decimals.plain(brackets.maintenancePpm(tier), PPM_AS_PERCENT) + "%:"
                 + Decimals.plain(brackets.deductionUnits(tier), Instrument.UNIT_EXPONENT);
     }
+
+static String leverage(String mode, int leverage) {
+return leverage == 0 ? "accept the venue's leverage" : "set " + mode + " margin with leverage " + leverage + " at the venue";
+}
+
+private static String difference(TermsChange.Resumption change, int wallet) {
+final UnsafeBuffer asset = new UnsafeBuffer(new byte[Long.BYTES + Integer.BYTES]);
+AssetBytes.put(asset, 0, change.assetHead(wallet), change.assetTail(wallet));
+return "the ledger is corrected by " + Decimals.plain(change.differenceUnits(wallet), Instrument.UNIT_EXPONENT) + " " + asset.getStringWithoutLengthUtf8(0, asset.capacity()).replace("\0", "") + ", ";
+}
 }

@@ -43,7 +43,7 @@ enum BinanceDialect {
     private static final long OVERLOADED = -1008;
 
     /** In the numbers of what is not funding, to keep them apart from its numbers. */
-    static final long TRANSFER = 1L << 62;
+    static final long TRANSFER = VenueTransfer.STREAMED;
 
     private static final int FEE_EXPONENT = -8;
     private static final long NO_LIMIT = 1_000_000_000;

@@ -66,7 +66,7 @@ public final class BinanceSession extends ProtocolSession {
         requests = new BinanceRequests(dialect, fields, pending);
         limitQuestions = new LimitQuestions(dialect, clock, budget, limits, fields, wire, anomalies);
         events = new AccountEvents(dialect, cell, listener, budget, anomalies, fields);
-        queries = new BinanceQueries(this, dialect, key, clock, requests, fields, wire);
+        queries = new BinanceQueries(this, dialect, key, clock, requests, fields, wire, events.outside());
     }
 
     @Override
@@ -111,6 +111,10 @@ public final class BinanceSession extends ProtocolSession {
     public boolean hasTransferHistory() {
         return hasWalletApi;
     }
+
+@Override public boolean listsOwnTrades() { return dialect != BinanceDialect.SPOT; }
+
+@Override public void onEventsMissed() { events.outside().onEventsMissed(); }
 
     // What the wire tells
 

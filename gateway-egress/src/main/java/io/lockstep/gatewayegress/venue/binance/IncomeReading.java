@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.binance;
 
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
@@ -33,7 +34,11 @@ final class IncomeReading {
             final long units = BinanceDialect.units(json.text("income"));
             final long timeNs = json.timeNs("time");
             final String asset = BinanceDialect.asset(json.text("asset"));
-            if (kind.equals(FUNDING)) {
+            if (OF_TRADES.contains(kind)) {
+final String symbol = json.optional("symbol");
+final long id = number(kind + symbol, asset, json.number("tranId"));
+return new Income(kind, units, new TradePayment(symbol, asset, id, units, timeNs));
+} else if (kind.equals(FUNDING)) {
                 return new Income(
                         kind,
                         units,
@@ -91,6 +96,7 @@ final class IncomeReading {
     private final Consumer<VenueAnswer<List<VenueBooking>>> then;
     private final Map<Long, VenueBooking> found = new LinkedHashMap<>();
     private int unanswered;
+private boolean includesTrades;
 
     IncomeReading(Source source, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         this.source = source;
@@ -99,7 +105,9 @@ final class IncomeReading {
         this.then = then;
     }
 
-    /** It calls back once. */
+    IncomeReading withTrades() { includesTrades = true; return this; }
+
+/** It calls back once. */
     void begin() {
         unanswered = 1;
         ask(ALL, fromNs);
@@ -129,13 +137,13 @@ final class IncomeReading {
 
     private void onPage(String kind, long pageFromNs, List<Income> incomes) {
         final boolean isFull = incomes.size() >= AT_ONCE;
-        if (isFull && kind.equals(ALL) && nowNs - fromNs > LONG_NS) {
+        if (isFull && !includesTrades && kind.equals(ALL) && nowNs - fromNs > LONG_NS) {
             unanswered = OTHERS.size();
             OTHERS.forEach(other -> ask(other, fromNs));
             return;
         }
         incomes.stream()
-                .filter(income -> income.units != 0 && !OF_TRADES.contains(income.kind))
+                .filter(income -> income.units != 0 && (includesTrades || !OF_TRADES.contains(income.kind)))
                 .forEach(income -> found.putIfAbsent(income.booking.transactionId(), income.booking));
         final long lastNs = isFull ? incomes.getLast().booking.venueTimeNs() : 0;
         if (lastNs > pageFromNs) {

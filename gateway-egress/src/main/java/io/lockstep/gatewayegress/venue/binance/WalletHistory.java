@@ -34,7 +34,10 @@ enum WalletHistory {
     /** A deposit is listed by the time when it was first seen, which can be hours before it is credited. */
     private static final long CONFIRMATION_NS = TimeUnit.DAYS.toNanos(1);
 
-    private static final Set<String> CREDITED = Set.of("1", "6");
+    /** The longest period that one request for conversions may cover. */
+private static final long CONVERSIONS_NS = TimeUnit.DAYS.toNanos(30);
+
+private static final Set<String> CREDITED = Set.of("1", "6");
 
     /** Email sent, awaiting approval, processing and completed. */
     private static final Set<String> DEBITED = Set.of("0", "2", "4", "6");
@@ -71,9 +74,8 @@ enum WalletHistory {
         if (!type.isEmpty()) {
             params.put("type", type);
         }
-        params.put(
-                "startTime",
-                Long.toString(TimeUnit.NANOSECONDS.toMillis(fromNs - (this == DEPOSITS ? CONFIRMATION_NS : 0))));
+        final long startNs = this == CONVERSIONS ? Math.max(fromNs, nowNs - CONVERSIONS_NS) : fromNs - (this == DEPOSITS ? CONFIRMATION_NS : 0);
+params.put("startTime", Long.toString(TimeUnit.NANOSECONDS.toMillis(startNs)));
         params.put("endTime", Long.toString(TimeUnit.NANOSECONDS.toMillis(nowNs)));
         params.put(rows.equals("rows") ? "size" : "limit", "100");
         return params;
@@ -145,7 +147,7 @@ enum WalletHistory {
     private VenueTransfer transfer(String id, String asset, BigDecimal amount, long timeNs) throws IOException {
         final long units = sign * VenueNumbers.units(amount.toPlainString());
         return new VenueTransfer(
-                AssetNames.checked(asset), TextIds.number(id + " " + asset + " " + units), units, timeNs);
+                AssetNames.checked(asset), VenueTransfer.listedId(id + " " + asset + " " + units), units, timeNs);
     }
 
     private static BigDecimal amount(FlatJson json, String path) throws IOException {

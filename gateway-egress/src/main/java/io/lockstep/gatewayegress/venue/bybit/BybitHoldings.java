@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -63,15 +64,25 @@ final class BybitHoldings {
 
     /** The key does not rely on the rows of one transaction having different ids. */
     static Optional<VenueBooking> booking(FlatJson json, String p) throws IOException {
-        final String type = json.text(p + "type");
-        final long units = FILL_TYPES.contains(type) ? 0 : VenueNumbers.units(json.text(p + "change"));
+        return FILL_TYPES.contains(json.text(p + "type")) ? Optional.empty() : row(json, p, "");
+}
+
+/** Also reads trades. Spot and linear share symbols, so those of another category get its name as a prefix. */
+static Optional<VenueBooking> row(FlatJson json, String p, String ownCategory) throws IOException {
+final String type = json.text(p + "type");
+final long units = VenueNumbers.units(json.text(p + "change"));
         if (units == 0) {
             return Optional.empty();
         }
         final String asset = AssetNames.checked(json.text(p + "currency"));
         final long timeNs = json.timeNs(p + "transactionTime");
         final long id = TextIds.number(json.text(p + "id") + " " + asset + " " + units + " " + timeNs);
-        return Optional.of(
+        if (FILL_TYPES.contains(type)) {
+final String category = json.optional(p + "category");
+final String symbol = (category.equals(ownCategory) ? "" : category) + json.optional(p + "symbol");
+return Optional.of(new TradePayment(symbol, asset, TextIds.number(id + " " + json.optional(p + "tradeId")), units, timeNs));
+}
+return Optional.of(
                 type.equals("SETTLEMENT")
                         ? new VenueFunding(json.text(p + "symbol"), id, units, timeNs, asset)
                         : new VenueTransfer(asset, id, units, timeNs));

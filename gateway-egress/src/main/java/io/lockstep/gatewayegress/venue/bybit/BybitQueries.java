@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
@@ -287,4 +288,10 @@ final class BybitQueries implements AccountQueries {
     public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
         BybitMargin.query(session, shard, then);
     }
+
+@Override public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) { BybitMargin.set(session, shard, change, then); }
+
+@Override public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+new Pages<>(session, "account/transaction-log", (json, p) -> BybitHoldings.row(json, p, dialect.category)).read(windows("accountType=UNIFIED&limit=50", TimeUnit.NANOSECONDS.toMillis(fromNs)), then);
+}
 }

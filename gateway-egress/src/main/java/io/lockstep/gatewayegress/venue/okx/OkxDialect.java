@@ -89,11 +89,11 @@ enum OkxDialect {
     /**
      * The arguments of an order, but for its instrument.
      *
-     * @param spotMode how the account trades spot
+     * @param tradeMode cash, cross or isolated
      */
-    void describe(PlaceRequest request, VenueShard shard, String spotMode, Map<String, String> args) {
+    void describe(PlaceRequest request, VenueShard shard, String tradeMode, Map<String, String> args) {
         final boolean isMarket = request.type() == OrderType.MARKET;
-        args.put("tdMode", this == SPOT ? spotMode : "cross");
+        args.put("tdMode", tradeMode);
         args.put("side", request.side().name().toLowerCase(Locale.ROOT));
         if (shard.positionSide() != PositionSide.NET) {
             args.put("posSide", shard.positionSide().name().toLowerCase(Locale.ROOT));

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import java.math.RoundingMode;
+import java.math.BigDecimal;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -20,7 +22,7 @@ final class OkxHoldings {
                 "data.0.details",
                 (json, p) -> new VenueBalance(
                         json.text(p + "ccy"),
-                        VenueBalance.exactUnits(json.text(p + "cashBal")),
+                        VenueBalance.exactUnits(wallet(json, p)),
                         VenueBalance.units(json.text(p + "availBal")),
                         json.timeNs(p + "uTime")));
         return isSpot ? balances.stream().map(VenueBalance::withAllAvailable).toList() : balances;
@@ -49,4 +51,15 @@ final class OkxHoldings {
             default -> throw new IOException("unknown position side " + side);
         };
     }
+
+/** The cash balance lacks the margin of isolated positions, which is their equity less their unrealised PnL. */
+private static String wallet(FlatJson json, String p) throws IOException {
+final BigDecimal margin = amount(json, p + "isoEq").subtract(amount(json, p + "isoUpl"));
+return margin.signum() == 0 ? json.text(p + "cashBal") : VenueNumbers.decimal(json.text(p + "cashBal")).add(margin).setScale(8, RoundingMode.HALF_EVEN).toPlainString();
+}
+
+/** An empty field is 0. */
+static BigDecimal amount(FlatJson json, String path) throws IOException {
+return json.optional(path).isEmpty() ? BigDecimal.ZERO : VenueNumbers.decimal(json.text(path));
+}
 }

@@ -1,5 +1,8 @@
 package io.lockstep.gatewayegress.venue.okx;
 
+import io.lockstep.gatewayegress.venue.MarginChange;
+import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -17,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Reads leverage and position tiers of an OKX derivative. The margin mode is a field of each order there, and the gateway always sends
- * cross. A tier is chosen by the number of contracts, and its rate applies to the whole position.
+ * Reads and sets the leverage of an OKX derivative, which has one for each {@link MarginModes margin mode}.
+ * A tier is chosen by the number of contracts, and its rate applies to the whole position.
  */
 final class OkxMargin {
     private record Tier(long maxLots, long maintenancePpm) {}
@@ -31,16 +34,18 @@ final class OkxMargin {
             LongSupplier clockNs,
             VenueShard shard,
             Consumer<VenueAnswer<VenueMargin>> then) {
-        final Consumer<Integer> queryTiers = leverage -> queries.publicData(
+        final boolean isIsolated = queries.modes().isIsolated(shard.symbol());
+final String mode = MarginModes.name(isIsolated);
+final Consumer<Integer> queryTiers = leverage -> queries.publicData(
                 clockNs.getAsLong(),
                 "position-tiers",
-                new TreeMap<>(Map.of("instType", dialect.name(), "tdMode", "cross", "instFamily", family(shard))),
+                new TreeMap<>(Map.of("instType", dialect.name(), "tdMode", mode, "instFamily", family(shard))),
                 then,
-                body -> new VenueMargin(false, leverage, true, brackets(body, shard)));
+                body -> new VenueMargin(isIsolated, leverage, true, brackets(body, shard)));
         queries.review(
                 clockNs.getAsLong(),
                 "leverage-info",
-                new TreeMap<>(Map.of("instId", shard.symbol(), "mgnMode", "cross")),
+                new TreeMap<>(Map.of("instId", shard.symbol(), "mgnMode", mode)),
                 VenueAnswer.onOk(queryTiers, then),
                 body -> leverage(body, shard));
     }
@@ -77,4 +82,31 @@ final class OkxMargin {
         }
         return VenueMargin.checked(brackets);
     }
+
+static void set(OkxQueries queries, OkxRest rest, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+final Consumer<Boolean> onSet = _ -> {
+queries.modes().use(shard.symbol(), change.isIsolated());
+then.accept(new VenueAnswer.Ok<>(true));
+};
+final Runnable set = () -> rest.set("/api/v5/account/set-leverage", body(shard, change), VenueAnswer.onOk(onSet, then));
+if (!change.changesMode()) { set.run(); return; }
+
+// Orders first: one that fills between the two queries is then among the positions.
+final Consumer<List<VenueOrder>> onOrders = orders -> {
+final Consumer<List<VenuePosition>> onPositions = _ -> {
+if (orders.isEmpty() && !queries.modes().hasPosition(shard.symbol(), !change.isIsolated())) { set.run(); }
+else { then.accept(new VenueAnswer.Ok<>(false)); }
+};
+queries.positions(rest.nowNs(), VenueAnswer.onOk(onPositions, then));
+};
+queries.openOrders(rest.nowNs(), shard, VenueAnswer.onOk(onOrders, then));
+}
+
+private static String body(VenueShard shard, MarginChange change) {
+final Map<String, String> args = new TreeMap<>(Map.of("lever", Integer.toString(change.leverage()), "mgnMode", MarginModes.name(change.isIsolated())));
+if (change.isIsolated() && shard.positionSide() != PositionSide.NET) { args.put("posSide", shard.positionSide().name().toLowerCase(Locale.ROOT)); }
+final StringBuilder json = new StringBuilder("{\"instId\":\"" + shard.symbol() + "\"");
+OkxDialect.appendArguments(json, args);
+return json.append('}').toString();
+}
 }

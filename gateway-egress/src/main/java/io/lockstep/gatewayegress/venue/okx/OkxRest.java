@@ -26,7 +26,9 @@ final class OkxRest {
     /** Endpoints that are not listed allow more than the session's budget does. */
     private final Map<String, EndpointLimit> limits = Map.ofEntries(
             Map.entry("/api/v5/account/bills", limit(5, 1)),
-            Map.entry("/api/v5/account/config", limit(5, 2)),
+            Map.entry("/api/v5/account/bills-archive", limit(5, 2)),
+Map.entry("/api/v5/account/set-leverage", limit(20, 2)),
+Map.entry("/api/v5/account/config", limit(5, 2)),
             Map.entry("/api/v5/account/trade-fee", limit(5, 2)),
             Map.entry("/api/v5/account/balance", limit(10, 2)),
             Map.entry("/api/v5/account/positions", limit(10, 2)),
@@ -86,7 +88,12 @@ final class OkxRest {
         wire.post(requestId, path, headers.ofPost(nowNs(), deadlineNs, path, body), body);
     }
 
-    private record Request<T>(
+    /** Changes a setting of the account, once the rate limit allows it. */
+void set(String path, String body, Consumer<VenueAnswer<Boolean>> then) {
+session.ask(nowNs(), Use.QUERY, 1, limits.get(path), then, atNs -> post(requests.addRest(atNs, then, _ -> true), Long.MAX_VALUE, path, body));
+}
+
+private record Request<T>(
             String path, String target, int weight, OkxRequests.Reader<T> reader, Consumer<VenueAnswer<T>> then) {}
 
     private <T> void send(long nowNs, Request<T> request, int retriesLeft) {

@@ -94,7 +94,9 @@ public final class OkxSession extends ProtocolSession {
         return instrument == null ? 0 : instrument.contractUnits();
     }
 
-    @Override
+    @Override public void useMarginMode(VenueShard shard, boolean isIsolated) { queries.modes().use(shard.symbol(), isIsolated); }
+
+@Override
     public int unknownOrderCode() {
         return OkxDialect.UNKNOWN_ORDER;
     }
@@ -161,10 +163,10 @@ public final class OkxSession extends ProtocolSession {
     public void place(long atNs, PlaceRequest request, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
         at(atNs);
         final InstrumentCodes.Told instrument = codes.find(shard.symbol());
-        final String spotMode = dialect == OkxDialect.SPOT ? mode.spotMode() : "";
-        final boolean isPrepared = instrument != null && spotMode != null;
+        final String tradeMode = dialect == OkxDialect.SPOT ? mode.spotMode() : MarginModes.name(queries.modes().isIsolated(shard.symbol()));
+        final boolean isPrepared = instrument != null && tradeMode != null;
         final VenueAnswer<VenueOrder> refusal = line.refusal(atNs, life.isUp() && isPrepared, 0);
-        if (refusal != null || instrument == null || spotMode == null) {
+        if (refusal != null || instrument == null || tradeMode == null) {
             then.accept(refusal);
             return;
         }
@@ -174,12 +176,12 @@ public final class OkxSession extends ProtocolSession {
             then.accept(answer);
         };
         if (request.id().isStop()) {
-            dialect.describe(request, shard, spotMode, args);
+            dialect.describe(request, shard, tradeMode, args);
             stops.place(request, shard, args, counted);
             return;
         }
         args.put("clOrdId", OrderNames.atVenue(request.id(), cell));
-        dialect.describe(request, shard, spotMode, args);
+        dialect.describe(request, shard, tradeMode, args);
         args.put("tag", tag);
         final String expiry = Long.toString(TimeUnit.NANOSECONDS.toMillis(request.deadlineNs()));
         send(atNs, "order", "\"expTime\":\"" + expiry + "\",", instrument.code(), args, counted);

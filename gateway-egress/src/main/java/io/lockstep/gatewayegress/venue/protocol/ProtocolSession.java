@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.codecs.wire.WireKind;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
@@ -375,4 +376,8 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     public final void transferHistory(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
         queries().transferHistory(atNs, fromNs, failures.logging(atNs, "transfer history", then));
     }
+
+@Override public void statement(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) { queries().statement(atNs, fromNs, failures.logging(atNs, "account statement", then)); }
+
+@Override public void setMargin(long atNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) { queries().setMargin(atNs, shard, change, then); }
 }

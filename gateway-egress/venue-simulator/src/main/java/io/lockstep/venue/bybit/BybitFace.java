@@ -86,7 +86,8 @@ final class BybitFace implements Face {
                         request.headers(),
                         request.body(),
                         Args.parse(request.body()).stream().findFirst().orElse(Args.NONE));
-                orders.post(endpoint, call);
+                final Call.Query setting = accounts.setting(endpoint, call);
+if (setting == null) { orders.post(endpoint, call); } else { call.answer(setting); }
             } else {
                 call = Call.overRest(venue, connection, request.headers(), target.rawQuery(), Args.ofQuery(target));
                 if (endpoint.startsWith("market/")) {

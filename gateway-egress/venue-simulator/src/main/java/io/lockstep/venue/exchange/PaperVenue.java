@@ -85,7 +85,7 @@ public final class PaperVenue implements AutoCloseable {
         funding = new FundingPayments(time, ledger, table);
         market = new PaperMarket(time, listings, recorder, funding);
         listings.all().forEach(listing -> market.book(listing).setSlippage(fees.slippagePpm()));
-        margins = new MarginControl(table, funding, new Liquidation(table, recorder, market, funding));
+        margins = new MarginControl(table, funding, new Liquidation(table, recorder, market, funding), time, ledger);
         path = new RequestPipeline(time, latency, table, recorder);
         final GoodTillDateExpiry goodTill = new GoodTillDateExpiry(time, path, market, recorder);
         final StopOrders stops = new StopOrders(

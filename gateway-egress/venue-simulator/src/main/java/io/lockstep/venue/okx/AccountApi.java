@@ -207,15 +207,15 @@ final class AccountApi {
         final List<Row> rows = new ArrayList<>();
         for (final String instId : args.require("instId").split(",")) {
             final Instrument instrument = instruments.require(args.with("instId", instId));
-            rows.add(leverage(instrument, modes.leverage(account.name(), instrument.listing())));
+            rows.add(leverage(instrument, args,  modes.leverage(account.name(), instrument.listing())));
         }
         return new Outcome.Told(Row.array(rows));
     }
 
-    private static Row leverage(Instrument instrument, String leverage) {
+    private static Row leverage(Instrument instrument, Args args, String leverage) {
         return new Row()
                 .put("instId", instrument.instId())
-                .put("mgnMode", "cross")
+                .put("mgnMode", args.text("mgnMode").equals("isolated") ? "isolated" : "cross")
                 .put("posSide", "net")
                 .put("lever", leverage)
                 .put("ccy", "");
@@ -224,7 +224,7 @@ final class AccountApi {
     private void setLeverage(Asker asker, Args args, Reply reply) {
         try {
             final Instrument instrument = instruments.require(args);
-            if (instrument.isSpot() || !args.require("mgnMode").equals("cross")) {
+            if (instrument.isSpot() || !args.require("mgnMode").matches("cross|isolated")) {
                 throw new Refusal(OkxErrors.ACCOUNT_MODE);
             }
             final String leverage = args.require("lever").replaceFirst("\\.0*$", "");
@@ -240,7 +240,7 @@ final class AccountApi {
                                             outcome instanceof Outcome.Refused
                                                     ? outcome
                                                     : new Outcome.Told(
-                                                            Row.array(List.of(leverage(instrument, leverage))))));
+                                                            Row.array(List.of(leverage(instrument, args,  leverage))))));
         } catch (Refusal refusal) {
             reply.refuse(OkxErrors.of(refusal.error()));
         }

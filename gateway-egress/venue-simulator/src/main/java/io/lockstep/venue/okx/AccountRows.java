@@ -1,5 +1,6 @@
 package io.lockstep.venue.okx;
 
+import io.lockstep.venue.exchange.margin.IsolatedMargin;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
@@ -49,7 +50,10 @@ final class AccountRows {
 
     private Row balance(PaperAccount account, String asset, BigInteger units) {
         final Margin margin = venue.margins().margin(account, asset);
-        final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
+        final List<IsolatedMargin> isolated = IsolatedMargin.all(account, asset);
+final long isolatedUnits = isolated.stream().mapToLong(IsolatedMargin::units).sum();
+final long isolatedEquityUnits = isolated.stream().mapToLong(each -> each.equityUnits(venue.funding().mark(each.position().listing()))).sum();
+final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
         final BigInteger equityUnits = units.add(BigInteger.valueOf(margin.unrealisedUnits()));
         final String available = exact(
                 account,
@@ -57,7 +61,7 @@ final class AccountRows {
                 equityUnits.subtract(BigInteger.valueOf(frozenUnits)).max(BigInteger.ZERO));
         return new Row()
                 .put("ccy", asset)
-                .put("cashBal", exact(account, asset, units))
+                .put("cashBal", exact(account, asset, units.subtract(BigInteger.valueOf(isolatedUnits))))
                 .put("availBal", available)
                 .put("availEq", available)
                 .put("eq", exact(account, asset, equityUnits))
@@ -69,8 +73,8 @@ final class AccountRows {
                 .put("uTime", updatedMs(account))
                 .flag("collateralEnabled", false)
                 .put("fixedBal", "0")
-                .put("isoEq", "0")
-                .put("isoUpl", "0")
+                .put("isoEq", OrderRows.money(isolatedEquityUnits))
+                .put("isoUpl", OrderRows.money(isolatedEquityUnits - isolatedUnits))
                 .put("stgyEq", "0")
                 .put("twap", "0")
                 .empty(
@@ -121,7 +125,7 @@ final class AccountRows {
         return new Row()
                 .put("instType", instrument.instType())
                 .put("instId", instrument.instId())
-                .put("mgnMode", "cross")
+                .put("mgnMode", modes.marginMode(account.name(), instrument.listing()))
                 .put("posId", instrument.code() + "0" + position.side().ordinal())
                 .put("posSide", side)
                 .put("pos", instrument.size(side.equals("net") ? position.lots() : Math.abs(position.lots())))

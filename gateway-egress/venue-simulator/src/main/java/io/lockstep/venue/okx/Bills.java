@@ -87,20 +87,22 @@ final class Bills {
         final int sign = trade.side().sign();
         final long paidUnits = isSpot ? -sign * trade.quoteUnits() : trade.realisedUnits();
         final List<Page.Line> lines = new ArrayList<>();
-        if (wantedAsset.isEmpty() || wantedAsset.equals(trade.feeAsset())) {
+        final String paidAsset = isSpot ? instrument.listing().rules().quoteAsset() : trade.feeAsset();
+final long feeUnits = paidAsset.equals(trade.feeAsset()) ? trade.feeUnits() : 0;
+if (wantedAsset.isEmpty() || wantedAsset.equals(paidAsset)) {
             final long number = number(trade);
             lines.add(new Page.Line(
                     number,
                     trade.timeNs(),
-                    () -> row(number, trade.timeNs(), paidUnits - trade.feeUnits(), trade.feeAsset())
+                    () -> row(number, trade.timeNs(), paidUnits - feeUnits, paidAsset)
                             .and(trade(instrument, trade))
-                            .put("fee", OrderRows.money(-trade.feeUnits()))
+                            .put("fee", OrderRows.money(-feeUnits))
                             .put("pnl", OrderRows.money(trade.realisedUnits()))));
         }
         final String baseAsset = instrument.listing().rules().baseAsset();
         if (isSpot && (wantedAsset.isEmpty() || wantedAsset.equals(baseAsset))) {
             final long number = number(trade.timeNs(), trade.tradeId(), OF_ASSET);
-            final long baseUnits = sign * instrument.listing().baseUnits(trade.quantityLots());
+            final long baseUnits = sign * instrument.listing().baseUnits(trade.quantityLots()) - (trade.feeUnits() - feeUnits);
             lines.add(new Page.Line(
                     number,
                     trade.timeNs(),

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.bot;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.session.Sessions;
@@ -55,8 +56,8 @@ public final class BotDesk {
         if (slot == null || bot == null) {
             return RejectReason.UNKNOWN_STRATEGY;
         }
-        for (int i = 0; i < part.intentCount() && !bot.portfolio().rules().areAvailable(); i++) {
-            if (part.kind(i).managesTrades()) {
+        for (int i = 0; i < part.intentCount() && !slot.context().has(Behaviour.VENUE_EVENTS); i++) {
+if (part.kind(i) == IntentKind.LEVERAGE || (part.kind(i).managesTrades() && !bot.portfolio().rules().areAvailable())) {
                 return RejectReason.MALFORMED; // as on a member with an older build
             }
         }

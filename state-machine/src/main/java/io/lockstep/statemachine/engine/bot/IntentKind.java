@@ -20,7 +20,8 @@ public enum IntentKind {
     PAUSE_ENTRIES,
     TRAILING_ACTIVATION,
     PARTIAL_EXIT,
-    TAG;
+    TAG,
+LEVERAGE;
 
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
 

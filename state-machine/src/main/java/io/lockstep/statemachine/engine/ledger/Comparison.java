@@ -112,4 +112,10 @@ public final class Comparison {
         setDifference(difference, isExact);
         failedSamples = failed;
     }
+
+/** Whether there is a difference, and only rounding separates it from this amount. */
+public boolean isNear(long units) {
+final long gapUnits = Money.add(differenceUnits, -units);
+return differenceUnits != 0 && gapUnits != Money.OVERFLOW && Math.abs(gapUnits) <= allowanceUnits();
+}
 }

@@ -71,6 +71,7 @@ public final class Reconciliation {
         }
         final int assetId = assets.idOf(assetHead, assetTail);
         final boolean booked = bookkeeper.bookTransfer(account.accountId(), assetId, amountUnits, transactionId);
+if (booked) { account.bookmark().onTransfer(transactionId, amountUnits, venueTimeNs, assetId); }
         return finish(account, transactionId, amountUnits, venueTimeNs, booked);
     }
 
@@ -89,6 +90,7 @@ public final class Reconciliation {
             return RejectReason.CAPACITY;
         }
         bookkeeper.remember(venueTimeNs);
+account.bookmark().onBooked(venueTimeNs);
         final SeenIds seen = account.transactionIds();
         seen.add(transactionId, limits.of(Limit.TRADE_IDS));
         return RejectReason.NONE;

@@ -29,7 +29,9 @@ public final class ShardAccounts {
     final LedgerAccount funding;
     private final Position position;
 
-    private ShardAccounts(Ledger ledger, int shardId, int accountId, Instrument instrument) {
+    private long prepaidUntilNs;
+
+private ShardAccounts(Ledger ledger, int shardId, int accountId, Instrument instrument) {
         final int quantityAsset = instrument.quantityAssetId();
         final int settleAsset = instrument.settleAssetId();
         exchangedQuantity = open(ledger, LedgerKind.EXCHANGE, shardId, quantityAsset);
@@ -119,4 +121,12 @@ public final class ShardAccounts {
     public Shard walletShard(int index) {
         return heldQuantity.spotShards[index];
     }
+
+/** Whether the last comparison of the settlement wallet found no difference. */
+public boolean isWalletAgreed() { return wallet.comparison().differenceUnits() == 0 && wallet.comparison().failedSamples() == 0; }
+
+/** Fills until this time were in the wallets before the shard was defined; 0 if there are none. */
+public long prepaidUntilNs() { return prepaidUntilNs; }
+
+public void setPrepaidUntilNs(long timeNs) { prepaidUntilNs = timeNs; }
 }

@@ -21,4 +21,6 @@ public enum InstrumentKind {
     public boolean isInverse() {
         return this == INVERSE_PERPETUAL || this == INVERSE_FUTURE;
     }
+
+public boolean isDated() { return this == LINEAR_FUTURE || this == INVERSE_FUTURE; }
 }

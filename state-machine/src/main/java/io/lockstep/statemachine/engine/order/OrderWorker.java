@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -145,6 +146,11 @@ public final class OrderWorker {
     }
 
     public void firstAttempt(SyntheticOrder order) {
+final LeverageRequest leverage = order.shard().leverageRequest();
+if (leverage.isPending() && !order.role().reduces() && clock.nowNs() < leverage.deadlineNs()) {
+wakeAfter(order, leverage.deadlineNs() - clock.nowNs());
+setWaiting(order, RejectReason.LEVERAGE_PENDING);
+} else 
         if (order.terms.algorithm == Algorithm.TWAP) {
             order.reserve(order.leavesLots());
             slice(order);

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.outbox;
 
+import io.lockstep.statemachine.engine.venue.Bookmark;
 import io.lockstep.statemachine.engine.SeenIds;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
@@ -26,6 +27,9 @@ public final class Account {
     long expiresNs;
     private long firstUnconfirmedOrderId;
     private long ownerTagsSinceEpoch;
+private final Bookmark bookmark = new Bookmark();
+private boolean isRefused;
+private boolean hasLeverageRequests;
     private final IntArrayList killFiles = new IntArrayList();
     long expiryTimerId = Timers.NONE;
 
@@ -172,4 +176,15 @@ public final class Account {
             entry.gatewayId = 0;
         }
     }
+
+public Bookmark bookmark() { return bookmark; }
+
+/** Whether the lease holder reports that the venue does not accept its requests. */
+public boolean isRefused() { return isRefused; }
+
+public void setRefused(boolean refused) { isRefused = refused; }
+
+public boolean hasLeverageRequests() { return hasLeverageRequests; }
+
+public void markLeverageRequested() { hasLeverageRequests = true; }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.outbox;
 
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
@@ -39,6 +40,7 @@ public final class Leases {
     private final Levels levels;
     private final Outputs out;
     private final Listener listener;
+private @Nullable VenueDesk venues;
 
     public Leases(
             EngineClock clock,
@@ -63,7 +65,9 @@ public final class Leases {
         this.listener = listener;
     }
 
-    public RejectReason request(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
+    public void attach(VenueDesk desk) { venues = desk; }
+
+public RejectReason request(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
         final Account account = accounts.find(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -87,11 +91,13 @@ public final class Leases {
         account.acknowledgedSequence = 0;
         recordEnvironment(account, environment);
         out.leaseChanged(account);
-        out.leaseGranted(account, onBook(account, false));
+        if (venues != null) { venues.sendBookmark(account); }
+out.leaseGranted(account, onBook(account, false));
         sendBudget(account);
         tellShards(account);
         onBook(account, true);
-        outbox.resume(account, 0);
+        if (venues != null) { venues.leverage().resend(account, true); }
+outbox.resume(account, 0);
         return RejectReason.NONE;
     }
 
@@ -230,6 +236,7 @@ public final class Leases {
         account.holderSessionId = Account.NO_SESSION;
         account.holderGatewayId = Account.NO_GATEWAY;
         account.killFiles().clear();
+account.setRefused(false);
         out.leaseChanged(account);
         listener.onLeaseEnded(account);
     }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.risk;
 
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -29,6 +30,7 @@ public final class ChangeDesk {
     private final Outputs out;
     private Slots<PendingChange> pending = new Slots<>();
     private long nextChangeId = 1;
+private @Nullable VenueDesk venues;
 
     public ChangeDesk(
             Limits limits,
@@ -51,11 +53,17 @@ public final class ChangeDesk {
         this.out = out;
     }
 
-    public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
+    /** Each of the two desks needs the other. */
+public void attach(VenueDesk desk) { venues = desk; }
+
+public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
         if (scope.state().isNarrowerThan(state)) {
             return propose(sessionId, new PendingChange.NewState(scope.kind(), scope.id(), state));
         }
-        if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
+        if (state == TradingState.ACTIVE && venues != null && venues.resumptions().hasHaltedShards(scope)) {
+return venues.resumptions().request(sessionId, scope);
+}
+if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
             dropResumes(scope, state, sessions.person(sessionId));
         }
         supervision.set(scope, state, StateCause.COMMAND);
@@ -232,6 +240,7 @@ public final class ChangeDesk {
             applyAll(scope, to.values());
         } else if (wanted instanceof TermsChange to) {
             terms.apply(to);
+return venues == null ? RejectReason.NONE : venues.onApproved(to, change.changeId());
         }
         return RejectReason.NONE;
     }

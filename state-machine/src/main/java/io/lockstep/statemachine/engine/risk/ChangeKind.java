@@ -17,5 +17,11 @@ public enum ChangeKind {
     /** A shard's margin mode or leverage. */
     MARGIN,
     MARGIN_BRACKETS,
-    REPORTING_ASSET
+    REPORTING_ASSET,
+/** A shard's margin mode or leverage at the venue. */
+LEVERAGE,
+/** The shards that one cause has halted resume, with any accepted balances. */
+RESUMPTION,
+/** A holding becomes an owner's position. */
+ADOPTION
 }

@@ -29,6 +29,7 @@ public final class RiskEngine {
     private final Levels levels;
     private final Checks checks;
     private final VenueFilters venueFilters;
+private final EntryChecks entryChecks;
     private final BudgetChecks budgetChecks;
     private final ExitRules exitRules;
     private final RecoveryState recovery;
@@ -51,7 +52,8 @@ public final class RiskEngine {
         exitRules = new ExitRules(scopes, levels, recovery, policies);
         spotFunds = portfolio.newSpotFunds();
         venueFilters = new VenueFilters(levels, checks);
-        budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
+        entryChecks = new EntryChecks(clock, scopes, levels, checks);
+budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, exitRules, checks);
     }
 
@@ -261,7 +263,9 @@ public final class RiskEngine {
         if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
             return RejectReason.PRICES_NOT_LIVE;
         }
-        final boolean isUnowned = shard.owners().unowned().exists();
+        final RejectReason refusal = reduces ? RejectReason.NONE : entryChecks.check(order);
+if (refusal != RejectReason.NONE) { return refusal; }
+final boolean isUnowned = shard.owners().unowned().exists();
         final boolean mayLackFills =
                 recovery.awaitsComparison(shard.account().accountId()) && levels.has(Behaviour.RECOVERED_OWNERS);
         if (mayLackFills && exitRules.isTarget(order)) {

@@ -33,7 +33,8 @@ public enum RiskLimit {
     CLOSE_ON_LOSS(true, "1: a loss limit of the same scope also closes its positions; 0: it does not"),
     BACKSTOP_PPM(
             false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
-    BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1");
+    BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
+MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -90,7 +91,7 @@ public enum RiskLimit {
     }
 
     /** The tightest value that any of these scopes has; {@link #NONE} if none has the limit. */
-    long tightestOf(RiskScope[] scopes) {
+    public long tightestOf(RiskScope[] scopes) {
         long tightest = NONE;
         for (RiskScope scope : scopes) {
             final long value = scope.limits().of(this);

@@ -1,5 +1,8 @@
 package io.lockstep.venue.exchange.account;
 
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.ledger.Fact;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
 import io.lockstep.venue.exchange.listing.Listing;
@@ -8,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An account's USD-M settings. Margin is always cross, whichever margin type is selected. */
+/** An account's USD-M settings.  */
 public final class UsdmSettings {
     public static final int LEVERAGE_MAX = 125;
     private static final int LEVERAGE = 20;
@@ -84,4 +87,13 @@ public final class UsdmSettings {
         }
         isolated.put(holding.listing(), isIsolated);
     }
+
+void restore(Listings listings, Fact.Margined margin) {
+final Listing listing = listings.find(Market.USDM, margin.symbol());
+if (listing != null) {
+isolated.put(listing, margin.isIsolated());
+leverages.put(listing, Math.clamp(margin.leverage(), 1, LEVERAGE_MAX));
+lowestLeverage = leverages.values().stream().reduce(LEVERAGE, Math::min);
+}
+}
 }

@@ -234,4 +234,9 @@ public sealed interface Fact {
             return amount.scaleByPowerOfTen(-Decimals.MONEY_EXPONENT).toBigIntegerExact();
         }
     }
+
+/** An account has changed a contract's margin settings. */
+record Margined(long timeNs, String account, String symbol, boolean isIsolated, long leverage) implements Fact {
+@Override public long orderId() { return 0; }
+}
 }

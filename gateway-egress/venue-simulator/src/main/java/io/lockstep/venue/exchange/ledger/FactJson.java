@@ -48,7 +48,8 @@ final class FactJson {
             case Fact.Expired _ -> "expired";
             case Fact.Insured _ -> "insured";
             case Fact.Funded _ -> "funding";
-            case Fact.Transferred _ -> "transfer";
+            case Fact.Margined _ -> "margin";
+case Fact.Transferred _ -> "transfer";
         };
     }
 
@@ -99,7 +100,8 @@ final class FactJson {
             case Fact.Expired expired -> json.writeStringField("reason", expired.reason());
             case Fact.Insured insured -> writeInsured(json, insured);
             case Fact.Funded funded -> writeFunding(json, funded);
-            case Fact.Transferred transfer -> writeTransfer(json, transfer);
+            case Fact.Margined margin -> writeMargin(json, margin);
+case Fact.Transferred transfer -> writeTransfer(json, transfer);
         }
     }
 
@@ -124,7 +126,19 @@ final class FactJson {
         json.writeStringField("asset", funded.asset());
     }
 
-    private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer) throws IOException {
+    private static void writeMargin(JsonGenerator json, Fact.Margined margin) throws IOException {
+json.writeStringField("account", margin.account());
+json.writeStringField("symbol", margin.symbol());
+json.writeBooleanField("isolated", margin.isIsolated());
+json.writeNumberField("leverage", margin.leverage());
+}
+
+private static Fact readMargin(long timeNs, Fields fields) throws IOException {
+final boolean isIsolated = fields.text("isolated").equals("true");
+return new Fact.Margined(timeNs, fields.text("account"), fields.text("symbol"), isIsolated, fields.number("leverage"));
+}
+
+private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer) throws IOException {
         json.writeNumberField("transactionId", transfer.transactionId());
         json.writeStringField("account", transfer.account());
         json.writeStringField("market", transfer.market().name());
@@ -211,7 +225,8 @@ final class FactJson {
             case "expired" -> new Fact.Expired(timeNs, orderId, fields.text("reason"));
             case "insured" -> readInsured(timeNs, orderId, fields);
             case "funding" -> readFunding(timeNs, fields);
-            case "transfer" -> readTransfer(timeNs, fields);
+            case "margin" -> readMargin(timeNs, fields);
+case "transfer" -> readTransfer(timeNs, fields);
             default -> throw new IOException("unknown fact " + fields.text("fact"));
         };
     }

@@ -41,7 +41,7 @@ public final class Liquidation {
     void run(PaperAccount account, String asset) {
         final List<Position> positions = new ArrayList<>();
         for (final Holding holding : account.holdings(Market.USDM)) {
-            if (holding.listing().rules().terms().settleAsset().equals(asset)) {
+            if (holding.listing().rules().terms().settleAsset().equals(asset) && !account.settings().isIsolated(holding.listing())) {
                 expireOrders(holding);
                 positions.addAll(holding.positions());
             }
@@ -105,7 +105,7 @@ public final class Liquidation {
     }
 
     /** Where the whole position could be closed for exactly what the account has; a little better where ticks are coarse. */
-    private static long bankruptcyTicks(Position position, PaperMark mark, long balanceUnits) {
+    static long bankruptcyTicks(Position position, PaperMark mark, long balanceUnits) {
         final long unitsPerTick = Math.max(1, position.listing().notionalUnits(1, Math.abs(position.lots())));
         final long lossTicks = Math.floorDiv(balanceUnits, unitsPerTick);
         return Math.max(1, mark.markTicks() - Long.signum(position.lots()) * lossTicks);

@@ -58,14 +58,16 @@ public record Margin(
             }
             final PaperMark mark = funding.mark(holding.listing());
             final int leverage = account.settings().leverage(holding.listing());
-            unrealisedUnits += mark == null ? 0 : holding.unrealisedUnits(mark.markTicks());
+            final boolean isIsolated = account.settings().isIsolated(holding.listing());
+unrealisedUnits += mark == null || isIsolated ? 0 : holding.unrealisedUnits(mark.markTicks());
             for (final PositionSide side : PositionSide.values()) {
                 final Position position = holding.position(side);
                 final long notionalUnits = notionalUnits(position, mark);
                 final long neededUnits = Math.abs(notionalUnits) / leverage;
                 positionUnits += neededUnits;
                 orderUnits += largestUnits(holding, side, notionalUnits, wanted, replaced) / leverage - neededUnits;
-                maintenanceUnits += MarginBracket.maintenanceUnits(Math.abs(notionalUnits));
+                // Cross positions cannot draw on the margin of an isolated one.
+maintenanceUnits += isIsolated ? new IsolatedMargin(position, leverage).units() : MarginBracket.maintenanceUnits(Math.abs(notionalUnits));
             }
         }
         return new Margin(

@@ -1,5 +1,8 @@
 package io.lockstep.venue.exchange.margin;
 
+import io.lockstep.venue.exchange.ledger.Fact;
+import io.lockstep.venue.exchange.common.VenueTime;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.OrderTable;
@@ -37,10 +40,13 @@ public final class MarginControl {
     private final OrderTable table;
     private final FundingPayments funding;
     private final Liquidation liquidation;
+private final VenueTime time;
+private final VenueLedger ledger;
     private final Set<PaperAccount> called = new HashSet<>();
     private Listener listener = (_, _) -> {};
 
-    public MarginControl(OrderTable table, FundingPayments funding, Liquidation liquidation) {
+    public MarginControl(OrderTable table, FundingPayments funding, Liquidation liquidation, VenueTime time, VenueLedger ledger) {
+this.time = time; this.ledger = ledger;
         this.table = table;
         this.funding = funding;
         this.liquidation = liquidation;
@@ -104,8 +110,26 @@ public final class MarginControl {
             settings.setLeverage(listing, before);
             throw new Refusal(VenueError.USDM_LEVERAGE_TOO_SMALL);
         }
-        listener.onLeverage(account, listing);
+        store(account, listing);
+listener.onLeverage(account, listing);
     }
+
+/** @param type ISOLATED or CROSSED */
+public void setMarginType(PaperAccount account, Listing listing, String type) throws Refusal {
+account.settings().setMarginType(account.holding(listing), type);
+store(account, listing);
+}
+
+/** Does nothing if the contract has this mode. */
+public void ensureMode(PaperAccount account, Listing listing, boolean isIsolated) throws Refusal {
+if (account.settings().isIsolated(listing) != isIsolated) { setMarginType(account, listing, isIsolated ? "ISOLATED" : "CROSSED"); }
+}
+
+private void store(PaperAccount account, Listing listing) {
+final UsdmSettings settings = account.settings();
+ledger.append(new Fact.Margined(time.epochNs(), account.name(), listing.symbol(), settings.isIsolated(listing), settings.leverage(listing)));
+ledger.commit();
+}
 
     /**
      * The mark at which an account would be liquidated if only this contract moved, and stayed in its bracket; 0 is none.
@@ -116,7 +140,7 @@ public final class MarginControl {
             return 0;
         }
         final Margin margin = margin(account, position.listing().rules().terms().settleAsset());
-        final long spareUnits = margin.balanceUnits() - margin.maintenanceUnits();
+        final long spareUnits = account.settings().isIsolated(position.listing()) ? IsolatedMargin.of(account, position).spareUnits(mark) : margin.balanceUnits() - margin.maintenanceUnits();
         final long notionalUnits = Math.abs(mark.notionalUnits(position));
         // the mark's way down costs a long position less than it seems, for less must be there; a short one more
         final int sign = Long.signum(position.lots());
@@ -133,7 +157,9 @@ public final class MarginControl {
         for (final PaperAccount account : List.copyOf(table.accounts())) {
             final Holding holding = account.findHolding(listing);
             if (holding != null && !holding.isFlat()) {
-                value(account, asset);
+                if (account.settings().isIsolated(listing)) {
+holding.positions().stream().filter(each -> each.lots() != 0).forEach(each -> IsolatedMargin.of(account, each).liquidateIfDue(account, funding.mark(listing), liquidation));
+} else { value(account, asset); }
             }
         }
     }

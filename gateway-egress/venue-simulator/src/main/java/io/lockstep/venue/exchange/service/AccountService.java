@@ -144,7 +144,7 @@ public final class AccountService {
         path.ask(caller, Operation.MARGIN_TYPE, parameters, answer, _ -> {
             final PaperAccount account = path.account(caller);
             final Listing listing = listings.require(caller.market(), parameters.find("symbol"));
-            account.settings().setMarginType(account.holding(listing), parameters.require("marginType"));
+            margins.setMarginType(account, listing, parameters.require("marginType"));
             return new Outcome.Done();
         });
     }

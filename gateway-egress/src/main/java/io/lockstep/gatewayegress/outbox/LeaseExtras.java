@@ -1,0 +1,15 @@
+package io.lockstep.gatewayegress.outbox;
+
+import org.agrona.DirectBuffer;
+import io.lockstep.codecs.log.LeaseRenewEncoder;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+
+/** What a lease holder and the engine exchange apart from orders. */
+public interface LeaseExtras {
+LeaseExtras NONE = new LeaseExtras() {};
+
+default void describe(LeaseRenewEncoder renewal) {}
+
+/** Returns whether the message was for this account. */
+default boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) { return false; }
+}
