@@ -166,6 +166,10 @@ class Bot:
         """Cancels the limit orders, and closes the position, or a fraction of it, at market. Exits follow its size."""
         self._lockstep.intents.close(symbol, fraction, because)
 
+    def set_leverage(self, symbol: str, leverage: int, *, isolated: bool) -> None:
+        """Sets a derivative's leverage and margin mode at the exchange. Entries wait for its confirmation."""
+        self._lockstep.intents.set_leverage(symbol, leverage, isolated)
+
     def pause_entries(self, symbol: str | None, duration: Duration) -> None:
         """Skips the orders that would open a position in one instrument, or in all. Replaces an earlier pause."""
         for each in self._lockstep.market.by_symbol if symbol is None else [symbol]:

@@ -30,7 +30,7 @@ function parse(request) {
   }
   const [target, body] = request.split(" ");
   const [path, query] = target.split("?");
-  const verb = body || path.endsWith("countdownCancelAll") ? "post" : "get";
+  const verb = body || /(countdownCancelAll|leverage|marginType)$/.test(path) ? "post" : "get";
   return { verb, name: path.slice(1), params: body ? JSON.parse(body) : Object.fromEntries(new URLSearchParams(query)) };
 }
 

@@ -149,6 +149,11 @@ class Intents:
         for age_ns, ppm in rules.ppm_by_age_ns.items():
             self._manage(0, protocol.PROFIT_TARGET, ppm, age_ns)
 
+    def set_leverage(self, symbol: str, leverage: int, isolated: bool) -> None:
+        if leverage not in range(1, 1001):
+            raise ValueError(f"leverage must be a whole number from 1 to 1000, but is {leverage!r}")
+        self._manage(self._instrument(symbol).leg, protocol.SET_LEVERAGE, int(leverage), int(bool(isolated)))
+
     def pause_entries(self, symbol: str, duration_ns: int) -> None:
         self._manage(self._instrument(symbol).leg, protocol.PAUSE_ENTRIES, duration_ns)
 

@@ -89,6 +89,18 @@ class Commands(Api[R]):
         """Sets all of a shard's mandatory limits."""
         return self.request("PUT", path("shards/{}/limits", shard), **fields)
 
+    def set_leverage(self, shard: Name, **fields: object) -> R:
+        """Sets mode= and leverage= at the venue, or withdraws that request with release=True."""
+        return self.request("PUT", path("shards/{}/leverage", shard), **fields)
+
+    def accept_balances(self, account: int, reason: str, **fields: object) -> R:
+        """Requests that an account's wallet differences are booked, and that its shards resume."""
+        return self.request("POST", path("accepted-balances"), account=account, reason=reason, **fields)
+
+    def adopt_holding(self, shard: Name, to: Name, quantity: Amount, price: Amount, **fields: object) -> R:
+        """Requests that an existing holding becomes a strategy's position, optionally with stop=."""
+        return self.request("POST", path("adoptions"), shard=shard, to=to, quantity=quantity, price=price, **fields)
+
     def set_margin(self, shard: Name, mode: str, leverage: int, **fields: object) -> R:
         """Sets a shard's assumed leverage."""
         return self.request("PUT", path("shards/{}/margin", shard), mode=mode, leverage=leverage, **fields)

@@ -38,6 +38,7 @@ _SUPPORTED = {
     *("custom_stake_amount", "buy_params", "sell_params", "protection_params", "fee", "trading_mode", "dry_run_wallet"),
     *("available_capital", "tradable_balance_ratio", "amend_last_stake_amount", "last_stake_amount_min_ratio"),
     "plot_config",
+    "set_leverage",
 }
 _DIFFERENT = _by_name(
     {
@@ -50,7 +51,7 @@ _DIFFERENT = _by_name(
         "called at each close, with the closing price and with a new best price": "custom_stoploss",
         "runs once for each candle": "bot_loop_start process_only_new_candles",
         "cannot cancel a stop; confirms the target of minimal_roi before each candle": "confirm_trade_exit",
-        "a live bot does not change this setting at the exchange": "leverage margin_mode",
+        "a live bot sets this at the exchange only with set_leverage": "leverage margin_mode",
         "ignored: a trade is liquidated at its liquidation price": "liquidation_buffer",
         "ignored: the cell's gateway decides whether orders are real": "dry_run",
         "its name selects the data of a backtest; a live bot trades at the exchange of its cell": "exchange",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import Any
 
 from lockstep.bot import Bot
@@ -16,7 +17,15 @@ from lockstep.freqtrade.exits import Exits, bankruptcy_rate
 
 _MAX_LEVERAGE = 125.0
 _MAX_TAG_BYTES = 64
-_RETRIED_BY_ENGINE = {"NO_GATEWAY", "STALE_BOOK", "STALE_VALUATION", "SHARD_IN_DOUBT", "ORDER_RATE", "MARGIN_UNKNOWN"}
+_RETRIED_BY_ENGINE = {
+    "NO_GATEWAY",
+    "STALE_BOOK",
+    "STALE_VALUATION",
+    "SHARD_IN_DOUBT",
+    "ORDER_RATE",
+    "MARGIN_UNKNOWN",
+    "LEVERAGE_PENDING",
+}
 
 
 class Trader:
@@ -63,6 +72,8 @@ class Trader:
             return
         self._add(trade)
         self._bot._lockstep.intents.leverage(symbol, trade.leverage)
+        if (config := self._strategy.config).get("set_leverage") is True:
+            self._bot.set_leverage(symbol, math.ceil(trade.leverage), isolated=config.get("margin_mode") == "isolated")
         self._bot.target_position(
             symbol,
             f"{trade.sign * trade.requested_amount:.10f}",
@@ -119,7 +130,7 @@ class Trader:
                 f"limit {leverage}",
                 f"leverage must be from 1 to {_MAX_LEVERAGE:g}, but is {requested:g}: using {leverage:g}",
             )
-        if leverage > 1 and not self._bot._lockstep.is_backtest:
+        if leverage > 1 and not self._bot._lockstep.is_backtest and self._strategy.config.get("set_leverage") is not True:
             self._report("live", f"trades are sized for leverage {leverage:g}: set at least that at the exchange")
         return leverage
 

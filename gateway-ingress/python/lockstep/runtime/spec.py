@@ -37,7 +37,7 @@ _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
 _HAS_COLUMNS = 1 << 32
 _IS_FREQTRADE = 1 << 33
 # Bots for earlier versions may use these names for their own purposes.
-_REUSABLE = ("signals", "candles", "align", "trade_rules", "open_positions", "pause_entries")
+_REUSABLE = ("signals", "candles", "align", "trade_rules", "open_positions", "pause_entries", "set_leverage")
 # Attributes of other frameworks, and what replaces them.
 _FOREIGN = {
     "stoploss": "the method or column stop_loss",

@@ -1,5 +1,7 @@
 package io.lockstep.simulation;
 
+import java.util.List;
+import io.lockstep.simulation.month.Months;
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
@@ -102,7 +104,10 @@ public final class SimulateMain implements Callable<Integer> {
                     "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
     private @Nullable Integer level;
 
-    @Option(names = "--keep-going", description = "Continue after a failure.")
+    @Option(names = "--months", description = "Run only worlds of 30 days with an exchange's ordinary events, each seed on every exchange, on one thread.")
+private boolean hasMonths;
+
+@Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
     @Option(
@@ -154,7 +159,8 @@ public final class SimulateMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--venue must be one of " + VenueRegistry.names() + ", but is " + venue);
         }
-        if (isOfMutants) {
+        if (hasMonths) { return months(); }
+if (isOfMutants) {
             return mutants();
         }
         if (isOfCheckers) {
@@ -187,7 +193,27 @@ public final class SimulateMain implements Callable<Integer> {
         }
     }
 
-    private int mutants() throws IOException {
+    private int months() throws IOException {
+final Months months = new Months();
+final long startNs = System.nanoTime();
+for (long i = 0; i < seedCount() && !isOver(startNs) && (isToGoOn || months.failures().isEmpty()); i++) {
+for (final String name : venue == null ? VenueRegistry.names() : List.of(venue)) {
+months.run(VenueRegistry.named(name), firstSeed() + i, isStoryWanted ? System.err::println : null);
+}
+}
+spec.commandLine().getOut().println(json ? months.json() : months.text());
+spec.commandLine().getOut().flush();
+return months.failures().isEmpty() ? 0 : WRONG;
+}
+
+private long seedCount() {
+if (seeds > 0) { return seeds; }
+return minutes > 0 ? Long.MAX_VALUE / 2 : seed == Long.MIN_VALUE ? 100 : 1;
+}
+
+private boolean isOver(long startNs) { return minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes); }
+
+private int mutants() throws IOException {
         final int seedsMax = seeds > 0 ? (int) seeds : MUTANT_SEEDS_MAX;
         final MutantTable table = MutantTable.seek(firstSeed(), seedsMax, threads, without, System.err::println);
         final PrintWriter out = spec.commandLine().getOut();
@@ -232,14 +258,7 @@ public final class SimulateMain implements Callable<Integer> {
 
     private void campaign(Totals totals, @Nullable ResultTable table) throws IOException {
         final long startNs = System.nanoTime();
-        final long most;
-        if (seeds > 0) {
-            most = seeds;
-        } else if (minutes > 0) {
-            most = Long.MAX_VALUE / 2;
-        } else {
-            most = seed == Long.MIN_VALUE ? 100 : 1;
-        }
+        final long most = seedCount();
         final long first = selectedSeeds().findFirst().orElseThrow();
         final Campaign campaign = new Campaign(threads, each -> knobs(each, hasPositions));
         if (!hasPositions && most > 1 && (level == null || level == Levels.NEWEST)) {
@@ -251,7 +270,7 @@ public final class SimulateMain implements Callable<Integer> {
         campaign.run(
                 selectedSeeds().limit(most).iterator(),
                 () -> (!totals.failed().isEmpty() && !isToGoOn)
-                        || (minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes)),
+                        || isOver(startNs),
                 outcome -> {
                     totals.add(outcome);
                     printFailure(totals, outcome);

@@ -1,5 +1,7 @@
 package io.lockstep.edge;
 
+import io.lockstep.process.GatewayAnnouncement;
+import io.lockstep.process.HostPort;
 import com.typesafe.config.Config;
 import io.lockstep.edge.telegram.TelegramSettings;
 import io.lockstep.history.download.HistorySettings;
@@ -36,7 +38,7 @@ public record EdgeConfig(
         @Nullable Path dataDir,
         Path history,
         IdentitySettings identity,
-        @Nullable TelegramSettings telegram) {
+        @Nullable TelegramSettings telegram, List<HostPort> gateways) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -73,7 +75,7 @@ public record EdgeConfig(
                 dataDir,
                 HistorySettings.cache(null).root(),
                 IdentitySettings.DEFAULT,
-                null);
+                null, List.of());
     }
 
     private static boolean isLoopback(String host) {
@@ -103,11 +105,13 @@ public record EdgeConfig(
                 path(config, "data-dir"),
                 Path.of(config.getString("history")),
                 IdentitySettings.of(config, secrets),
-                TelegramSettings.of(config.getConfig("telegram"), secrets));
+                TelegramSettings.of(config.getConfig("telegram"), secrets), config.getStringList("gateways").stream().map(each -> HostPort.parse("gateways", each)).toList());
     }
 
     private static @Nullable Path path(Config config, String name) {
         final String text = config.getString(name);
         return text.isEmpty() ? null : Path.of(text);
     }
+
+List<HostPort> gatewayAddresses() { return gateways.isEmpty() ? GatewayAnnouncement.statusAddresses(cluster.members()) : gateways; }
 }

@@ -54,7 +54,7 @@ public final class PlayMain {
                 null,
                 history,
                 identity,
-                telegram);
+                telegram, List.of());
     }
 
     static Edge edge(PlayCell cell, EdgeConfig config) throws IOException {

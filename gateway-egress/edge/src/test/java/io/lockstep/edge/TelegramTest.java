@@ -184,7 +184,7 @@ final class TelegramTest {
                     "",
                     cell,
                     new Sections(cell.history(), members, "PAPER"),
-                    new CommandRoutes(cell, cell.history(), cell).desk());
+                    new CommandRoutes(cell, cell.history(), cell, List::of).desk());
             final Conversations chat =
                     new Conversations(List.of(control), people, new LinkCodes(now::get), new Audit(null), now::get);
             final Function<Map<String, Object>, ChatReply> send =

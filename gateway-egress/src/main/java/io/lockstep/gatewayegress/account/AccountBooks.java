@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.venue.VenueTrade;
+import java.util.Map;
 import java.util.Set;
 import io.lockstep.gatewayegress.venue.TradePayment;
 import java.util.Comparator;
@@ -17,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /** What the venue books on the account: trades, funding and whatever else, read into the log. */
 final class AccountBooks implements HoldingsCheck.Books {
+private static final VenueAnswer<Map<Integer, List<VenueTrade>>> NO_LIST = new VenueAnswer.Unknown<>("each shard is read separately");
+
     private final Collection<VenueShard> shards;
     private final TradeReader trades;
     private final BookingReader bookings;
     private final VenueSession session;
     private @Nullable MissedTransfers missed;
 private @Nullable HistoryMark mark;
+private int leases;
 
     /** @param shards the account's, live */
     AccountBooks(
@@ -76,6 +81,7 @@ missed().ifPresent(each -> each.onTakeover(nowNs));
 
     void onLease(long nowNs, long epoch) {
 mark = mark != null && mark.epoch() == epoch ? mark : null;
+leases++;
 bookings.onLease(nowNs);
 if (missed != null) { missed.onLease(nowNs, mark); }
 if (mark != null) {
@@ -101,13 +107,23 @@ trades.resumeAt(shards, mark);
 
     @Override
     public void read(long nowNs, Runnable then, Runnable failed) {
-        Runnable next = () -> readBookings(nowNs, then, failed);
-        for (VenueShard shard : List.copyOf(shards)) {
-            final Runnable after = next;
-            next = () -> trades.read(nowNs, shard, after, failed);
-        }
-        next.run();
-    }
+        final List<VenueShard> all = List.copyOf(shards);
+final Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> onList = answer -> {
+Runnable next = () -> readBookings(nowNs, then, failed);
+for (final VenueShard shard : all) {
+final Runnable after = next;
+next = answer instanceof VenueAnswer.Ok<Map<Integer, List<VenueTrade>>>(var listed)
+? () -> trades.onListed(nowNs, shard, listed.getOrDefault(shard.shardId(), List.of()), List.of(), after, failed)
+: () -> trades.read(nowNs, shard, after, failed);
+}
+next.run();
+};
+final int ofLease = leases;
+if (all.size() > Takeover.ONE_BY_ONE && trades.completeNs(all) > 0) {
+// The list would move a new lease's cursors past fills that the log lacks.
+session.accountTrades(nowNs, all, trades.completeNs(all), answer -> onList.accept(ofLease == leases ? answer : NO_LIST));
+} else { onList.accept(NO_LIST); }
+}
 
     @Override
     public int shardCount() {

@@ -38,7 +38,7 @@ final class Takeover {
     private static final long BOOKINGS_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
     /** With more shards, the lists of the whole account need fewer requests. */
-    private static final int ONE_BY_ONE = 8;
+    static final int ONE_BY_ONE = 8;
 
     private static final long NEVER = Long.MAX_VALUE;
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
     private static final Pattern EVENT = Pattern.compile("([a-z-]+)=([a-z0-9.]+)(?:&symbol=(spot|usdm):([^&]+))?");
     private static final String FORMS =
-            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, or one of delist-in=SECONDS, quantity-step=N"
+            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, quantity-step=N"
                     + " and price-step=N followed by &symbol=spot:NAME or &symbol=usdm:NAME";
 
     /**
@@ -31,12 +31,8 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
         final String value = event.group(2);
         switch (event.group(1) + (event.group(3) == null ? "" : " of a symbol")) {
             case "maintenance" ->
-                handlers.setMaintenance(
-                        switch (value) {
-                            case "on" -> true;
-                            case "off" -> false;
-                            default -> throw invalid(query);
-                        });
+                handlers.setMaintenance(isOn(value, query));
+case "fee-coin of a symbol" -> venue.payFeesIn(isOn(value, query) ? listing(event) : null);
             case "keys-expire-in" -> venue.expireKeysIn(delayNs(value));
             case "delist-in of a symbol" -> delist(listing(event), delayNs(value));
             case "quantity-step of a symbol" -> changeStep(listing(event), value, false);
@@ -45,7 +41,12 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
         }
     }
 
-    private static IllegalArgumentException invalid(String query) {
+    private static boolean isOn(String value, String query) {
+if (!value.matches("on|off")) { throw invalid(query); }
+return value.equals("on");
+}
+
+private static IllegalArgumentException invalid(String query) {
         return new IllegalArgumentException("the event must be " + FORMS + ", but is \"" + query + '"');
     }
 

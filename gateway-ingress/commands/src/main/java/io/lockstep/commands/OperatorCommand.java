@@ -17,7 +17,7 @@ public sealed interface OperatorCommand
                 DecideChange,
                 MoveFunds,
                 SetReportingAsset,
-                SetMargin,
+                SetMargin, SetLeverage, AcceptBalances, AdoptHolding,
                 SetMarginBrackets,
                 DefineShard,
                 DefineStrategy,

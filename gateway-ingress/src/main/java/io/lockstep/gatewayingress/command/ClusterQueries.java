@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.statemachine.engine.venue.MarginStatus;
+import io.lockstep.codecs.log.MarginQueryEncoder;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DirectoryQueryEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
@@ -283,4 +285,11 @@ final class ClusterQueries implements CellQueries {
         }
         return false;
     }
+
+boolean hasMargins() { return hasDirectory() && directory().level() >= Behaviour.VENUE_EVENTS.level(); }
+
+/** Needs {@link #hasMargins}. */
+MarginStatus margin(Directory.Shard shard) {
+return query("the margin of " + shard.name(), writer -> writer.begin(new MarginQueryEncoder()).shardId(shard.id()), told -> told.margin(shard.id()));
+}
 }

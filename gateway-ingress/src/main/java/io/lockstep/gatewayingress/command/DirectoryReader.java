@@ -1,5 +1,8 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.statemachine.wire.VenueText;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
+import io.lockstep.codecs.outbox.MarginInfoDecoder;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
@@ -53,6 +56,7 @@ public final class DirectoryReader {
     private final Map<Integer, Directory.Strategy> strategies = new TreeMap<>();
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
     private final Map<Integer, ShardReport> shardReports = new HashMap<>();
+private final Map<Integer, MarginStatus> margins = new HashMap<>();
     private final Map<Long, Long> orders = new HashMap<>();
     private final List<LegStatus> legs = new ArrayList<>();
     private final RiskStatusReader risk = new RiskStatusReader();
@@ -86,7 +90,11 @@ public final class DirectoryReader {
                         .count();
             case ShardStatusInfoDecoder.TEMPLATE_ID ->
                 onShardStatus(new ShardStatusInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
+            case MarginInfoDecoder.TEMPLATE_ID -> {
+final var m = new MarginInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+margins.put(m.shardId(), VenueText.decode(m));
+}
+case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
                 final var m = new OpenAttemptsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
                 openAttempts = new CancelConfirmation.OpenAttempts(m.accountId(), m.gatewayId(), m.count());
             }
@@ -169,6 +177,7 @@ public final class DirectoryReader {
         positions.clear();
         positionCount = -1;
         shardReports.clear();
+margins.clear();
         ledger.reset();
         risk.reset();
         parameterCount = -1;
@@ -228,4 +237,6 @@ public final class DirectoryReader {
     List<OwnedPosition> positions() {
         return positions.size() == positionCount ? List.copyOf(positions) : null;
     }
+
+@Nullable MarginStatus margin(int shardId) { return margins.get(shardId); }
 }

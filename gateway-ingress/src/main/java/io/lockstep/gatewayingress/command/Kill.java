@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.process.FlatConfirmation;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.HaltTrading;
@@ -138,24 +139,17 @@ final class Kill {
         } catch (RuntimeException e) {
             err.println("WARNING: the cell's file could not be compared with the log: " + e.getMessage());
         }
-        final FlatConfirmation venues;
-        try (StatusClient http = new StatusClient(Duration.ofNanos(CONFIRMATION_TIMEOUT_NS))) {
-            venues = FlatConfirmation.await(
-                    () -> http.pages(addresses, VenueExposure.ROUTE).stream()
-                            .flatMap(page -> StatusJson.read(page, VenueExposure.class).stream())
-                            .toList(),
+        final FlatConfirmation venues = FlatConfirmation.query(addresses,
                     directory.shardsOf(target).stream()
                             .map(Directory.Shard::accountId)
                             .distinct()
                             .toList(),
                     shardId -> target.scope() != Scope.SHARD || shardId == target.id(),
                     config.timeoutNs());
-        }
-        failures.addAll(venues.failures());
+failures.addAll(venues.failures());
         list(NOT_CLOSED, failures);
         if (!venues.unreached().isEmpty()) {
-            err.println("WARNING: NOT CONFIRMED by the venue: no gateway that trades the accounts " + venues.unreached()
-                    + " was reached from this machine. Check their positions at the venue.");
+            err.println("WARNING: " + venues.warning());
         }
         if (failures.isEmpty()) {
             out.println(target.name() + ": all positions are closed"

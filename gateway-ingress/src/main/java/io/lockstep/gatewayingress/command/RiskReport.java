@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
@@ -134,7 +135,11 @@ final class RiskReport {
                 return Commands.approvalCommand(change.id());
             }
         }
-        return switch (scope.kind()) {
+        final Directory.Shard shard = scope.kind() == Scope.SHARD ? directory.findShard(scope.id()) : null;
+if (shard != null && (scope.cause() == StateCause.DIFFERENCE || scope.cause() == StateCause.GATE_CLOSED) && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
+return COMMAND + "unkill --account " + shard.accountId();
+}
+return switch (scope.kind()) {
             case ACCOUNT -> COMMAND + "unkill --account " + scope.id();
             case SHARD -> COMMAND + "unkill --shard " + scope.id();
             case STRATEGY -> COMMAND + "unkill --strategy " + scope.id();

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
+import java.util.Objects;
 import io.lockstep.codecs.outbox.ChangeKind;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
@@ -57,7 +58,7 @@ record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDisk
                     && kind == other.kind
                     && scope == other.scope
                     && scopeId == other.scopeId
-                    && limits.equals(other.limits);
+                    && limits.equals(other.limits) && Objects.equals(terms, other.terms);
         }
     }
 

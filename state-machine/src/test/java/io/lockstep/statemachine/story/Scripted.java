@@ -24,7 +24,8 @@ final class Scripted implements PortfolioStrategy {
         BUY,
         SELL,
         CANCEL,
-        TIMEOUT
+        TIMEOUT,
+        LEVERAGE
     }
 
     private final Portfolio portfolio;
@@ -73,6 +74,7 @@ final class Scripted implements PortfolioStrategy {
             case STOP -> instrument.stopLoss(value);
             case TAKE -> instrument.takeProfit(value);
             case TRAIL -> instrument.trailingStop(value);
+            case LEVERAGE -> instrument.leverage((int) value, true);
             case BUY -> instrument.buyLimit(value, price);
             case SELL -> instrument.sellLimit(value, price);
             case CANCEL -> instrument.cancelOrders();

@@ -157,14 +157,14 @@ final class ModelReconciliation {
     }
 
     void haltShards(ModelAccount account) {
-        world.shards.values().stream().filter(shard -> shard.account == account).forEach(changes::halt);
+        world.shards.values().stream().filter(shard -> shard.account == account).forEach(changes::haltWithAccount);
     }
 
     private void halt(ModelAccount account, LedgerKey key) {
         if (key.kind() == LedgerKind.WALLET) {
             haltShards(account);
         } else {
-            changes.halt(Objects.requireNonNull(world.shards.get(key.owner())));
+            changes.haltWithAccount(Objects.requireNonNull(world.shards.get(key.owner())));
         }
     }
 
@@ -220,7 +220,7 @@ final class ModelReconciliation {
         if (report.settled() && !shard.instrument.isSpot()) {
             compare(shard.account, contracts(shard), units);
         } else if (report.settled() && !world.positionLots(shard).equals(whole(report.lots()))) {
-            changes.halt(shard);
+            changes.haltWithAccount(shard);
         }
         return RejectReason.NONE;
     }

@@ -233,7 +233,7 @@ final class ModelReports {
         }
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, account.id, asset);
         if (!world.ledger.move(from, wallet, whole(amount)).post()) {
-            reconciliation.haltShards(account);
+            world.shards.values().stream().filter(shard -> shard.account == account).forEach(changes::halt);
             return RejectReason.CAPACITY;
         }
         remember(account.transactions, transaction);

@@ -170,7 +170,9 @@ final class ModelRisk {
             return RejectReason.PRICES_NOT_LIVE;
         }
 
-        final boolean mayOpen = wish.lots() > world.closable(shard, wish.strategy, wish.side())
+        if (!reduces && rules.expiryNs() != 0 && !rules.kind().isDated()) { return RejectReason.DELISTING; }
+
+final boolean mayOpen = wish.lots() > world.closable(shard, wish.strategy, wish.side())
                 || (shard.account.mayLackFills && !ModelReductions.isUrgent(wish.leg()));
         if ((shard.isUnowned || shard.account.mayLackFills)
                 && wish.strategy() != SyntheticOrder.NO_STRATEGY

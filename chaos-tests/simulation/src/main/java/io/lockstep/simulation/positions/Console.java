@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.simulation.world.CommandText;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
@@ -37,16 +38,7 @@ final class Console {
 
     /** @param arguments the API's fields, such as {@code shard=1 force}; a field without a value is true */
     void send(Class<? extends OperatorCommand> type, String arguments) {
-        final Map<String, JsonField> fields = new HashMap<>();
-        Stream.of(arguments.split(" ", -1))
-                .filter(field -> !field.isEmpty())
-                .map(field -> field.split("=", 2))
-                .forEach(field -> fields.put(
-                        field[0],
-                        field.length == 1
-                                ? new JsonField(JsonToken.VALUE_TRUE, "true")
-                                : new JsonField(JsonToken.VALUE_STRING, field[1])));
-        final OperatorCommand command = RecordBinder.read(type, fields, Map.of());
+        final OperatorCommand command = CommandText.parse(type, arguments);
         final String text = type.getSimpleName() + " " + arguments;
         try {
             validator.validate(command).inputs().forEach(input -> world.desk().say(input.encode(world.desk()::begin)));

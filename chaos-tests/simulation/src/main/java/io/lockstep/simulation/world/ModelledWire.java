@@ -39,7 +39,12 @@ public final class ModelledWire implements VenueWire {
     private final List<VenueConnection> requests = new ArrayList<>();
     private final Set<String> placed = new HashSet<>();
 
-    /** @param session what is told */
+    /** A wire without partitions or fail points. */
+public static ModelledWire reliable(VenueHandlers handlers, VirtualTime time, SplittableRandom random, Listener session) {
+return new ModelledWire(handlers, new Network(), Node.GATEWAY_1, time, time::nowNs, random, new FailPoints(random), session);
+}
+
+/** @param session what is told */
     ModelledWire(
             VenueHandlers handlers,
             Network network,
@@ -150,14 +155,14 @@ public final class ModelledWire implements VenueWire {
     }
 
     /** What is on its way arrives, as far as the network lets it; the gateway may sleep meanwhile. */
-    void carry() {
+    public void carry() {
         if (!network.isCut(node, Node.VENUE)) {
             connections().forEach(VenueConnection::pollVenue);
         }
     }
 
     /** Tells the session what has come. */
-    void poll() {
+    public void poll() {
         if (!network.isCut(Node.VENUE, node)) {
             connections().forEach(VenueConnection::poll);
             requests.removeIf(VenueConnection::isOver);
@@ -171,7 +176,7 @@ public final class ModelledWire implements VenueWire {
     }
 
     /** The process is gone. */
-    void die() {
+    public void die() {
         channels.values().forEach(VenueConnection::die);
         requests.forEach(VenueConnection::die);
         channels.clear();

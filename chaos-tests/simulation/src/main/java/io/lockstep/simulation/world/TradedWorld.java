@@ -48,7 +48,7 @@ public final class TradedWorld {
     }
 
     /** By account. */
-    static List<Venue> markets(Exchange exchange) {
+    public static List<Venue> markets(Exchange exchange) {
         return List.of(exchange.spot(), exchange.perpetual());
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.lockstep.venue.server.VenueHandlers;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -136,7 +137,10 @@ public final class VenueConnection {
     private void read(Object message) {
         switch (message) {
             case FullHttpResponse response -> {
-                if (handshaker != null) {
+                if (handshaker != null && !response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
+close();
+listener.onClosed();
+} else if (handshaker != null) {
                     handshaker.finishHandshake(client, response);
                     listener.onOpened();
                 } else {

@@ -24,7 +24,7 @@ public final class VirtualTime {
         return nowNs;
     }
 
-    void advance(long ns) {
+    public void advance(long ns) {
         nowNs += ns;
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.lockstep.venue.ExchangeEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.FeedState;
@@ -168,6 +170,7 @@ final class ConformanceTest {
         /** Less than a lot of the coin may remain, because it cannot be sold. */
         void assertClean(Findings findings) {
             assertThat(findings.leftovers()).isEmpty();
+assertThat(account.settings().leverage(listing)).isEqualTo(20);
             assertThat(account.holding(listing).open()).isEmpty();
             assertThat(exchange.algos().find(API_KEY, algo -> algo.status() == AlgoOrder.Status.NEW))
                     .isEmpty();
@@ -177,16 +180,7 @@ final class ConformanceTest {
 
         @Override
         public VenueWire open(VenueWire.Listener session) {
-            final SplittableRandom random = new SplittableRandom(1);
-            wires.add(new ModelledWire(
-                    venue.handlers(),
-                    new Network(),
-                    Node.GATEWAY_1,
-                    time,
-                    time::nowNs,
-                    random,
-                    new FailPoints(random),
-                    session));
+            wires.add(ModelledWire.reliable(venue.handlers(), time, new SplittableRandom(1), session));
             return wires.getLast();
         }
 
@@ -249,7 +243,7 @@ final class ConformanceTest {
                 Set.of(Venue.BINANCE_USDM, Venue.OKX_SPOT, Venue.OKX_SWAP).contains(market);
         assertThat(findings.with(Verdict.HELD))
                 .as("%s", findings)
-                .hasSize(Assumption.values().length - (hasSwitch ? 0 : 2) - (VenueRegistry.isSpot(market) ? 1 : 0));
+                .hasSize(Assumption.values().length - (hasSwitch ? 0 : 2) - (VenueRegistry.isSpot(market) ? 3 : 0) - (Set.of(Venue.BINANCE_SPOT, Venue.BYBIT_LINEAR).contains(market) ? 1 : 0));
         assertThat(findings.isComplete()).isTrue();
         run.assertClean(findings);
         assertThat(Traffic.replay(file)).isEqualTo(findings);
@@ -364,7 +358,7 @@ final class ConformanceTest {
                         .transfers()
                         .transfer(API_KEY, run.listing.market(), "USDT", new BigDecimal("-0.00001"), false));
 
-        assertThat(run.certify().with(Verdict.VIOLATED)).map(Assumption::id).containsExactly("wallet");
+        assertThat(run.certify().with(Verdict.VIOLATED)).map(Assumption::id).isEqualTo(market == Venue.BINANCE_SPOT ? List.of("wallet") : List.of("wallet", "statement"));
     }
 
     @ParameterizedTest
@@ -409,4 +403,17 @@ final class ConformanceTest {
                 .contains("takeover", "wallet", "backstop-fill");
         assertThat(findings.with(Verdict.VIOLATED)).isEmpty();
     }
+
+@ParameterizedTest @CsvSource({"BINANCE_USDM, maintenance=on", "OKX_SWAP, keys-expire-in=0", "BYBIT_LINEAR, delist-in=0&symbol=usdm:BTCUSDT", "OKX_SPOT, quantity-step=0.3&symbol=spot:BTCUSDT"})
+void shouldNotCertifyDuringAnEventAtTheExchange(Venue market, String event) throws Exception {
+final Run run = new Run(market);
+final TestPlan plan = run.plan(PositionSide.NET);
+new ExchangeEvents(run.exchange, run.venue.handlers()).apply(event);
+
+final Findings findings = run.certify(plan, WireJournal.NONE);
+
+assertThat(findings.isComplete()).isFalse();
+assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).isEmpty();
+assertThat(run.account.holding(run.listing).trades()).isEmpty();
+}
 }

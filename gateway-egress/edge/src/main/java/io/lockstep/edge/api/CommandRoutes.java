@@ -1,5 +1,7 @@
 package io.lockstep.edge.api;
 
+import io.lockstep.process.HostPort;
+import java.util.function.Supplier;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.cell.EngineQueries;
@@ -29,12 +31,12 @@ public final class CommandRoutes {
     private final RunnerRoutes runners;
     private final ShadowRoutes shadows = new ShadowRoutes();
 
-    public CommandRoutes(Replica replica, CellHistory history, Desk desk) {
+    public CommandRoutes(Replica replica, CellHistory history, Desk desk, Supplier<List<HostPort>> gateways) {
         final CommandValidator validator =
                 new CommandValidator(new EngineQueries(replica::ask), Conventions.JSON, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
         orders = new OrderRoutes(replica, new OrderPreview(replica, history.feeRates()), validator, this.desk);
-        halts = new HaltRoutes(replica, validator, this.desk);
+        halts = new HaltRoutes(replica, validator, this.desk, gateways);
         final Runners connected = new Runners(System::nanoTime);
         bots = new BotRoutes(replica, desk, this.desk, connected);
         runners = new RunnerRoutes(replica, desk, connected);

@@ -1,5 +1,6 @@
 package io.lockstep.edge.model;
 
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.protection.BackstopState;
@@ -32,7 +33,12 @@ public record ShardPosition(
 
         @Doc("Funding received") Decimal funding,
         @Doc("Total PnL after fees and funding") Decimal profit,
-        @Doc("The open position by owner") List<Owner> owners) {
+        @Doc("The open position by owner") List<Owner> owners, @Doc("Absent on spot, and until the venue has reported it") @Nullable Margin margin) {
+@JsonTypeName("PositionMargin") @Doc("The margin settings at the venue")
+public record Margin(MarginMode mode, int leverage, @Doc("An estimate; absent if there is none") @Nullable Decimal liquidationPrice,
+@Doc("Whether a stop or backstop lies beyond the liquidation price") boolean isStopBeyondLiquidation,
+@Doc("Why entries wait or are rejected; absent if the venue has the requested settings") @Nullable String problem) {}
+
     @JsonTypeName("PositionOwner")
     @Doc("One owner's part of a position, and its stop")
     public record Owner(

@@ -1,5 +1,6 @@
 package io.lockstep.venue.exchange;
 
+import org.jspecify.annotations.Nullable;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.FundingPayments;
@@ -183,7 +184,10 @@ public final class PaperVenue implements AutoCloseable {
         funds.check();
     }
 
-    public void listen(Execution.Listener listener) {
+    /** See {@link OrderRecorder#payFeesIn}. */
+public void payFeesIn(@Nullable Listing coin) { recorder.payFeesIn(coin == null ? null : book(coin)); }
+
+public void listen(Execution.Listener listener) {
         recorder.listen(listener);
     }
 

@@ -1,5 +1,8 @@
 package io.lockstep.commands.validation;
 
+import io.lockstep.commands.SetLeverage;
+import io.lockstep.commands.AdoptHolding;
+import io.lockstep.commands.AcceptBalances;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
@@ -86,7 +89,10 @@ public final class CommandValidator {
             case CorrectLedger correct -> ledger.correct(correct);
             case SetTolerance set -> ledger.tolerance(set);
             case DefineShard define -> setup.defineShard(define);
-            case SetMargin set -> setup.margin(set);
+            case SetLeverage set -> new VenueValidator(cell, arguments).leverage(set);
+case AcceptBalances accept -> new VenueValidator(cell, arguments).accept(accept);
+case AdoptHolding adopt -> new VenueValidator(cell, arguments).adopt(adopt);
+case SetMargin set -> setup.margin(set);
             case SetMarginBrackets set -> setup.marginBrackets(set);
             case RaiseCapacity raise -> setup.capacity(raise);
             case RaiseLevel raise -> setup.level(raise);

@@ -135,7 +135,7 @@ final class LedgerValidator {
                                                 .toList() + "."));
     }
 
-    private static String reason(String text) {
+    static String reason(String text) {
         try {
             return ReasonText.checked(text);
         } catch (IllegalArgumentException e) {

@@ -130,10 +130,7 @@ public final class DerivedSettings {
             case RISK -> usePrincipal(process.name());
             case CONNECT ->
                 derived.put(
-                        "notify.gateways",
-                        deployment.all(ProcessKind.GATEWAY).stream()
-                                .map(gateway -> gateway.status().toString())
-                                .toList());
+                        "notify.gateways", gatewayAddresses());
             case MEMBER, BACKUP, OFFSITE -> {}
         }
     }
@@ -153,7 +150,10 @@ public final class DerivedSettings {
         deployment.addresses(ProcessKind.VENUE).forEach(venue -> derived.put(venuePath, "http://" + venue));
     }
 
-    private void deriveEdge(DeployedProcess edge) {
+    private List<String> gatewayAddresses() { return deployment.all(ProcessKind.GATEWAY).stream().map(gateway -> gateway.status().toString()).toList(); }
+
+private void deriveEdge(DeployedProcess edge) {
+derived.put("gateways", gatewayAddresses());
         if (!settings.getString("certificate").isEmpty()) {
             derived.put("host", edge.host());
         }

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -24,7 +25,7 @@ final class Leverages {
     double of(Shard shard) {
         if (shard.instrument().kind().isSpot()) {
             return 0;
-        }
+        } else if (shard.leverageRequest().exists()) { return shard.leverage(); }
         final double own = TradeDetails.of(engine)
                 .map(details -> details.leverage(shard.shardId()))
                 .orElse(0.0);
@@ -38,16 +39,18 @@ final class Leverages {
         }
         final SimulatedInstrument instrument =
                 instruments.get(shard.instrument().instrumentId());
-        final Listing listing = instrument.venueBook().listing();
+        if (shard.leverageRequest().exists()) { // the gateway has set it
+if (shard.marginMode() == MarginMode.ISOLATED) { instrument.margin().isolate(account, leverage); } else { instrument.margin().cross(account); }
+return;
+}
+final Listing listing = instrument.venueBook().listing();
         final UsdmSettings settings = account.settings();
         try {
             // A strategy that sets its own leverage also limits its own stakes, so the venue only has to allow them.
             settings.setLeverage(
                     listing,
                     Math.max((long) Math.ceil(leverage), terms.leverage() > 0 ? 1 : settings.lowestLeverage()));
-            if (terms.isIsolated() && !settings.isIsolated(listing)) {
-                settings.setMarginType(account.holding(listing), "ISOLATED");
-            }
+            
         } catch (Refusal refusal) {
             throw new IllegalStateException("the paper venue rejected the leverage " + leverage, refusal);
         }

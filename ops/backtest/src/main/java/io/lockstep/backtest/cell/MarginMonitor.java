@@ -49,6 +49,8 @@ final class MarginMonitor {
             }
         }
 
+void cross(PaperAccount account) { isolated.removeIf(each -> each.account() == account); }
+
         void onFill(long nowNs) {
             filledNs = nowNs;
             onBooking();

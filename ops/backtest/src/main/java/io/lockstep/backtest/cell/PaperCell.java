@@ -150,7 +150,7 @@ public final class PaperCell implements Cell {
 
     private void define(Listing listing, Settings settings) {
 
-        feed.define(CellSetup.withFee(listing, settings));
+        feed.define(CellSetup.withoutDelisting(CellSetup.withFee(listing, settings)));
         final Book book = log.state().books().find(listing.instrumentId());
         if (book != null) {
             instruments.put(

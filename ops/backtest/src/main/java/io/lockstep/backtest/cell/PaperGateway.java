@@ -1,5 +1,6 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
@@ -183,7 +184,8 @@ final class PaperGateway {
             }
             case LeaseShardDecoder.TEMPLATE_ID ->
                 onShard(VenueShard.of(new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header)));
-            default -> {} // a lease that has no end needs no more
+            case LeaseLeverageDecoder.TEMPLATE_ID -> hasWork |= gateway.extras().onMessage(nowNs, header, buffer, offset);
+default -> {} // a lease that has no end needs no more
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.cell;
 
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
@@ -54,13 +55,11 @@ final class PaperSession implements VenueSession {
     /** The gateway reads a booking five seconds after it is announced. */
     private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
 
-    private static final long UNITS_PER_USDT = 100_000_000;
-    private static final List<VenueMargin.Bracket> BRACKETS = MarginBracket.ALL.stream()
-            .map(each -> new VenueMargin.Bracket(
-                    each.floorUsdt() * UNITS_PER_USDT, each.ratePpm(), each.deductedUsdt() * UNITS_PER_USDT))
-            .toList();
+    
+    
 
     private final PaperVenue venue;
+private final PaperMargins margins = new PaperMargins();
     private final Market market;
     private final int cell;
     private final String account;
@@ -334,9 +333,11 @@ final class PaperSession implements VenueSession {
     @Override
     public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
         final Listing listing = Objects.requireNonNull(venue.listings().find(market, shard.symbol()));
-        then.accept(
-                new VenueAnswer.Ok<>(new VenueMargin(false, account().settings().leverage(listing), false, BRACKETS)));
-    }
+        then.accept(margins.read(account(), listing)); }
+
+@Override public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+then.accept(margins.set(account(), Objects.requireNonNull(venue.listings().find(market, shard.symbol())), change));
+}
 
     private List<VenuePosition> positions() {
         if (market == Market.SPOT) {

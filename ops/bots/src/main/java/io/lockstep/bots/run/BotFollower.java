@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.observer.Observer;
@@ -151,7 +152,7 @@ final class BotFollower implements Observer.Listener {
                 && attached != null
                 && !attached.bot().portfolio().rules().areAvailable()) {
             throw new BotException(TradeRules.UNAVAILABLE);
-        }
+        } else if (collector.setsLeverage() && attached != null && !attached.bot().portfolio().rules().canSetLeverage()) { throw new BotException(LeverageDesk.UNAVAILABLE); }
         if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
             throw new BotException(definition.name() + " made " + collector.intentCount()
                     + " orders, targets and exits in one event, but " + DecisionPart.MAX_INTENTS + " are allowed");

@@ -24,6 +24,7 @@ final class DecisionCollector implements BotIntents {
     private final List<Decision.Reason> reasons = new ArrayList<>();
     private boolean isNewResponse;
     private boolean managesTrades;
+private boolean setsLeverage;
     private byte @Nullable [] checkpoint;
     private long wakeNs = Long.MAX_VALUE;
 
@@ -97,6 +98,7 @@ final class DecisionCollector implements BotIntents {
     @Override
     public void manage(int leg, TradeRequest request, long value, long key) {
         managesTrades = true;
+setsLeverage |= request == TradeRequest.LEVERAGE;
         intents.add(new Decision.Intent(IntentKind.valueOf(request.name()), shardIds.get(leg), value, 0, key));
     }
 
@@ -140,4 +142,6 @@ final class DecisionCollector implements BotIntents {
     public void checkpoint(byte[] state) {
         checkpoint = state;
     }
+
+boolean setsLeverage() { return setsLeverage; }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.events.alerts;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.EngineState;
@@ -117,7 +118,7 @@ final class OutageConditions {
     /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */
     private boolean endsSoon(Shard shard) {
         final long leftNs = shard.instrument().expiryNs() - state.clock().nowNs();
-        return leftNs > 0 && (shard.instrument().fundingIntervalNs() > 0 || leftNs < FUTURE_NOTICE_NS);
+        return leftNs > 0 && (!shard.instrument().kind().isDated() || leftNs < FUTURE_NOTICE_NS);
     }
 
     private Alert delisting(Shard shard) {
@@ -128,7 +129,7 @@ final class OutageConditions {
                 labels.of(List.of(shard)),
                 "Trading in " + names.instrument(shard.instrument().instrumentId()) + " ends at "
                         + EpochNanos.toInstant(shard.instrument().expiryNs()),
-                "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
+                (shard.instrument().kind().isDated() || !state.levels().has(Behaviour.VENUE_EVENTS) ? "" : "Entries are rejected. ") + "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
     }
 
     private Alert doubt(Shard shard) {

@@ -77,7 +77,8 @@ final class RiskConditions {
                 alerts.add(backstops.incomplete(position));
             }
         }
-        final Slots<PendingChange> changes = state.changes().pending();
+        new MarginAlerts(state, names, labels).addTo(alerts);
+final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
     }
 
@@ -232,7 +233,9 @@ final class RiskConditions {
             case PendingChange.NewLimit to -> "loosen the limit " + to.limit() + " of";
             case PendingChange.NewShardLimits _ -> "loosen the limits of";
             case TermsChange.ReportingAsset _ -> "change the reporting asset of";
-            case TermsChange _ -> "change the margin terms of";
+            case TermsChange.Resumption to -> (to.wallets() == 0 ? "" : "accept the balances and ") + "resume trading on";
+case TermsChange.Adoption _ -> "adopt a holding on";
+case TermsChange _ -> "change the margin terms of";
             case PendingChange.NewTolerance _ -> "raise a ledger tolerance of";
             case PendingChange.Correction _, PendingChange.Adjustment _ -> "correct the ledger of";
         };

@@ -28,6 +28,7 @@ public enum Topic {
     SIGNAL_REJECTED,
     DELISTING,
     ACCOUNT,
+MARGIN,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -32,7 +32,9 @@ public final class TradeRules {
         state = blocks.declare("the trade rules", RETURNS_PPM + MAX_TARGETS);
     }
 
-    public boolean areAvailable() {
+    public boolean canSetLeverage() { return levels.has(Behaviour.VENUE_EVENTS); }
+
+public boolean areAvailable() {
         return levels.has(Behaviour.TRADE_MANAGEMENT);
     }
 

@@ -17,6 +17,8 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 /** Passes requests for leverage to the lease holder until it reports a result. Repeating one at the venue is harmless. */
 public final class LeverageDesk {
+public static final String UNAVAILABLE = "setting leverage needs behaviour level 9: run ./lockstep command upgrade";
+
 private final EngineState state;
 private final Leases leases;
 private final OrderWorker worker;
@@ -56,7 +58,7 @@ return RejectReason.NONE;
  */
 public void onStrategy(Shard shard, int strategyId, MarginMode mode, int leverage) {
 if (!state.levels().has(Behaviour.VENUE_EVENTS)) {
-throw new IllegalStateException("setting leverage needs behaviour level 9: run ./lockstep command upgrade");
+throw new IllegalStateException(UNAVAILABLE);
 } else if (shard.instrument().kind().isSpot()) {
 throw new IllegalStateException("leverage needs a derivative, but " + shard.instrument().symbol() + " is a spot pair");
 }

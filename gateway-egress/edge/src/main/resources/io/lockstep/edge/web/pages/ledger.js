@@ -1,10 +1,16 @@
 // @ts-check
 import { amount, clock, exact, scopeName, sign, sourceOf, sum, words } from '../format.js';
 import { html } from '../lib.js';
-import { cell } from '../live.js';
+import { cell, command, may } from '../live.js';
 import { Panel, Profit } from '../parts.js';
 
 export const channels = { profit: 1000, balances: 1000, ledger: 2000, journal: 0 };
+
+/** @param {number} account */
+function accept(account) {
+  const reason = window.prompt(`What explains the differences of account ${account}? The log records the reason.`);
+  return reason && command('Accept balances', 'POST', '/v1/accepted-balances', { account: String(account), reason });
+}
 
 /**
  * Rows with the same name become one.
@@ -58,7 +64,8 @@ export function Page() {
         <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Confirmed by exchange</th></tr></thead>
         <tbody>${balances?.map(
           (each) => html`<tr key=${each.account + each.asset}><td>${each.account}</td><td>${each.asset}</td>
-            <td class="num">${exact(each.balance)}${sign(each.difference) !== 0 && html`<div class="down">exchange differs by ${exact(each.difference)}</div>`}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
+            <td class="num">${exact(each.balance)}${sign(each.difference) !== 0 && html`<div class="down">exchange differs by ${exact(each.difference)}</div>
+              ${may('risk') && html`<button class="small" onClick=${() => accept(each.account)}>Accept and resume</button>`}`}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
         )}</tbody>
       </table></div>
     <//>

@@ -16,6 +16,7 @@ const TOPICS = {
   backstop: 'Missing or cancelled backstop',
   'signal-rejected': 'Rejected signal',
   delisting: 'Delisting',
+  margin: 'Leverage and liquidation',
   account: 'Account warning',
   'strategy-fault': 'Strategy fault',
   'stale-feed': 'Stale feed',

@@ -82,6 +82,7 @@ function NewLimit({ scopes, types }) {
 export function Page() {
   const states = cell.figures['trading-states']?.data;
   const limits = cell.figures.limits?.data;
+  const hasAccountHalt = states?.some((row) => row.cause === 'DIFFERENCE' || row.cause === 'GATE_CLOSED');
   const resume = (/** @type {Api<'ScopeState'>} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
   const halt = (/** @type {Api<'ScopeState'>} */ row) =>
     (row.scope === 'everything' ? haltEverything() : command(`Halt ${scopeName(row.scope)}`, 'POST', '/v1/halts', scope(row)));
@@ -91,6 +92,7 @@ export function Page() {
       <ul class="lines columns">${states?.map(
         (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
           ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
+          ${row.scope === 'everything' && row.state === 'ACTIVE' && hasAccountHalt && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume shards</button>`}
           ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => halt(row)}>Halt</button>`}</span></li>`,
       )}</ul>
     <//>

@@ -133,7 +133,7 @@ json.writeBooleanField("isolated", margin.isIsolated());
 json.writeNumberField("leverage", margin.leverage());
 }
 
-private static Fact readMargin(long timeNs, Fields fields) throws IOException {
+private static Fact readMargin(long timeNs, FactFields fields) throws IOException {
 final boolean isIsolated = fields.text("isolated").equals("true");
 return new Fact.Margined(timeNs, fields.text("account"), fields.text("symbol"), isIsolated, fields.number("leverage"));
 }
@@ -195,7 +195,7 @@ private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer)
      * @throws IOException where it is not that line
      */
     static Fact read(byte[] line, long number) throws IOException {
-        final Fields fields = new Fields(line);
+        final FactFields fields = new FactFields(line);
         if (fields.number("n") != number) {
             throw new IOException("not line " + number);
         }
@@ -231,7 +231,7 @@ case "transfer" -> readTransfer(timeNs, fields);
         };
     }
 
-    private static Fact readOrder(long timeNs, long orderId, Fields fields) throws IOException {
+    private static Fact readOrder(long timeNs, long orderId, FactFields fields) throws IOException {
         return new Fact.Received(
                 timeNs,
                 orderId,
@@ -253,7 +253,7 @@ case "transfer" -> readTransfer(timeNs, fields);
                 fields.those(Fact.Received.MORE));
     }
 
-    private static Fact readList(long timeNs, Fields fields) throws IOException {
+    private static Fact readList(long timeNs, FactFields fields) throws IOException {
         final List<Long> orderIds = new ArrayList<>();
         for (final String id : fields.text("orderIds").split(",")) {
             if (!id.matches("[0-9]{1,18}")) {
@@ -271,7 +271,7 @@ case "transfer" -> readTransfer(timeNs, fields);
                 orderIds);
     }
 
-    private static Fact readFill(long timeNs, long orderId, Fields fields) throws IOException {
+    private static Fact readFill(long timeNs, long orderId, FactFields fields) throws IOException {
         return new Fact.Filled(
                 timeNs,
                 orderId,
@@ -284,7 +284,7 @@ case "transfer" -> readTransfer(timeNs, fields);
                 fields.textOrEmpty("pnl").equals("truncated"));
     }
 
-    private static Fact readInsured(long timeNs, long orderId, Fields fields) throws IOException {
+    private static Fact readInsured(long timeNs, long orderId, FactFields fields) throws IOException {
         return new Fact.Insured(
                 timeNs,
                 orderId,
@@ -297,7 +297,7 @@ case "transfer" -> readTransfer(timeNs, fields);
                 fields.text("asset"));
     }
 
-    private static Fact readFunding(long timeNs, Fields fields) throws IOException {
+    private static Fact readFunding(long timeNs, FactFields fields) throws IOException {
         return new Fact.Funded(
                 timeNs,
                 fields.number("transactionId"),
@@ -310,7 +310,7 @@ case "transfer" -> readTransfer(timeNs, fields);
                 fields.text("asset"));
     }
 
-    private static Fact readTransfer(long timeNs, Fields fields) throws IOException {
+    private static Fact readTransfer(long timeNs, FactFields fields) throws IOException {
         if (!Decimals.isAmount(fields.text("amount").replaceFirst("^-", ""))) {
             throw new IOException("field amount is not an amount");
         }
@@ -324,68 +324,4 @@ case "transfer" -> readTransfer(timeNs, fields);
                 fields.text("reported").equals("true"));
     }
 
-    /** The fields of a flat object, as text. */
-    private static final class Fields {
-        private final Map<String, String> values = new HashMap<>();
-
-        Fields(byte[] line) throws IOException {
-            try (JsonParser json = Json.FACTORY.createParser(line)) {
-                if (json.nextToken() != JsonToken.START_OBJECT) {
-                    throw new IOException("not an object");
-                }
-                while (json.nextToken() == JsonToken.FIELD_NAME) {
-                    final String name = json.currentName();
-                    if (!json.nextToken().isScalarValue()) {
-                        throw new IOException("field " + name + " is not a plain value");
-                    }
-                    values.put(name, json.getText());
-                }
-                if (json.nextToken() != null) {
-                    throw new IOException("more than one object");
-                }
-            }
-        }
-
-        String text(String name) throws IOException {
-            final String value = values.get(name);
-            if (value == null) {
-                throw new IOException("no field " + name);
-            }
-            return value;
-        }
-
-        /** What a ledger of an earlier release, or of the other market, does not have. */
-        String textOrEmpty(String name) {
-            return values.getOrDefault(name, "");
-        }
-
-        /** Of these, by name, what it has. */
-        Map<String, String> those(List<String> names) {
-            final Map<String, String> found = new LinkedHashMap<>();
-            for (final String name : names) {
-                if (values.containsKey(name)) {
-                    found.put(name, textOrEmpty(name));
-                }
-            }
-            return found;
-        }
-
-        long number(String name) throws IOException {
-            try {
-                return Long.parseLong(text(name));
-            } catch (NumberFormatException _) {
-                throw new IOException("field " + name + " is not a number");
-            }
-        }
-
-        Market market() throws IOException {
-            final String name = text("market");
-            for (final Market market : Market.values()) {
-                if (market.name().equals(name)) {
-                    return market;
-                }
-            }
-            throw new IOException("unknown market " + name);
-        }
-    }
 }

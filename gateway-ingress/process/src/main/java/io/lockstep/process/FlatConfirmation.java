@@ -1,6 +1,8 @@
-package io.lockstep.gatewayingress.command;
+package io.lockstep.process;
 
-import io.lockstep.process.VenueExposure;
+import io.lockstep.process.status.StatusClient;
+import io.lockstep.process.status.StatusJson;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +19,22 @@ import java.util.function.Supplier;
  * @param failures what is, or may be, still open
  * @param unreached the accounts whose lease holder has no status port that responds to this machine
  */
-record FlatConfirmation(List<String> failures, List<Integer> unreached) {
+public record FlatConfirmation(List<String> failures, List<Integer> unreached) {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Waits for queries that begin after this call. A shard's position may lag behind its fill, so it is queried until the timeout. */
+    /** Queries the gateways at these status addresses. */
+public static FlatConfirmation query(List<HostPort> gateways, List<Integer> accountIds, IntPredicate isShardInScope, long timeoutNs) {
+try (StatusClient http = new StatusClient(Duration.ofSeconds(3))) {
+return await(() -> http.pages(gateways, VenueExposure.ROUTE).stream().flatMap(page -> StatusJson.read(page, VenueExposure.class).stream()).toList(), accountIds, isShardInScope, timeoutNs);
+}
+}
+
+/** Empty if every account's gateway was reached. */
+public String warning() {
+return unreached.isEmpty() ? "" : "NOT CONFIRMED by the venue: no gateway that trades the accounts " + unreached + " was reached from this machine. Check their positions at the venue.";
+}
+
+/** Waits for queries that begin after this call. A shard's position may lag behind its fill, so it is queried until the timeout. */
     static FlatConfirmation await(
             Supplier<List<VenueExposure>> gateways,
             List<Integer> accountIds,

@@ -1,8 +1,7 @@
-package io.lockstep.gatewayingress.command;
+package io.lockstep.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.process.VenueExposure;
 import io.lockstep.process.VenueExposure.Item;
 import io.lockstep.process.VenueExposure.Kind;
 import java.util.List;
