@@ -5,7 +5,6 @@ import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayegress.account.AccountWatch;
-import io.lockstep.gatewayegress.account.CoverageFile;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.gatewayegress.discovery.Elections;
@@ -43,8 +42,6 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,7 +89,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Account> accounts = new ArrayList<>();
-    
+
     private final KeyRotation keys;
     private final SendJournal journal;
     private final GatewayDisk disk;

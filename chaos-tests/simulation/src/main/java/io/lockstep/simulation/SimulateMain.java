@@ -1,11 +1,10 @@
 package io.lockstep.simulation;
 
-import java.util.List;
-import io.lockstep.simulation.month.Months;
 import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.simulation.month.Months;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -104,10 +104,13 @@ public final class SimulateMain implements Callable<Integer> {
                     "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
     private @Nullable Integer level;
 
-    @Option(names = "--months", description = "Run only worlds of 30 days with an exchange's ordinary events, each seed on every exchange, on one thread.")
-private boolean hasMonths;
+    @Option(
+            names = "--months",
+            description =
+                    "Run only worlds of 30 days with an exchange's ordinary events, each seed on every exchange, on one thread.")
+    private boolean hasMonths;
 
-@Option(names = "--keep-going", description = "Continue after a failure.")
+    @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
     @Option(
@@ -159,8 +162,10 @@ private boolean hasMonths;
             throw new ParameterException(
                     spec.commandLine(), "--venue must be one of " + VenueRegistry.names() + ", but is " + venue);
         }
-        if (hasMonths) { return months(); }
-if (isOfMutants) {
+        if (hasMonths) {
+            return months();
+        }
+        if (isOfMutants) {
             return mutants();
         }
         if (isOfCheckers) {
@@ -194,26 +199,34 @@ if (isOfMutants) {
     }
 
     private int months() throws IOException {
-final Months months = new Months();
-final long startNs = System.nanoTime();
-for (long i = 0; i < seedCount() && !isOver(startNs) && (isToGoOn || months.failures().isEmpty()); i++) {
-for (final String name : venue == null ? VenueRegistry.names() : List.of(venue)) {
-months.run(VenueRegistry.named(name), firstSeed() + i, isStoryWanted ? System.err::println : null);
-}
-}
-spec.commandLine().getOut().println(json ? months.json() : months.text());
-spec.commandLine().getOut().flush();
-return months.failures().isEmpty() ? 0 : WRONG;
-}
+        final Months months = new Months();
+        final long startNs = System.nanoTime();
+        for (long i = 0;
+                i < seedCount()
+                        && !isOver(startNs)
+                        && (isToGoOn || months.failures().isEmpty());
+                i++) {
+            for (final String name : venue == null ? VenueRegistry.names() : List.of(venue)) {
+                months.run(VenueRegistry.named(name), firstSeed() + i, isStoryWanted ? System.err::println : null);
+            }
+        }
+        spec.commandLine().getOut().println(json ? months.json() : months.text());
+        spec.commandLine().getOut().flush();
+        return months.failures().isEmpty() ? 0 : WRONG;
+    }
 
-private long seedCount() {
-if (seeds > 0) { return seeds; }
-return minutes > 0 ? Long.MAX_VALUE / 2 : seed == Long.MIN_VALUE ? 100 : 1;
-}
+    private long seedCount() {
+        if (seeds > 0) {
+            return seeds;
+        }
+        return minutes > 0 ? Long.MAX_VALUE / 2 : seed == Long.MIN_VALUE ? 100 : 1;
+    }
 
-private boolean isOver(long startNs) { return minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes); }
+    private boolean isOver(long startNs) {
+        return minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes);
+    }
 
-private int mutants() throws IOException {
+    private int mutants() throws IOException {
         final int seedsMax = seeds > 0 ? (int) seeds : MUTANT_SEEDS_MAX;
         final MutantTable table = MutantTable.seek(firstSeed(), seedsMax, threads, without, System.err::println);
         final PrintWriter out = spec.commandLine().getOut();
@@ -269,8 +282,7 @@ private int mutants() throws IOException {
         }
         campaign.run(
                 selectedSeeds().limit(most).iterator(),
-                () -> (!totals.failed().isEmpty() && !isToGoOn)
-                        || isOver(startNs),
+                () -> (!totals.failed().isEmpty() && !isToGoOn) || isOver(startNs),
                 outcome -> {
                     totals.add(outcome);
                     printFailure(totals, outcome);

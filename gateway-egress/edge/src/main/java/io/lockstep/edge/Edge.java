@@ -147,7 +147,8 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new StateRoutes(replica, sections, dataDir).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
-        final CommandRoutes commands = new CommandRoutes(replica, history, cell.desk(), cell.config()::gatewayAddresses);
+        final CommandRoutes commands =
+                new CommandRoutes(replica, history, cell.desk(), cell.config()::gatewayAddresses);
         final String fileSuffix = isOneOfSeveral ? "-" + name : "";
         routes.addAll(commands.routes());
         routes.addAll(remote.add(

@@ -1,10 +1,10 @@
 package io.lockstep.edge;
 
-import io.lockstep.process.GatewayAnnouncement;
-import io.lockstep.process.HostPort;
 import com.typesafe.config.Config;
 import io.lockstep.edge.telegram.TelegramSettings;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.GatewayAnnouncement;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
@@ -38,7 +38,8 @@ public record EdgeConfig(
         @Nullable Path dataDir,
         Path history,
         IdentitySettings identity,
-        @Nullable TelegramSettings telegram, List<HostPort> gateways) {
+        @Nullable TelegramSettings telegram,
+        List<HostPort> gateways) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -75,7 +76,8 @@ public record EdgeConfig(
                 dataDir,
                 HistorySettings.cache(null).root(),
                 IdentitySettings.DEFAULT,
-                null, List.of());
+                null,
+                List.of());
     }
 
     private static boolean isLoopback(String host) {
@@ -105,7 +107,10 @@ public record EdgeConfig(
                 path(config, "data-dir"),
                 Path.of(config.getString("history")),
                 IdentitySettings.of(config, secrets),
-                TelegramSettings.of(config.getConfig("telegram"), secrets), config.getStringList("gateways").stream().map(each -> HostPort.parse("gateways", each)).toList());
+                TelegramSettings.of(config.getConfig("telegram"), secrets),
+                config.getStringList("gateways").stream()
+                        .map(each -> HostPort.parse("gateways", each))
+                        .toList());
     }
 
     private static @Nullable Path path(Config config, String name) {
@@ -113,5 +118,7 @@ public record EdgeConfig(
         return text.isEmpty() ? null : Path.of(text);
     }
 
-List<HostPort> gatewayAddresses() { return gateways.isEmpty() ? GatewayAnnouncement.statusAddresses(cluster.members()) : gateways; }
+    List<HostPort> gatewayAddresses() {
+        return gateways.isEmpty() ? GatewayAnnouncement.statusAddresses(cluster.members()) : gateways;
+    }
 }

@@ -54,7 +54,8 @@ public final class PlayMain {
                 null,
                 history,
                 identity,
-                telegram, List.of());
+                telegram,
+                List.of());
     }
 
     static Edge edge(PlayCell cell, EdgeConfig config) throws IOException {

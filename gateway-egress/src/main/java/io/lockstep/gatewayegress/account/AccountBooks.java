@@ -1,33 +1,34 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.gatewayegress.venue.VenueTrade;
-import java.util.Map;
-import java.util.Set;
-import io.lockstep.gatewayegress.venue.TradePayment;
-import java.util.Comparator;
-import java.util.stream.Collectors;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.gatewayegress.venue.VenueTrade;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What the venue books on the account: trades, funding and whatever else, read into the log. */
 final class AccountBooks implements HoldingsCheck.Books {
-private static final VenueAnswer<Map<Integer, List<VenueTrade>>> NO_LIST = new VenueAnswer.Unknown<>("each shard is read separately");
+    private static final VenueAnswer<Map<Integer, List<VenueTrade>>> NO_LIST =
+            new VenueAnswer.Unknown<>("each shard is read separately");
 
     private final Collection<VenueShard> shards;
     private final TradeReader trades;
     private final BookingReader bookings;
     private final VenueSession session;
     private @Nullable MissedTransfers missed;
-private @Nullable HistoryMark mark;
-private int leases;
+    private @Nullable HistoryMark mark;
+    private int leases;
 
     /** @param shards the account's, live */
     AccountBooks(
@@ -40,35 +41,50 @@ private int leases;
 
     private void query(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         if (missed == null) {
-            list(nowNs, fromNs, then); } else { missed.bookings(nowNs, fromNs, then); } }
+            list(nowNs, fromNs, then);
+        } else {
+            missed.bookings(nowNs, fromNs, then);
+        }
+    }
 
-/** Without a mark it is unknown which trades the opening balances include, so trades outside the cell are not booked. */
-private void list(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-if (mark == null) { session.bookings(nowNs, fromNs, then); }
-else {
-final long sinceNs = mark.sinceNs();
-session.statement(nowNs, fromNs, VenueAnswer.map(all -> relevant(all, sinceNs), then));
-}
-}
+    /** Without a mark it is unknown which trades the opening balances include, so trades outside the cell are not booked. */
+    private void list(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        if (mark == null) {
+            session.bookings(nowNs, fromNs, then);
+        } else {
+            final long sinceNs = mark.sinceNs();
+            session.statement(nowNs, fromNs, VenueAnswer.map(all -> relevant(all, sinceNs), then));
+        }
+    }
 
-private List<VenueBooking> relevant(List<VenueBooking> all, long sinceNs) {
-final Set<String> symbols = shards.stream().map(VenueShard::symbol).collect(Collectors.toSet());
-final List<String> wallets = Holdings.assets(shards);
-return all.stream().filter(each -> !(each instanceof TradePayment trade) || (trade.venueTimeNs() > sinceNs && !trade.symbol().isEmpty() && !symbols.contains(trade.symbol()) && wallets.contains(trade.asset())))
-.sorted(Comparator.comparingLong(VenueBooking::venueTimeNs)).toList();
-}
+    private List<VenueBooking> relevant(List<VenueBooking> all, long sinceNs) {
+        final Set<String> symbols = shards.stream().map(VenueShard::symbol).collect(Collectors.toSet());
+        final List<String> wallets = Holdings.assets(shards);
+        return all.stream()
+                .filter(each -> !(each instanceof TradePayment trade)
+                        || (trade.venueTimeNs() > sinceNs
+                                && !trade.symbol().isEmpty()
+                                && !symbols.contains(trade.symbol())
+                                && wallets.contains(trade.asset())))
+                .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
+                .toList();
+    }
 
-void onMark(HistoryMark newMark) { mark = newMark; }
+    void onMark(HistoryMark newMark) {
+        mark = newMark;
+    }
 
-boolean hasMark() { return mark != null; }
+    boolean hasMark() {
+        return mark != null;
+    }
 
-/** The lease or the connection is new. */
-void onTakeover(long nowNs) {
-session.onEventsMissed();
-missed().ifPresent(each -> each.onTakeover(nowNs));
-}
+    /** The lease or the connection is new. */
+    void onTakeover(long nowNs) {
+        session.onEventsMissed();
+        missed().ifPresent(each -> each.onTakeover(nowNs));
+    }
 
-    void readMissedTransfers( BooleanSupplier isTrading) {
+    void readMissedTransfers(BooleanSupplier isTrading) {
         if (session.hasTransferHistory()) {
             missed = new MissedTransfers(session, isTrading, this::list);
         }
@@ -80,15 +96,17 @@ missed().ifPresent(each -> each.onTakeover(nowNs));
     }
 
     void onLease(long nowNs, long epoch) {
-mark = mark != null && mark.epoch() == epoch ? mark : null;
-leases++;
-bookings.onLease(nowNs);
-if (missed != null) { missed.onLease(nowNs, mark); }
-if (mark != null) {
-// A streamed transfer may have overtaken older ones that only the history has.
-bookings.resumeAt(nowNs, Math.max(mark.comparedNs(), missed == null ? mark.bookedNs() : 0));
-trades.resumeAt(shards, mark);
-}
+        mark = mark != null && mark.epoch() == epoch ? mark : null;
+        leases++;
+        bookings.onLease(nowNs);
+        if (missed != null) {
+            missed.onLease(nowNs, mark);
+        }
+        if (mark != null) {
+            // A streamed transfer may have overtaken older ones that only the history has.
+            bookings.resumeAt(nowNs, Math.max(mark.comparedNs(), missed == null ? mark.bookedNs() : 0));
+            trades.resumeAt(shards, mark);
+        }
     }
 
     /** To be called while orders are sent. */
@@ -108,22 +126,26 @@ trades.resumeAt(shards, mark);
     @Override
     public void read(long nowNs, Runnable then, Runnable failed) {
         final List<VenueShard> all = List.copyOf(shards);
-final Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> onList = answer -> {
-Runnable next = () -> readBookings(nowNs, then, failed);
-for (final VenueShard shard : all) {
-final Runnable after = next;
-next = answer instanceof VenueAnswer.Ok<Map<Integer, List<VenueTrade>>>(var listed)
-? () -> trades.onListed(nowNs, shard, listed.getOrDefault(shard.shardId(), List.of()), List.of(), after, failed)
-: () -> trades.read(nowNs, shard, after, failed);
-}
-next.run();
-};
-final int ofLease = leases;
-if (all.size() > Takeover.ONE_BY_ONE && trades.completeNs(all) > 0) {
-// The list would move a new lease's cursors past fills that the log lacks.
-session.accountTrades(nowNs, all, trades.completeNs(all), answer -> onList.accept(ofLease == leases ? answer : NO_LIST));
-} else { onList.accept(NO_LIST); }
-}
+        final Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> onList = answer -> {
+            Runnable next = () -> readBookings(nowNs, then, failed);
+            for (final VenueShard shard : all) {
+                final Runnable after = next;
+                next = answer instanceof VenueAnswer.Ok<Map<Integer, List<VenueTrade>>>(var listed)
+                        ? () -> trades.onListed(
+                                nowNs, shard, listed.getOrDefault(shard.shardId(), List.of()), List.of(), after, failed)
+                        : () -> trades.read(nowNs, shard, after, failed);
+            }
+            next.run();
+        };
+        final int ofLease = leases;
+        if (all.size() > Takeover.ONE_BY_ONE && trades.completeNs(all) > 0) {
+            // The list would move a new lease's cursors past fills that the log lacks.
+            session.accountTrades(
+                    nowNs, all, trades.completeNs(all), answer -> onList.accept(ofLease == leases ? answer : NO_LIST));
+        } else {
+            onList.accept(NO_LIST);
+        }
+    }
 
     @Override
     public int shardCount() {

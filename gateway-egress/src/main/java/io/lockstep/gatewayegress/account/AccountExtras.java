@@ -1,66 +1,94 @@
 package io.lockstep.gatewayegress.account;
 
-import java.util.Map;
-import org.agrona.DirectBuffer;
-import io.lockstep.codecs.outbox.LeaseBookmarkDecoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
+import io.lockstep.codecs.outbox.LeaseBookmarkDecoder;
+import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
+import io.lockstep.codecs.outbox.MarginMode;
+import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.gatewayegress.outbox.LeaseExtras;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
-import org.jspecify.annotations.Nullable;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
-import io.lockstep.gatewayegress.outbox.LeaseExtras;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.MarginMode;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Takes an account's bookmark and leverage requests from the engine, and reports its status with each renewal. */
 final class AccountExtras implements LeaseExtras {
-private final int accountId;
-private final int cell;
-private final VenueSession session;
-private final Map<Integer, VenueShard> shards;
-private final ReportWriter reports;
-private final AccountBooks books;
-private final MarginReporter margins;
-private final LeverageSetter leverage;
-private @Nullable AccountWatch watch;
+    private final int accountId;
+    private final int cell;
+    private final VenueSession session;
+    private final Map<Integer, VenueShard> shards;
+    private final ReportWriter reports;
+    private final AccountBooks books;
+    private final MarginReporter margins;
+    private final LeverageSetter leverage;
+    private @Nullable AccountWatch watch;
 
-/** @param shards a live view */
-AccountExtras(int accountId, int cell, VenueSession session, Map<Integer, VenueShard> shards, ReportWriter reports, AccountBooks books, MarginReporter margins) {
-this.accountId = accountId; this.cell = cell; this.session = session; this.shards = shards; this.reports = reports; this.books = books; this.margins = margins;
-leverage = new LeverageSetter(session, reports, margins);
-}
+    /** @param shards a live view */
+    AccountExtras(
+            int accountId,
+            int cell,
+            VenueSession session,
+            Map<Integer, VenueShard> shards,
+            ReportWriter reports,
+            AccountBooks books,
+            MarginReporter margins) {
+        this.accountId = accountId;
+        this.cell = cell;
+        this.session = session;
+        this.shards = shards;
+        this.reports = reports;
+        this.books = books;
+        this.margins = margins;
+        leverage = new LeverageSetter(session, reports, margins);
+    }
 
-AccountWatch watch(AccountGateway gateway, Refusals refusals, SpotFundsReporter funds) {
-books.readMissedTransfers(gateway::isTrading);
-refusals.onSuspect(shard -> margins.refresh(shard.symbol()));
-refusals.onSuspect(funds::refresh);
-watch = new AccountWatch(gateway, (ProtocolSession) session, refusals, new AccountSurvey(accountId, cell, session, shards.values()));
-return watch;
-}
+    AccountWatch watch(AccountGateway gateway, Refusals refusals, SpotFundsReporter funds) {
+        books.readMissedTransfers(gateway::isTrading);
+        refusals.onSuspect(shard -> margins.refresh(shard.symbol()));
+        refusals.onSuspect(funds::refresh);
+        watch = new AccountWatch(
+                gateway,
+                (ProtocolSession) session,
+                refusals,
+                new AccountSurvey(accountId, cell, session, shards.values()));
+        return watch;
+    }
 
-@Override public void describe(LeaseRenewEncoder renewal) {
-if (watch != null) {
-renewal.comparedNs(reports.comparedNs()).hasBookmark((short) (books.hasMark() ? 1 : 0)).isRefused((short) (watch.problem().isEmpty() ? 0 : 1));
-}
-}
+    @Override
+    public void describe(LeaseRenewEncoder renewal) {
+        if (watch != null) {
+            renewal.comparedNs(reports.comparedNs())
+                    .hasBookmark((short) (books.hasMark() ? 1 : 0))
+                    .isRefused((short) (watch.problem().isEmpty() ? 0 : 1));
+        }
+    }
 
-@Override public boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
-if (header.templateId() == LeaseBookmarkDecoder.TEMPLATE_ID) {
-final var message = new LeaseBookmarkDecoder().wrapAndApplyHeader(buffer, offset, header);
-if (message.accountId() == accountId) { books.onMark(HistoryMark.of(message)); }
-return message.accountId() == accountId;
-}
-return header.templateId() == LeaseLeverageDecoder.TEMPLATE_ID && onLeverage(nowNs, new LeaseLeverageDecoder().wrapAndApplyHeader(buffer, offset, header));
-}
+    @Override
+    public boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
+        if (header.templateId() == LeaseBookmarkDecoder.TEMPLATE_ID) {
+            final var message = new LeaseBookmarkDecoder().wrapAndApplyHeader(buffer, offset, header);
+            if (message.accountId() == accountId) {
+                books.onMark(HistoryMark.of(message));
+            }
+            return message.accountId() == accountId;
+        }
+        return header.templateId() == LeaseLeverageDecoder.TEMPLATE_ID
+                && onLeverage(nowNs, new LeaseLeverageDecoder().wrapAndApplyHeader(buffer, offset, header));
+    }
 
-private boolean onLeverage(long nowNs, LeaseLeverageDecoder m) {
-final VenueShard shard = shards.get(m.shardId());
-if (m.accountId() == accountId && shard != null && reports.holds(m.epoch())) {
-final boolean isIsolated = m.marginMode() == MarginMode.ISOLATED;
-if (m.isPending() == 0) { session.useMarginMode(shard, isIsolated); }
-else { leverage.onRequest(nowNs, new LeverageSetter.Request(shard, m.epoch(), m.requestId(), isIsolated, m.leverage())); }
-}
-return m.accountId() == accountId;
-}
+    private boolean onLeverage(long nowNs, LeaseLeverageDecoder m) {
+        final VenueShard shard = shards.get(m.shardId());
+        if (m.accountId() == accountId && shard != null && reports.holds(m.epoch())) {
+            final boolean isIsolated = m.marginMode() == MarginMode.ISOLATED;
+            if (m.isPending() == 0) {
+                session.useMarginMode(shard, isIsolated);
+            } else {
+                leverage.onRequest(
+                        nowNs, new LeverageSetter.Request(shard, m.epoch(), m.requestId(), isIsolated, m.leverage()));
+            }
+        }
+        return m.accountId() == accountId;
+    }
 }

@@ -1,8 +1,8 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.gatewayegress.outbox.LeaseExtras;
 import io.lockstep.gatewayegress.outbox.AccountBudget;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.LeaseExtras;
 import io.lockstep.gatewayegress.outbox.OrderHistory;
 import io.lockstep.gatewayegress.outbox.OutboxReader;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
@@ -60,7 +60,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     private final OpenOrders openOrders;
     private final Takeover takeover;
     private final MarginReporter margins;
-private final AccountExtras extras;
+    private final AccountExtras extras;
     private final HoldingsCheck holdingsCheck;
     private final LostOrders lostOrders;
     private State state = State.NO_LEASE;
@@ -107,7 +107,7 @@ private final AccountExtras extras;
         openOrders = new OpenOrders(
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
-extras = new AccountExtras(accountId, settings.cell(), session, shards, reports, books, margins);
+        extras = new AccountExtras(accountId, settings.cell(), session, shards, reports, books, margins);
         holdingsCheck = new HoldingsCheck(session, bookings::count, books, bookings::seen, bookings.holdings());
         takeover = new Takeover(session, tradeReader, openOrders, books, holdingsCheck, this::onReconciled);
     }
@@ -150,9 +150,14 @@ extras = new AccountExtras(accountId, settings.cell(), session, shards, reports,
     }
 
     /** Adds what only a gateway process needs. The caller polls the result. */
-    public AccountWatch watch() { return extras.watch(this, sender.refusals(), bookings.funds()); }
+    public AccountWatch watch() {
+        return extras.watch(this, sender.refusals(), bookings.funds());
+    }
 
-@Override public LeaseExtras extras() { return extras; }
+    @Override
+    public LeaseExtras extras() {
+        return extras;
+    }
 
     boolean hasLease() {
         return state != State.NO_LEASE;

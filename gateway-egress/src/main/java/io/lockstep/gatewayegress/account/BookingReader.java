@@ -35,9 +35,9 @@ final class BookingReader {
     static final long LATE_NS = TimeUnit.MINUTES.toNanos(2);
 
     /** The venues keep three months. */
-static final long HISTORY_NS = TimeUnit.DAYS.toNanos(88);
+    static final long HISTORY_NS = TimeUnit.DAYS.toNanos(88);
 
-private static final int REMEMBERED = 10_000;
+    private static final int REMEMBERED = 10_000;
 
     private final Source source;
     private final Consumer<VenueBooking> sink;
@@ -72,12 +72,12 @@ private static final int REMEMBERED = 10_000;
     }
 
     /** Follows {@link #onLease} if the log is known to have all bookings until this time. */
-void resumeAt(long nowNs, long completeNs) {
-isFirstOfLease = false;
-fromNs = Math.max(completeNs - LATE_NS, nowNs - HISTORY_NS);
-}
+    void resumeAt(long nowNs, long completeNs) {
+        isFirstOfLease = false;
+        fromNs = Math.max(completeNs - LATE_NS, nowNs - HISTORY_NS);
+    }
 
-/** The venue says that there is something new; it may list it some moments later. */
+    /** The venue says that there is something new; it may list it some moments later. */
     void onBooked(long nowNs) {
         nextNs = Math.min(nextNs, nowNs + ASK_AGAIN_NS);
     }

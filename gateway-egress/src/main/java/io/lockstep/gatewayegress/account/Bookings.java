@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
@@ -72,7 +72,7 @@ final class Bookings {
                                 shard -> reports.funding(shard.shardId(), funding),
                                 () -> transfer(funding.asTransfer()));
             case TradePayment payment -> transfer(payment.asTransfer());
-case VenueTransfer transfer -> transfer(transfer);
+            case VenueTransfer transfer -> transfer(transfer);
         }
     }
 

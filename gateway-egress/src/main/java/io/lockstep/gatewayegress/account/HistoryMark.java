@@ -1,18 +1,26 @@
 package io.lockstep.gatewayegress.account;
 
-import java.util.ArrayList;
-import io.lockstep.statemachine.engine.venue.Bookmark;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
-import java.util.List;
 import io.lockstep.codecs.outbox.LeaseBookmarkDecoder;
-/** The engine's record of how far the log has an account's history. The message {@code LeaseBookmark} describes the times. */
-record HistoryMark(long epoch, long sinceNs, long comparedNs, long fillsNs, long bookedNs, List<VenueTransfer> transfers) {
-static HistoryMark of(LeaseBookmarkDecoder m) {
-final List<VenueTransfer> transfers = new ArrayList<>();
-m.transfers().forEach(each -> transfers.add(new VenueTransfer(each.asset(), each.transactionId(), each.amountUnits(), each.venueTimeNs())));
-return new HistoryMark(m.epoch(), m.sinceNs(), m.comparedNs(), m.fillsNs(), m.bookedNs(), transfers);
-}
+import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.statemachine.engine.venue.Bookmark;
+import java.util.ArrayList;
+import java.util.List;
 
-/** From when on {@link #transfers} is complete. */
-long transfersSinceNs() { return transfers.size() < Bookmark.TRANSFERS ? sinceNs : Math.max(sinceNs, transfers.getFirst().venueTimeNs()); }
+/** The engine's record of how far the log has an account's history. The message {@code LeaseBookmark} describes the times. */
+record HistoryMark(
+        long epoch, long sinceNs, long comparedNs, long fillsNs, long bookedNs, List<VenueTransfer> transfers) {
+    static HistoryMark of(LeaseBookmarkDecoder m) {
+        final List<VenueTransfer> transfers = new ArrayList<>();
+        m.transfers()
+                .forEach(each -> transfers.add(
+                        new VenueTransfer(each.asset(), each.transactionId(), each.amountUnits(), each.venueTimeNs())));
+        return new HistoryMark(m.epoch(), m.sinceNs(), m.comparedNs(), m.fillsNs(), m.bookedNs(), transfers);
+    }
+
+    /** From when on {@link #transfers} is complete. */
+    long transfersSinceNs() {
+        return transfers.size() < Bookmark.TRANSFERS
+                ? sinceNs
+                : Math.max(sinceNs, transfers.getFirst().venueTimeNs());
+    }
 }

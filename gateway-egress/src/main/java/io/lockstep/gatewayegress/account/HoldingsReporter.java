@@ -43,7 +43,7 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
             }
         }
         sample(others, 0, timeNs);
-reports.onCompared(timeNs);
+        reports.onCompared(timeNs);
     }
 
     /** Wallets and positions come from two requests, so each is a sample of its own moment. */
@@ -51,7 +51,7 @@ reports.onCompared(timeNs);
     public void onSample(Holdings holdings, long uncertainBookings, long timeNs) {
         sample(positions(holdings), uncertainBookings, orElse(holdings.positionsTimeNs(), timeNs));
         sample(wallets(holdings), uncertainBookings, orElse(holdings.balancesTimeNs(), timeNs));
-reports.onCompared(timeNs);
+        reports.onCompared(timeNs);
     }
 
     private static long orElse(long venueTimeNs, long timeNs) {

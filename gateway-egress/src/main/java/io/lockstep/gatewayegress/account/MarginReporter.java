@@ -71,16 +71,19 @@ final class MarginReporter {
     }
 
     /** The other side of a hedged symbol shares the leverage, and at Bybit all symbols share the mode. */
-void onSet(VenueShard shard, VenueMargin margin) {
-final Entry old = entries.put(shard.shardId(), new Entry(shard));
-refresh(shard.symbol());
-if (session.sharesMarginMode() && old != null && old.margin != null && old.margin.isIsolated() != margin.isIsolated()) {
-entries.values().forEach(entry -> entry.queryAtNs = 0);
-}
-reports.margin(shard.shardId(), margin);
-}
+    void onSet(VenueShard shard, VenueMargin margin) {
+        final Entry old = entries.put(shard.shardId(), new Entry(shard));
+        refresh(shard.symbol());
+        if (session.sharesMarginMode()
+                && old != null
+                && old.margin != null
+                && old.margin.isIsolated() != margin.isIsolated()) {
+            entries.values().forEach(entry -> entry.queryAtNs = 0);
+        }
+        reports.margin(shard.shardId(), margin);
+    }
 
-/** To be called while the lease is held. */
+    /** To be called while the lease is held. */
     void poll(long newNowNs) {
         nowNs = newNowNs;
         if (nowNs < dueNs || !session.isReady()) {

@@ -27,7 +27,7 @@ final class MissedTransfers implements BookingReader.Source {
      * @param untilNs the stream has reported all transfers until about then
      * @param streamed the latest of them
      */
-    record Coverage( long sinceNs, long untilNs, List<VenueTransfer> streamed) {}
+    record Coverage(long sinceNs, long untilNs, List<VenueTransfer> streamed) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(MissedTransfers.class);
 
@@ -42,23 +42,37 @@ final class MissedTransfers implements BookingReader.Source {
     private final VenueSession session;
     private final BooleanSupplier isTrading;
     private final BookingReader.Source others;
-private Coverage coverage = new Coverage(0, 0, List.of());
+    private Coverage coverage = new Coverage(0, 0, List.of());
     private long gapEndNs;
     private long nextReadNs;
     private int failures;
     private int generation;
 
     /** @param others lists the bookings that the stream does not report as transfers */
-MissedTransfers(VenueSession session, BooleanSupplier isTrading, BookingReader.Source others) { this.session = session; this.isTrading = isTrading; this.others = others; }
+    MissedTransfers(VenueSession session, BooleanSupplier isTrading, BookingReader.Source others) {
+        this.session = session;
+        this.isTrading = isTrading;
+        this.others = others;
+    }
 
-void onLease(long nowNs, @Nullable HistoryMark mark) {
-coverage = mark == null ? new Coverage(nowNs, nowNs, List.of()) : new Coverage(mark.transfersSinceNs(), mark.comparedNs(), mark.transfers().stream().filter(each -> (each.transactionId() & VenueTransfer.STREAMED) != 0).toList());
-}
+    void onLease(long nowNs, @Nullable HistoryMark mark) {
+        coverage = mark == null
+                ? new Coverage(nowNs, nowNs, List.of())
+                : new Coverage(
+                        mark.transfersSinceNs(),
+                        mark.comparedNs(),
+                        mark.transfers().stream()
+                                .filter(each -> (each.transactionId() & VenueTransfer.STREAMED) != 0)
+                                .toList());
+    }
 
-/** The lease or the connection is new. */
-void onTakeover(long nowNs) { generation++; gapEndNs = nowNs; }
+    /** The lease or the connection is new. */
+    void onTakeover(long nowNs) {
+        generation++;
+        gapEndNs = nowNs;
+    }
 
-void onLeaseLost() {
+    void onLeaseLost() {
         generation++;
         gapEndNs = 0;
     }
@@ -75,13 +89,26 @@ void onLeaseLost() {
 
     @Override
     public void bookings(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-// The transfers come last, because a failure after them would lose them.
-final Consumer<List<VenueBooking>> addTransfers = listed -> transfers(nowNs, VenueAnswer.map(missed -> Stream.concat(listed.stream(), missed.stream()).sorted(Comparator.comparingLong(VenueBooking::venueTimeNs)).toList(), then));
-final int ofGeneration = generation;
-others.bookings(nowNs, fromNs, answer -> VenueAnswer.onOk(addTransfers, then).accept(ofGeneration == generation ? answer : new VenueAnswer.Unknown<>("the connection has changed")));
-}
+        // The transfers come last, because a failure after them would lose them.
+        final Consumer<List<VenueBooking>> addTransfers = listed -> transfers(
+                nowNs,
+                VenueAnswer.map(
+                        missed -> Stream.concat(listed.stream(), missed.stream())
+                                .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
+                                .toList(),
+                        then));
+        final int ofGeneration = generation;
+        others.bookings(
+                nowNs,
+                fromNs,
+                answer -> VenueAnswer.onOk(addTransfers, then)
+                        .accept(
+                                ofGeneration == generation
+                                        ? answer
+                                        : new VenueAnswer.Unknown<>("the connection has changed")));
+    }
 
-private void transfers(long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+    private void transfers(long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         if (!hasGap()) {
             if (isTrading.getAsBoolean() && nowNs - coverage.untilNs >= SLACK_NS) {
                 cover(nowNs);
@@ -154,6 +181,4 @@ private void transfers(long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> the
                         .filter(each -> each.venueTimeNs() >= nowNs - 2 * SLACK_NS)
                         .toList());
     }
-
-    
 }

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.log.LeverageReportEncoder;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.WideUnits;
@@ -11,6 +10,7 @@ import io.lockstep.codecs.log.FillIdsReportEncoder;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.GateClosedEncoder;
 import io.lockstep.codecs.log.HoldingsSampledEncoder;
+import io.lockstep.codecs.log.LeverageReportEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
@@ -57,7 +57,7 @@ final class ReportWriter {
     private boolean hasLease;
     private long epoch;
     private long executions;
-private long comparedNs;
+    private long comparedNs;
 
     ReportWriter(int accountId, LogWriter writer) {
         this.accountId = accountId;
@@ -67,7 +67,7 @@ private long comparedNs;
     void onLease(long newEpoch) {
         hasLease = true;
         epoch = newEpoch;
-comparedNs = 0;
+        comparedNs = 0;
     }
 
     void onLeaseLost() {
@@ -178,17 +178,27 @@ comparedNs = 0;
     }
 
     void leverage(int shardId, long requestId, int code) {
-add(under -> writer.commit(writer.begin(new LeverageReportEncoder()).shardId(shardId).epoch(under).requestId(requestId).venueCode(code)));
-}
+        add(under -> writer.commit(writer.begin(new LeverageReportEncoder())
+                .shardId(shardId)
+                .epoch(under)
+                .requestId(requestId)
+                .venueCode(code)));
+    }
 
-boolean holds(long leaseEpoch) { return hasLease && epoch == leaseEpoch; }
+    boolean holds(long leaseEpoch) {
+        return hasLease && epoch == leaseEpoch;
+    }
 
-/** Holdings of this time were reported. It counts once all earlier reports have been written. */
-void onCompared(long timeNs) { add(under -> comparedNs = under == epoch ? timeNs : comparedNs); }
+    /** Holdings of this time were reported. It counts once all earlier reports have been written. */
+    void onCompared(long timeNs) {
+        add(under -> comparedNs = under == epoch ? timeNs : comparedNs);
+    }
 
-long comparedNs() { return comparedNs; }
+    long comparedNs() {
+        return comparedNs;
+    }
 
-void spotFunds(int shardId, long takerFeePpm, long lockedUnits, boolean isSettled) {
+    void spotFunds(int shardId, long takerFeePpm, long lockedUnits, boolean isSettled) {
         add(under -> writer.commit(writer.begin(new SpotFundsReportEncoder())
                 .shardId(shardId)
                 .epoch(under)

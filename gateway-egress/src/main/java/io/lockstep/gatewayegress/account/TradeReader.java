@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import java.util.Collection;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.gatewayegress.outbox.AttemptId;
@@ -9,6 +8,7 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -98,14 +98,14 @@ final class TradeReader {
     }
 
     /** Skips the time for which the log has all fills. What others have traded since then belongs to the cell's positions. */
-void resumeAt(Collection<VenueShard> shards, HistoryMark mark) {
-if (mark.fillsNs() > 0) {
-shards.forEach(shard -> cursor(shard.shardId()).onRead(mark.fillsNs(), shard, List.of()));
-sinceNs = Math.min(sinceNs, mark.fillsNs());
-}
-}
+    void resumeAt(Collection<VenueShard> shards, HistoryMark mark) {
+        if (mark.fillsNs() > 0) {
+            shards.forEach(shard -> cursor(shard.shardId()).onRead(mark.fillsNs(), shard, List.of()));
+            sinceNs = Math.min(sinceNs, mark.fillsNs());
+        }
+    }
 
-/** A trade was handed on that the venue told by itself. */
+    /** A trade was handed on that the venue told by itself. */
     void onTold(int shardId, VenueTrade trade) {
         cursor(shardId).onReported(trade);
     }

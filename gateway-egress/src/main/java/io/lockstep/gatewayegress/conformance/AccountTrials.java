@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.conformance;
 
-import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -107,19 +107,31 @@ final class AccountTrials {
     }
 
     void statement() throws CheckEnded {
-CheckEnded.skipUnless(!probe.events.fills().isEmpty(), "no test order has traded");
-CheckEnded.skipUnless(session.listsOwnTrades(), "this market has no statement; the fill test covers its trade history");
-final BigDecimal allowance = amount(ROUNDING_UNITS * probe.events.fills().size());
-CheckEnded.violatedUnless(probe.eventually(() -> unlisted().abs().compareTo(allowance) <= 0), "the statement does not add up to the wallet's change, so a trade in a symbol without a shard would halt a cell");
-}
+        CheckEnded.skipUnless(!probe.events.fills().isEmpty(), "no test order has traded");
+        CheckEnded.skipUnless(
+                session.listsOwnTrades(), "this market has no statement; the fill test covers its trade history");
+        final BigDecimal allowance =
+                amount(ROUNDING_UNITS * probe.events.fills().size());
+        CheckEnded.violatedUnless(
+                probe.eventually(() -> unlisted().abs().compareTo(allowance) <= 0),
+                "the statement does not add up to the wallet's change, so a trade in a symbol without a shard would halt a cell");
+    }
 
-/** A trade under another symbol is left out, because a gateway would book it twice. */
-private BigDecimal unlisted() throws CheckEnded {
-final List<VenueBooking> rows = probe.get("the statement", then -> session.statement(probe.nowNs(), plan.startNs(), then));
-return balance().subtract(walletAtStart).subtract(amount(rows.stream().filter(row -> row.asset().equals(shard.settleAsset())).filter(row -> !(row instanceof TradePayment trade) || trade.symbol().equals(shard.symbol())).mapToLong(VenueBooking::amountUnits).sum()));
-}
+    /** A trade under another symbol is left out, because a gateway would book it twice. */
+    private BigDecimal unlisted() throws CheckEnded {
+        final List<VenueBooking> rows =
+                probe.get("the statement", then -> session.statement(probe.nowNs(), plan.startNs(), then));
+        return balance()
+                .subtract(walletAtStart)
+                .subtract(amount(rows.stream()
+                        .filter(row -> row.asset().equals(shard.settleAsset()))
+                        .filter(row -> !(row instanceof TradePayment trade)
+                                || trade.symbol().equals(shard.symbol()))
+                        .mapToLong(VenueBooking::amountUnits)
+                        .sum()));
+    }
 
-void takeover() throws CheckEnded {
+    void takeover() throws CheckEnded {
         final long startNs = probe.nowNs();
         probe.<List<VenueTrade>>get("trades", then -> session.trades(probe.nowNs(), shard, 1, then));
         orders.listed();

@@ -21,9 +21,9 @@ public enum Assumption {
     BACKSTOP_FILL("a triggered stop closes the position, and its fills can be identified"),
     WALLET("the settlement wallet changes by exactly the fills, fees and bookings"),
     STATEMENT("the account's statement lists what each trade has paid, under its symbol"),
-LEVERAGE("a new leverage can be set and read back"),
-ISOLATED_MARGIN("an isolated position can be opened and closed, and its margin stays in the wallet's balance"),
-TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
+    LEVERAGE("a new leverage can be set and read back"),
+    ISOLATED_MARGIN("an isolated position can be opened and closed, and its margin stays in the wallet's balance"),
+    TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
 
     private final String statement;
 

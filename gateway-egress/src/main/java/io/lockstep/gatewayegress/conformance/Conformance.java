@@ -29,7 +29,7 @@ public final class Conformance {
     private final Probe probe;
     private final TestOrders orders;
     private final AccountTrials account;
-private final MarginTrials margins;
+    private final MarginTrials margins;
     private boolean hasBegun;
     private boolean hadPosition;
     private boolean isCountingDown;
@@ -45,7 +45,7 @@ private final MarginTrials margins;
         this.probe = probe;
         orders = new TestOrders(probe, plan);
         account = new AccountTrials(probe, plan, orders);
-margins = new MarginTrials(probe, plan.shard(), orders);
+        margins = new MarginTrials(probe, plan.shard(), orders);
     }
 
     /** Takes at most four and a half minutes. */
@@ -69,7 +69,7 @@ margins = new MarginTrials(probe, plan.shard(), orders);
             probe.limit(CLEANUP_NS, false);
             stopCountdown(leftovers);
             leftovers.addAll(orders.cleanUp());
-leftovers.addAll(margins.restore());
+            leftovers.addAll(margins.restore());
         }
         return new Findings(findings, isComplete, leftovers);
     }
@@ -94,9 +94,12 @@ leftovers.addAll(margins.restore());
                 case ACCOUNT_LISTS -> account.lists(doStopsRest);
                 case WALLET -> account.wallet();
                 case STATEMENT -> account.statement();
-case LEVERAGE -> margins.leverage();
-case ISOLATED_MARGIN -> { requireNoForeignOrders(); margins.isolated(account); }
-case TAKEOVER -> account.takeover();
+                case LEVERAGE -> margins.leverage();
+                case ISOLATED_MARGIN -> {
+                    requireNoForeignOrders();
+                    margins.isolated(account);
+                }
+                case TAKEOVER -> account.takeover();
             }
             return new Findings.Finding(assumption, Verdict.HELD, "");
         } catch (CheckEnded e) {

@@ -1,15 +1,17 @@
 package io.lockstep.gatewayegress.outbox;
 
-import org.agrona.DirectBuffer;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import org.agrona.DirectBuffer;
 
 /** What a lease holder and the engine exchange apart from orders. */
 public interface LeaseExtras {
-LeaseExtras NONE = new LeaseExtras() {};
+    LeaseExtras NONE = new LeaseExtras() {};
 
-default void describe(LeaseRenewEncoder renewal) {}
+    default void describe(LeaseRenewEncoder renewal) {}
 
-/** Returns whether the message was for this account. */
-default boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) { return false; }
+    /** Returns whether the message was for this account. */
+    default boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
+        return false;
+    }
 }

@@ -70,7 +70,9 @@ public final class OutboxReader {
             return OrderHistory.NONE;
         }
 
-default LeaseExtras extras() { return LeaseExtras.NONE; }
+        default LeaseExtras extras() {
+            return LeaseExtras.NONE;
+        }
     }
 
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -192,7 +194,7 @@ default LeaseExtras extras() { return LeaseExtras.NONE; }
             files.next().shardId(killed.get(i));
         }
         listener.extras().describe(leaseRenew);
-writer.commit(leaseRenew);
+        writer.commit(leaseRenew);
     }
 
     /** Another session: whatever lease the old one had has ended, or ends now. */

@@ -79,11 +79,13 @@ public interface AccountQueries {
         then.accept(new VenueAnswer.Ok<>(List.of()));
     }
 
-/** As {@link #bookings}, with each trade's {@link TradePayment}s, and for up to three months. */
-default void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) { bookings(nowNs, fromNs, then); }
+    /** As {@link #bookings}, with each trade's {@link TradePayment}s, and for up to three months. */
+    default void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        bookings(nowNs, fromNs, then);
+    }
 
-/** Responds with false, and changes nothing, if open positions or orders prevent a change of the mode. */
-default void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-then.accept(new VenueAnswer.Refused<>(-1, "this venue has no margin settings"));
-}
+    /** Responds with false, and changes nothing, if open positions or orders prevent a change of the mode. */
+    default void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        then.accept(new VenueAnswer.Refused<>(-1, "this venue has no margin settings"));
+    }
 }

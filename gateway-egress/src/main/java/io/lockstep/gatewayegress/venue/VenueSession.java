@@ -92,18 +92,22 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     }
 
     /** Whether {@link #statement} also has the trades of the shards' symbols. */
-default boolean listsOwnTrades() { return true; }
+    default boolean listsOwnTrades() {
+        return true;
+    }
 
-/** Whether all symbols of the account have one margin mode. */
-default boolean sharesMarginMode() { return false; }
+    /** Whether all symbols of the account have one margin mode. */
+    default boolean sharesMarginMode() {
+        return false;
+    }
 
-/** The next {@link #statement} must not rely on events, because some were missed. */
-default void onEventsMissed() {}
+    /** The next {@link #statement} must not rely on events, because some were missed. */
+    default void onEventsMissed() {}
 
-/** For a venue at which each order names its margin mode. An open position's mode takes precedence. */
-default void useMarginMode(VenueShard shard, boolean isIsolated) {}
+    /** For a venue at which each order names its margin mode. An open position's mode takes precedence. */
+    default void useMarginMode(VenueShard shard, boolean isIsolated) {}
 
-/** Whether an error code means that the API key is invalid, expired, or lacks a permission. */
+    /** Whether an error code means that the API key is invalid, expired, or lacks a permission. */
     default boolean isKeyRejected(int code) {
         return false;
     }

@@ -7,7 +7,6 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.venue.exchange.listing.Market;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class MissedTransfersTest {
     @TempDir
@@ -32,7 +30,7 @@ final class MissedTransfersTest {
     @EnumSource(names = {"BINANCE_SPOT", "OKX_SPOT", "BYBIT_SPOT"})
     void shouldBookEachTransferOnceAndBeforeTheWalletIsCompared(Venue market) throws IOException {
         try (PaperRig rig = new PaperRig(directory, market, 1)) {
-rig.keepsBookmark = true;
+            rig.keepsBookmark = true;
             rig.lease();
             transfer(rig, 5);
             rig.run(12);
@@ -56,7 +54,7 @@ rig.keepsBookmark = true;
     void shouldEndEqualToTheVenueAfterRandomOutages() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             rig.keepsBookmark = true;
-final Random random = new Random(1);
+            final Random random = new Random(1);
             final List<String> expected = new ArrayList<>();
             rig.lease();
             for (int i = 0; i < 40; i++) {
@@ -80,10 +78,11 @@ final Random random = new Random(1);
         }
     }
 
-    @Test void shouldNotRepeatWhatAnotherGatewayMayHaveBookedWithoutABookmark() throws IOException {
+    @Test
+    void shouldNotRepeatWhatAnotherGatewayMayHaveBookedWithoutABookmark() throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             rig.lease();
-            
+
             rig.restart();
             transfer(rig, 5);
 

@@ -1,10 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
-import org.agrona.concurrent.UnsafeBuffer;
-import io.lockstep.codecs.outbox.LeaseBookmarkEncoder;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.ClientOrderId;
@@ -14,6 +9,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
+import io.lockstep.codecs.outbox.LeaseBookmarkEncoder;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Side;
@@ -31,6 +27,7 @@ import io.lockstep.gatewayegress.risk.GateLimits;
 import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
@@ -51,11 +48,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** An account's gateway at a strict paper venue with the documented rate limits, in virtual time. Every price is 1,000. */
 final class PaperRig implements AutoCloseable {
@@ -79,7 +79,7 @@ final class PaperRig implements AutoCloseable {
     long roundTripNs;
     long feeUnits;
     long epoch;
-boolean keepsBookmark;
+    boolean keepsBookmark;
 
     @SuppressWarnings("NullAway.Init")
     AccountGateway gateway;
@@ -102,9 +102,9 @@ boolean keepsBookmark;
     private final LogWriter writer = new LogWriter(1, 1, 1 << 20);
     private final SendJournal journal;
     private long orderId;
-private final Set<VenueTransfer> booked = new LinkedHashSet<>();
-private long sinceNs;
-private long comparedNs;
+    private final Set<VenueTransfer> booked = new LinkedHashSet<>();
+    private long sinceNs;
+    private long comparedNs;
 
     PaperRig(Path directory, Venue market, int symbols, String... settings) throws IOException {
         this.market = market;
@@ -203,7 +203,7 @@ private long comparedNs;
     /** Grants a lease, and waits until the account trades. */
     void lease(List<VenueShard> leased, List<AttemptId> onBook) {
         sendBookmark();
-gateway.onGranted(nowNs);
+        gateway.onGranted(nowNs);
         gateway.onLease(++epoch, leased, onBook);
         await(120, gateway::isTrading);
     }
@@ -285,13 +285,14 @@ gateway.onGranted(nowNs);
         } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {
             final var report = new BalanceReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.asset() + " " + report.walletUnits());
-comparedNs = report.venueTimeNs();
-sinceNs = sinceNs == 0 ? comparedNs : sinceNs;
+            comparedNs = report.venueTimeNs();
+            sinceNs = sinceNs == 0 ? comparedNs : sinceNs;
         } else if (header.templateId() == TransferReportDecoder.TEMPLATE_ID) {
             final var report = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             transfers.put(report.transactionId(), report.asset() + " " + report.amountUnits());
             reports.add("TRANSFER");
-booked.add(new VenueTransfer(report.asset(), report.transactionId(), report.amountUnits(), report.venueTimeNs()));
+            booked.add(new VenueTransfer(
+                    report.asset(), report.transactionId(), report.amountUnits(), report.venueTimeNs()));
         }
         return true;
     }
@@ -302,11 +303,23 @@ booked.add(new VenueTransfer(report.asset(), report.transactionId(), report.amou
         journal.close();
     }
 
-private void sendBookmark() {
-if (!keepsBookmark || sinceNs == 0) { return; }
-final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4_096]);
-final var group = new LeaseBookmarkEncoder().wrapAndApplyHeader(buffer, 0, new io.lockstep.codecs.outbox.MessageHeaderEncoder()).epoch(epoch + 1).sinceNs(sinceNs).comparedNs(comparedNs).transfersCount(booked.size());
-booked.forEach(each -> group.next().transactionId(each.transactionId()).amountUnits(each.amountUnits()).venueTimeNs(each.venueTimeNs()).asset(each.asset()));
-gateway.extras().onMessage(nowNs, new io.lockstep.codecs.outbox.MessageHeaderDecoder().wrap(buffer, 0), buffer, 0);
-}
+    private void sendBookmark() {
+        if (!keepsBookmark || sinceNs == 0) {
+            return;
+        }
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4_096]);
+        final var group = new LeaseBookmarkEncoder()
+                .wrapAndApplyHeader(buffer, 0, new io.lockstep.codecs.outbox.MessageHeaderEncoder())
+                .epoch(epoch + 1)
+                .sinceNs(sinceNs)
+                .comparedNs(comparedNs)
+                .transfersCount(booked.size());
+        booked.forEach(each -> group.next()
+                .transactionId(each.transactionId())
+                .amountUnits(each.amountUnits())
+                .venueTimeNs(each.venueTimeNs())
+                .asset(each.asset()));
+        gateway.extras()
+                .onMessage(nowNs, new io.lockstep.codecs.outbox.MessageHeaderDecoder().wrap(buffer, 0), buffer, 0);
+    }
 }

@@ -1,11 +1,11 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
-import io.lockstep.gatewayegress.venue.VenueMargin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.venue.MarginChange;
+import io.lockstep.gatewayegress.venue.VenueMargin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class RequestTypesTest {
                 Venue.BYBIT_LINEAR)) {
             try (PaperRig rig = new PaperRig(directory, market, 9)) {
                 rig.lease();
-readStatementAndSetMargin(rig);
+                readStatementAndSetMargin(rig);
                 rig.place(0, PaperRig.COIN_LOTS, 0);
                 rig.run(1);
                 for (final long stopTicks : List.of(0L, 950_00L)) {
@@ -87,13 +87,13 @@ readStatementAndSetMargin(rig);
         }
     }
 
-private static void readStatementAndSetMargin(PaperRig rig) {
-rig.session.onEventsMissed();
-rig.session.statement(rig.nowNs, rig.nowNs - TimeUnit.DAYS.toNanos(9), _ -> {});
-if (!rig.shards.getFirst().isSpot()) {
-final MarginChange change = new MarginChange(new VenueMargin(false, 20, false, List.of()), true, 3);
-rig.session.setMargin(rig.nowNs, rig.shards.getFirst(), change, _ -> {});
-}
-rig.run(10);
-}
+    private static void readStatementAndSetMargin(PaperRig rig) {
+        rig.session.onEventsMissed();
+        rig.session.statement(rig.nowNs, rig.nowNs - TimeUnit.DAYS.toNanos(9), _ -> {});
+        if (!rig.shards.getFirst().isSpot()) {
+            final MarginChange change = new MarginChange(new VenueMargin(false, 20, false, List.of()), true, 3);
+            rig.session.setMargin(rig.nowNs, rig.shards.getFirst(), change, _ -> {});
+        }
+        rig.run(10);
+    }
 }

@@ -30,9 +30,8 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
         }
         final String value = event.group(2);
         switch (event.group(1) + (event.group(3) == null ? "" : " of a symbol")) {
-            case "maintenance" ->
-                handlers.setMaintenance(isOn(value, query));
-case "fee-coin of a symbol" -> venue.payFeesIn(isOn(value, query) ? listing(event) : null);
+            case "maintenance" -> handlers.setMaintenance(isOn(value, query));
+            case "fee-coin of a symbol" -> venue.payFeesIn(isOn(value, query) ? listing(event) : null);
             case "keys-expire-in" -> venue.expireKeysIn(delayNs(value));
             case "delist-in of a symbol" -> delist(listing(event), delayNs(value));
             case "quantity-step of a symbol" -> changeStep(listing(event), value, false);
@@ -42,11 +41,13 @@ case "fee-coin of a symbol" -> venue.payFeesIn(isOn(value, query) ? listing(even
     }
 
     private static boolean isOn(String value, String query) {
-if (!value.matches("on|off")) { throw invalid(query); }
-return value.equals("on");
-}
+        if (!value.matches("on|off")) {
+            throw invalid(query);
+        }
+        return value.equals("on");
+    }
 
-private static IllegalArgumentException invalid(String query) {
+    private static IllegalArgumentException invalid(String query) {
         return new IllegalArgumentException("the event must be " + FORMS + ", but is \"" + query + '"');
     }
 

@@ -23,18 +23,28 @@ public record FlatConfirmation(List<String> failures, List<Integer> unreached) {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Queries the gateways at these status addresses. */
-public static FlatConfirmation query(List<HostPort> gateways, List<Integer> accountIds, IntPredicate isShardInScope, long timeoutNs) {
-try (StatusClient http = new StatusClient(Duration.ofSeconds(3))) {
-return await(() -> http.pages(gateways, VenueExposure.ROUTE).stream().flatMap(page -> StatusJson.read(page, VenueExposure.class).stream()).toList(), accountIds, isShardInScope, timeoutNs);
-}
-}
+    public static FlatConfirmation query(
+            List<HostPort> gateways, List<Integer> accountIds, IntPredicate isShardInScope, long timeoutNs) {
+        try (StatusClient http = new StatusClient(Duration.ofSeconds(3))) {
+            return await(
+                    () -> http.pages(gateways, VenueExposure.ROUTE).stream()
+                            .flatMap(page -> StatusJson.read(page, VenueExposure.class).stream())
+                            .toList(),
+                    accountIds,
+                    isShardInScope,
+                    timeoutNs);
+        }
+    }
 
-/** Empty if every account's gateway was reached. */
-public String warning() {
-return unreached.isEmpty() ? "" : "NOT CONFIRMED by the venue: no gateway that trades the accounts " + unreached + " was reached from this machine. Check their positions at the venue.";
-}
+    /** Empty if every account's gateway was reached. */
+    public String warning() {
+        return unreached.isEmpty()
+                ? ""
+                : "NOT CONFIRMED by the venue: no gateway that trades the accounts " + unreached
+                        + " was reached from this machine. Check their positions at the venue.";
+    }
 
-/** Waits for queries that begin after this call. A shard's position may lag behind its fill, so it is queried until the timeout. */
+    /** Waits for queries that begin after this call. A shard's position may lag behind its fill, so it is queried until the timeout. */
     static FlatConfirmation await(
             Supplier<List<VenueExposure>> gateways,
             List<Integer> accountIds,

@@ -1,13 +1,13 @@
 package io.lockstep.process;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The file in a gateway's runtime directory by which {@code lockstep command kill} finds the gateway without the cluster. It has one
@@ -60,21 +60,28 @@ public record GatewayAnnouncement(List<String> members, Path killDirectory, Stri
         }
     }
 
-/** The status addresses of this user's running gateways that list exactly these members. */
-public static List<HostPort> statusAddresses(List<String> members) {
-final List<HostPort> addresses = new ArrayList<>();
-for (final Path parent : RuntimeDirectory.parents()) {
-final File[] directories = parent.toFile().listFiles((_, name) -> name.matches("lockstep-[0-9]+-gateway-.*"));
-Stream.ofNullable(directories).flatMap(Stream::of).forEach(each -> statusAddressFor(members, each.toPath()).ifPresent(addresses::add));
-}
-return addresses;
-}
+    /** The status addresses of this user's running gateways that list exactly these members. */
+    public static List<HostPort> statusAddresses(List<String> members) {
+        final List<HostPort> addresses = new ArrayList<>();
+        for (final Path parent : RuntimeDirectory.parents()) {
+            final File[] directories =
+                    parent.toFile().listFiles((_, name) -> name.matches("lockstep-[0-9]+-gateway-.*"));
+            Stream.ofNullable(directories)
+                    .flatMap(Stream::of)
+                    .forEach(each -> statusAddressFor(members, each.toPath()).ifPresent(addresses::add));
+        }
+        return addresses;
+    }
 
-private static Optional<HostPort> statusAddressFor(List<String> members, Path directory) {
-try {
-return RuntimeDirectory.isOfThisUser(directory) && read(directory).members.equals(members) && !RuntimeDirectory.isAbandoned(directory) ? statusAddress(directory) : Optional.empty();
-} catch (IOException _) {
-return Optional.empty(); // it is starting or has just stopped
-}
-}
+    private static Optional<HostPort> statusAddressFor(List<String> members, Path directory) {
+        try {
+            return RuntimeDirectory.isOfThisUser(directory)
+                            && read(directory).members.equals(members)
+                            && !RuntimeDirectory.isAbandoned(directory)
+                    ? statusAddress(directory)
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // it is starting or has just stopped
+        }
+    }
 }

@@ -1,12 +1,12 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.commands.SetLeverage;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
@@ -227,8 +227,12 @@ public final class CellApply {
                             Integer.toString(shard.instrumentId()),
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
-final SetLeverage leverage = shard.leverage();
-if (leverage != null && !commands.query(queries -> CellChanges.leverage(queries, shard)).isEmpty()) { setLimits("leverage of shard " + id, leverage, requests); }
+            final SetLeverage leverage = shard.leverage();
+            if (leverage != null
+                    && !commands.query(queries -> CellChanges.leverage(queries, shard))
+                            .isEmpty()) {
+                setLimits("leverage of shard " + id, leverage, requests);
+            }
         }
         for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) {
             setLimits(limit.getKey(), limit.getValue(), requests);

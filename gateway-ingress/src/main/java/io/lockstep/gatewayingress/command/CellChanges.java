@@ -1,11 +1,11 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.commands.SetLeverage;
-import io.lockstep.statemachine.engine.venue.MarginStatus;
 import io.lockstep.commands.InvalidCommandException;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.validation.ValidCommand;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class CellChanges {
             final List<String> lines = new ArrayList<>();
             for (final CellConfig.Shard shard : cell.shards()) {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
-lines.addAll(leverage(queries, shard));
+                lines.addAll(leverage(queries, shard));
             }
             CellApply.cellLimitsOf(cell)
                     .forEach((setting, limit) -> lines.addAll(
@@ -97,13 +97,22 @@ lines.addAll(leverage(queries, shard));
                 .toList();
     }
 
-/** One line if the file's leverage has not been requested, or the venue has another. */
-static List<String> leverage(ClusterQueries queries, CellConfig.Shard shard) {
-final SetLeverage wanted = shard.leverage();
-if (wanted == null) { return List.of(); }
-final Directory.Shard known = queries.directory().findShard(shard.id());
-final MarginStatus status = known != null && queries.hasMargins() ? queries.margin(known) : null;
-final boolean isSet = status != null && !status.differs() && status.wantedMode() == wanted.mode() && Integer.toString(status.wantedLeverage()).equals(wanted.leverage());
-return isSet ? List.of() : List.of("shard %d: %s → %s margin, leverage %s".formatted(shard.id(), status == null ? "none" : status.text(), wanted.mode(), wanted.leverage()));
-}
+    /** One line if the file's leverage has not been requested, or the venue has another. */
+    static List<String> leverage(ClusterQueries queries, CellConfig.Shard shard) {
+        final SetLeverage wanted = shard.leverage();
+        if (wanted == null) {
+            return List.of();
+        }
+        final Directory.Shard known = queries.directory().findShard(shard.id());
+        final MarginStatus status = known != null && queries.hasMargins() ? queries.margin(known) : null;
+        final boolean isSet = status != null
+                && !status.differs()
+                && status.wantedMode() == wanted.mode()
+                && Integer.toString(status.wantedLeverage()).equals(wanted.leverage());
+        return isSet
+                ? List.of()
+                : List.of("shard %d: %s → %s margin, leverage %s"
+                        .formatted(
+                                shard.id(), status == null ? "none" : status.text(), wanted.mode(), wanted.leverage()));
+    }
 }

@@ -138,7 +138,8 @@ final class CellCommands {
                     new Routing(null, null, strategy, true),
                     commands -> commands.query(cell -> CellText.of(cell, strategy))
                             + (strategy == null
-                                    ? commands.query(PositionReport::section) + commands.query(MarginReport::section)
+                                    ? commands.query(PositionReport::section)
+                                            + commands.query(MarginReport::section)
                                             + RiskReport.query(commands, RiskReport::all)
                                     : ""));
         }

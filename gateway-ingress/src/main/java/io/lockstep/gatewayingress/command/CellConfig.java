@@ -1,20 +1,20 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.statemachine.engine.risk.MarginMode;
-import io.lockstep.commands.SetLeverage;
-import java.util.Locale;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.DefineShard;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +62,17 @@ public record CellConfig(
     }
 
     /** Which account may trade which instrument, and within which limits. */
-    public record Shard(int id, int accountId, int instrumentId, Limits limits, PositionSide positionSide, @Nullable SetLeverage leverage) {
-/** A shard that leaves the venue's leverage as it is. */
-public Shard(int id, int accountId, int instrumentId, Limits limits, PositionSide positionSide) { this(id, accountId, instrumentId, limits, positionSide, null); }
+    public record Shard(
+            int id,
+            int accountId,
+            int instrumentId,
+            Limits limits,
+            PositionSide positionSide,
+            @Nullable SetLeverage leverage) {
+        /** A shard that leaves the venue's leverage as it is. */
+        public Shard(int id, int accountId, int instrumentId, Limits limits, PositionSide positionSide) {
+            this(id, accountId, instrumentId, limits, positionSide, null);
+        }
 
         /** A shard of an account in one-way mode. */
         public Shard(int id, int accountId, int instrumentId, Limits limits) {
@@ -214,17 +222,24 @@ public Shard(int id, int accountId, int instrumentId, Limits limits, PositionSid
                         durationNs(limits, "place-within")),
                 config.hasPath("position-side")
                         ? config.getEnum(PositionSide.class, "position-side")
-                        : PositionSide.NET, leverage(config)); }
+                        : PositionSide.NET,
+                leverage(config));
+    }
 
-private static @Nullable SetLeverage leverage(Config shard) {
-if (!shard.hasPath("leverage") && !shard.hasPath("margin")) { return null; }
-final String mode = shard.hasPath("margin") ? shard.getString("margin") : "";
-final String leverage = shard.hasPath("leverage") ? shard.getString("leverage") : "";
-if (!mode.matches("(?i)cross|isolated") || !leverage.matches("[1-9][0-9]{0,2}|1000")) {
-throw new IllegalArgumentException("shard " + shard.getInt("id") + " needs both margin (cross or isolated) and leverage (1 to 1000), but has \"" + mode + "\" and \"" + leverage + "\"");
-}
-return new SetLeverage(shard.getString("id"), MarginMode.valueOf(mode.toUpperCase(Locale.ROOT)), leverage, false);
-}
+    private static @Nullable SetLeverage leverage(Config shard) {
+        if (!shard.hasPath("leverage") && !shard.hasPath("margin")) {
+            return null;
+        }
+        final String mode = shard.hasPath("margin") ? shard.getString("margin") : "";
+        final String leverage = shard.hasPath("leverage") ? shard.getString("leverage") : "";
+        if (!mode.matches("(?i)cross|isolated") || !leverage.matches("[1-9][0-9]{0,2}|1000")) {
+            throw new IllegalArgumentException("shard " + shard.getInt("id")
+                    + " needs both margin (cross or isolated) and leverage (1 to 1000), but has \"" + mode + "\" and \""
+                    + leverage + "\"");
+        }
+        return new SetLeverage(
+                shard.getString("id"), MarginMode.valueOf(mode.toUpperCase(Locale.ROOT)), leverage, false);
+    }
 
     private static long ppm(Config config, String path) {
         return config.getValue(path).valueType() == ConfigValueType.NUMBER

@@ -1,11 +1,10 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.statemachine.engine.venue.MarginStatus;
-import io.lockstep.codecs.log.MarginQueryEncoder;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DirectoryQueryEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
 import io.lockstep.codecs.log.LedgerQueryEncoder;
+import io.lockstep.codecs.log.MarginQueryEncoder;
 import io.lockstep.codecs.log.ParametersQueryEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
 import io.lockstep.codecs.log.PositionsQueryEncoder;
@@ -23,6 +22,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.Parameter;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
@@ -286,10 +286,15 @@ final class ClusterQueries implements CellQueries {
         return false;
     }
 
-boolean hasMargins() { return hasDirectory() && directory().level() >= Behaviour.VENUE_EVENTS.level(); }
+    boolean hasMargins() {
+        return hasDirectory() && directory().level() >= Behaviour.VENUE_EVENTS.level();
+    }
 
-/** Needs {@link #hasMargins}. */
-MarginStatus margin(Directory.Shard shard) {
-return query("the margin of " + shard.name(), writer -> writer.begin(new MarginQueryEncoder()).shardId(shard.id()), told -> told.margin(shard.id()));
-}
+    /** Needs {@link #hasMargins}. */
+    MarginStatus margin(Directory.Shard shard) {
+        return query(
+                "the margin of " + shard.name(),
+                writer -> writer.begin(new MarginQueryEncoder()).shardId(shard.id()),
+                told -> told.margin(shard.id()));
+    }
 }

@@ -198,7 +198,8 @@ public final class CommandMain {
                 StrategyCommands.class,
                 OrderCommands.class,
                 RiskCommands.class,
-                VenueCommands.class, LedgerCommands.class)) {
+                VenueCommands.class,
+                LedgerCommands.class)) {
             Stream.of(group.getDeclaredClasses())
                     .filter(type -> type.isAnnotationPresent(Command.class))
                     .map(CommandLine::new)

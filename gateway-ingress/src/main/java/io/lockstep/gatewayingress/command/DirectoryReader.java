@@ -1,13 +1,11 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.statemachine.wire.VenueText;
-import io.lockstep.statemachine.engine.venue.MarginStatus;
-import io.lockstep.codecs.outbox.MarginInfoDecoder;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
+import io.lockstep.codecs.outbox.MarginInfoDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OpenAttemptsInfoDecoder;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
@@ -26,7 +24,9 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
 import io.lockstep.statemachine.wire.OwnedPositions;
+import io.lockstep.statemachine.wire.VenueText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class DirectoryReader {
     private final Map<Integer, Directory.Strategy> strategies = new TreeMap<>();
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
     private final Map<Integer, ShardReport> shardReports = new HashMap<>();
-private final Map<Integer, MarginStatus> margins = new HashMap<>();
+    private final Map<Integer, MarginStatus> margins = new HashMap<>();
     private final Map<Long, Long> orders = new HashMap<>();
     private final List<LegStatus> legs = new ArrayList<>();
     private final RiskStatusReader risk = new RiskStatusReader();
@@ -91,10 +91,10 @@ private final Map<Integer, MarginStatus> margins = new HashMap<>();
             case ShardStatusInfoDecoder.TEMPLATE_ID ->
                 onShardStatus(new ShardStatusInfoDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarginInfoDecoder.TEMPLATE_ID -> {
-final var m = new MarginInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
-margins.put(m.shardId(), VenueText.decode(m));
-}
-case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
+                final var m = new MarginInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                margins.put(m.shardId(), VenueText.decode(m));
+            }
+            case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
                 final var m = new OpenAttemptsInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
                 openAttempts = new CancelConfirmation.OpenAttempts(m.accountId(), m.gatewayId(), m.count());
             }
@@ -177,7 +177,7 @@ case OpenAttemptsInfoDecoder.TEMPLATE_ID -> {
         positions.clear();
         positionCount = -1;
         shardReports.clear();
-margins.clear();
+        margins.clear();
         ledger.reset();
         risk.reset();
         parameterCount = -1;
@@ -238,5 +238,8 @@ margins.clear();
         return positions.size() == positionCount ? List.copyOf(positions) : null;
     }
 
-@Nullable MarginStatus margin(int shardId) { return margins.get(shardId); }
+    @Nullable
+    MarginStatus margin(int shardId) {
+        return margins.get(shardId);
+    }
 }

@@ -1,26 +1,22 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.process.FlatConfirmation;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.session.Flatten;
+import io.lockstep.process.FlatConfirmation;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
-import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.status.StatusClient;
-import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.risk.Scope;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -139,14 +135,15 @@ final class Kill {
         } catch (RuntimeException e) {
             err.println("WARNING: the cell's file could not be compared with the log: " + e.getMessage());
         }
-        final FlatConfirmation venues = FlatConfirmation.query(addresses,
-                    directory.shardsOf(target).stream()
-                            .map(Directory.Shard::accountId)
-                            .distinct()
-                            .toList(),
-                    shardId -> target.scope() != Scope.SHARD || shardId == target.id(),
-                    config.timeoutNs());
-failures.addAll(venues.failures());
+        final FlatConfirmation venues = FlatConfirmation.query(
+                addresses,
+                directory.shardsOf(target).stream()
+                        .map(Directory.Shard::accountId)
+                        .distinct()
+                        .toList(),
+                shardId -> target.scope() != Scope.SHARD || shardId == target.id(),
+                config.timeoutNs());
+        failures.addAll(venues.failures());
         list(NOT_CLOSED, failures);
         if (!venues.unreached().isEmpty()) {
             err.println("WARNING: " + venues.warning());

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
@@ -12,6 +11,7 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.gatewayingress.command.RiskStatus.Change;
 import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.wire.TermsText;
 import java.io.IOException;
@@ -136,10 +136,12 @@ final class RiskReport {
             }
         }
         final Directory.Shard shard = scope.kind() == Scope.SHARD ? directory.findShard(scope.id()) : null;
-if (shard != null && (scope.cause() == StateCause.DIFFERENCE || scope.cause() == StateCause.GATE_CLOSED) && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
-return COMMAND + "unkill --account " + shard.accountId();
-}
-return switch (scope.kind()) {
+        if (shard != null
+                && (scope.cause() == StateCause.DIFFERENCE || scope.cause() == StateCause.GATE_CLOSED)
+                && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
+            return COMMAND + "unkill --account " + shard.accountId();
+        }
+        return switch (scope.kind()) {
             case ACCOUNT -> COMMAND + "unkill --account " + scope.id();
             case SHARD -> COMMAND + "unkill --shard " + scope.id();
             case STRATEGY -> COMMAND + "unkill --strategy " + scope.id();

@@ -1,6 +1,5 @@
 package io.lockstep.gatewayingress.command;
 
-import java.util.Objects;
 import io.lockstep.codecs.outbox.ChangeKind;
 import io.lockstep.codecs.outbox.MarketOrigin;
 import io.lockstep.codecs.outbox.RiskLimit;
@@ -10,6 +9,7 @@ import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.statemachine.engine.risk.TermsChange;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,8 @@ record RiskStatus(List<ScopeStatus> scopes, List<Change> changes, boolean isDisk
                     && kind == other.kind
                     && scope == other.scope
                     && scopeId == other.scopeId
-                    && limits.equals(other.limits) && Objects.equals(terms, other.terms);
+                    && limits.equals(other.limits)
+                    && Objects.equals(terms, other.terms);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine;
 
-import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -26,6 +25,7 @@ import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** What operators, and for instruments feeds, define. */
 final class ConfigurationHandler implements ConfigurationInputs {
@@ -44,13 +44,13 @@ final class ConfigurationHandler implements ConfigurationInputs {
     private final Leases leases;
 
     private final Levels levels;
-private final EngineClock clock;
+    private final EngineClock clock;
     private final ExitPolicies policies;
 
     ConfigurationHandler(EngineState state, LimitValidator validator, Leases leases) {
         limits = state.limits();
         levels = state.levels();
-clock = state.clock();
+        clock = state.clock();
         books = state.books();
         accounts = state.accounts();
         shards = state.shards();
@@ -123,7 +123,7 @@ clock = state.clock();
         final RiskScope scope = scopes.define(Scope.SHARD, shardId);
         final Shard shard = new Shard(shardId, account, book, side, shardAccounts, scope, levels, strategies.calls());
         shards.put(shardId, shard);
-account.bookmark().onShardAdded(shard, clock.nowNs());
+        account.bookmark().onShardAdded(shard, clock.nowNs());
         if (book.instrument().kind().isSpot()) {
             shardAccounts.joinWallet(shard);
         }

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine;
 
-import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.bot.BotDesk;
 import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
@@ -58,6 +57,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 
 /**
  * The deterministic state machine: what it says is a function of its inputs and of nothing else.
@@ -105,7 +105,7 @@ public final class Engine implements Inputs {
     private final LedgerDesk ledgerDesk;
     private final BotDesk bots;
     private final BudgetDesk budgets;
-private final VenueDesk venues;
+    private final VenueDesk venues;
 
     public Engine(
             Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
@@ -151,8 +151,8 @@ private final VenueDesk venues;
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
         final var parts = new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out);
-policies.install(parts, legacy, today);
-venues = new VenueDesk(parts, leases, supervision, corrections);
+        policies.install(parts, legacy, today);
+        venues = new VenueDesk(parts, leases, supervision, corrections);
     }
 
     /** What a snapshot holds. */
@@ -328,7 +328,10 @@ venues = new VenueDesk(parts, leases, supervision, corrections);
         return budgets;
     }
 
-@Override public VenueDesk venues() { return venues; }
+    @Override
+    public VenueDesk venues() {
+        return venues;
+    }
 
     @Override
     public CalculationDesk calculations() {

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine;
 
-import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.bot.BotDesk;
 import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
@@ -9,6 +8,7 @@ import io.lockstep.statemachine.engine.hook.HookDesk;
 import io.lockstep.statemachine.engine.ledger.LedgerDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 
 /**
  * Everything that may enter the engine, a method per message of the log, in families by who may say it. None of them
@@ -75,7 +75,7 @@ public interface Inputs {
 
     BudgetDesk budgets();
 
-VenueDesk venues();
+    VenueDesk venues();
 
     /** The responses of calculation workers. */
     CalculationDesk calculations();

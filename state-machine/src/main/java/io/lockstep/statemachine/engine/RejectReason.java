@@ -167,10 +167,14 @@ public enum RejectReason {
     SHARED_BACKSTOP(
             "another owner has a backstop on this derivative position, and one could close the other's part while the cell is down",
             "Trade on another account, or raise the limit BACKSTOP_OWNERS."),
-DELISTING("the venue has announced the instrument's delisting, so only reducing orders pass", "Close the position, and remove the instrument from its strategies."),
-LEVERAGE_PENDING("the venue has not yet confirmed the requested leverage", "Check the gateway's log."),
-LEVERAGE_DIFFERS("the venue's leverage or margin mode is not the requested one", "Request it again with command leverage, or withdraw the request with --release."),
-LEVERAGE_LIMIT("the leverage is above MAX_LEVERAGE", "Lower it with command leverage, or raise the limit.");
+    DELISTING(
+            "the venue has announced the instrument's delisting, so only reducing orders pass",
+            "Close the position, and remove the instrument from its strategies."),
+    LEVERAGE_PENDING("the venue has not yet confirmed the requested leverage", "Check the gateway's log."),
+    LEVERAGE_DIFFERS(
+            "the venue's leverage or margin mode is not the requested one",
+            "Request it again with command leverage, or withdraw the request with --release."),
+    LEVERAGE_LIMIT("the leverage is above MAX_LEVERAGE", "Lower it with command leverage, or raise the limit.");
 
     private final String meaning;
     private final String remedy;

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine;
 
-import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.ledger.ShardAccounts;
@@ -21,6 +20,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.strategy.StrategyCalls;
 import io.lockstep.statemachine.engine.sum.Dependents;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 
 /** One account on one instrument: its position, its exposure and its risk state. */
 public final class Shard {
@@ -43,7 +43,7 @@ public final class Shard {
     private final RiskScope scope;
     private MarginMode marginMode = MarginMode.CROSS;
     private int leverage;
-private final LeverageRequest leverageRequest = new LeverageRequest();
+    private final LeverageRequest leverageRequest = new LeverageRequest();
     private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
     private final ShardOwners owners;
@@ -163,9 +163,11 @@ private final LeverageRequest leverageRequest = new LeverageRequest();
         return leverage;
     }
 
-    public LeverageRequest leverageRequest() { return leverageRequest; }
+    public LeverageRequest leverageRequest() {
+        return leverageRequest;
+    }
 
-public void setMargin(MarginMode newMode, int newLeverage) {
+    public void setMargin(MarginMode newMode, int newLeverage) {
         marginMode = newMode;
         leverage = newLeverage;
         dependents.invalidate();

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.hosting;
 
-import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Money;
@@ -14,6 +13,7 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
@@ -222,12 +222,13 @@ final class HostedInstrument implements Instrument {
         TradeRequest.PAUSE_ENTRIES.apply(leg, TradeValues.nanos("pauseEntries", duration), 0);
     }
 
-    @Override public void leverage(int leverage, boolean isolated) {
-require("leverage", "leverage", leverage, 1, LeverageRequest.MAX_LEVERAGE);
-TradeRequest.LEVERAGE.apply(leg, leverage, isolated ? 1 : 0);
-}
+    @Override
+    public void leverage(int leverage, boolean isolated) {
+        require("leverage", "leverage", leverage, 1, LeverageRequest.MAX_LEVERAGE);
+        TradeRequest.LEVERAGE.apply(leg, leverage, isolated ? 1 : 0);
+    }
 
-@Override
+    @Override
     public void stopLoss(double price) {
         setExit("stopLoss", ExitKind.STOP_LOSS, price);
     }

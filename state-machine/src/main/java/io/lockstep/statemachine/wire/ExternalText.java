@@ -105,7 +105,7 @@ final class ExternalText {
             case TRAILING_ACTIVATION -> "trail from " + names.price(shard, value) + on;
             case PARTIAL_EXIT -> "close " + percent(value) + on;
             case LEVERAGE -> TermsText.leverage(m.key(i) == 0 ? "CROSS" : "ISOLATED", (int) value) + on;
-case TAG -> "tag \"" + tag(m, i) + "\"" + on;
+            case TAG -> "tag \"" + tag(m, i) + "\"" + on;
         };
     }
 

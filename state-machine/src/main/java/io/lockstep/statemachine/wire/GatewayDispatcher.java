@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.wire;
 
-import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FillIdsReportDecoder;
@@ -17,6 +16,7 @@ import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.statemachine.engine.GatewayInputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
 
@@ -25,7 +25,7 @@ final class GatewayDispatcher {
     private static final VenueEnvironment[] ENVIRONMENTS = VenueEnvironment.values();
 
     private final GatewayInputs inputs;
-private final VenueDesk venues;
+    private final VenueDesk venues;
     private final LeaseRequestDecoder leaseRequest = new LeaseRequestDecoder();
     private final SendHistoryView sendHistory = new SendHistoryView(leaseRequest);
     private final LeaseRenewDecoder leaseRenew = new LeaseRenewDecoder();
@@ -43,7 +43,7 @@ private final VenueDesk venues;
     private final ExecutionReportView executionReport = new ExecutionReportView();
 
     GatewayDispatcher(GatewayInputs inputs, VenueDesk venues) {
-this.venues = venues;
+        this.venues = venues;
         this.inputs = inputs;
     }
 
@@ -150,10 +150,11 @@ this.venues = venues;
                 environment,
                 killFiles,
                 blockLength > LeaseRenewDecoder.supportsOwnerTagsEncodingOffset() && message.supportsOwnerTags() == 1);
-if (reason == RejectReason.NONE && blockLength > LeaseRenewDecoder.isRefusedEncodingOffset()) {
-venues.onRenewed(message.accountId(), message.comparedNs(), message.hasBookmark() == 1, message.isRefused() == 1);
-}
-return reason;
+        if (reason == RejectReason.NONE && blockLength > LeaseRenewDecoder.isRefusedEncodingOffset()) {
+            venues.onRenewed(
+                    message.accountId(), message.comparedNs(), message.hasBookmark() == 1, message.isRefused() == 1);
+        }
+        return reason;
     }
 
     private RejectReason onLeaseRelease(long sessionId, LeaseReleaseDecoder message) {

@@ -67,7 +67,7 @@ public final class InputDispatcher {
     private final ConfigurationDispatcher configuration;
     private final CommandDispatcher commands;
     private final LedgerDispatcher ledger;
-private final VenueDispatcher venues;
+    private final VenueDispatcher venues;
     private final ExternalDispatcher external;
     private final DeploymentMessages deployments;
     private final SignalMessages signals;
@@ -92,7 +92,7 @@ private final VenueDispatcher venues;
         final Targets targets = new Targets(state);
         market = new MarketDispatcher(inputs.market());
         gateways = new GatewayDispatcher(inputs.gateways(), inputs.venues());
-venues = new VenueDispatcher(inputs.venues(), state, targets);
+        venues = new VenueDispatcher(inputs.venues(), state, targets);
         configuration = new ConfigurationDispatcher(inputs.configuration(), targets);
         ledger = new LedgerDispatcher(inputs.ledger());
         external = new ExternalDispatcher(inputs);
@@ -278,8 +278,10 @@ venues = new VenueDispatcher(inputs.venues(), state, targets);
         if (isUnknownToAMember(templateId) || host.isMessageQuarantined()) {
             return RejectReason.MALFORMED;
         }
-        if (VenueDispatcher.handles(templateId)) { return venues.dispatch(sessionId, templateId, buffer, body, blockLength, version); }
-if (LedgerDispatcher.handles(templateId)) {
+        if (VenueDispatcher.handles(templateId)) {
+            return venues.dispatch(sessionId, templateId, buffer, body, blockLength, version);
+        }
+        if (LedgerDispatcher.handles(templateId)) {
             return ledger.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);
         }
         return switch (InputFamily.of(templateId)) {

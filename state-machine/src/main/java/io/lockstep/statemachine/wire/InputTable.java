@@ -1,10 +1,5 @@
 package io.lockstep.statemachine.wire;
 
-import io.lockstep.codecs.log.LeverageRequestedDecoder;
-import io.lockstep.codecs.log.LeverageReportDecoder;
-import io.lockstep.codecs.log.MarginQueryDecoder;
-import io.lockstep.codecs.log.BalancesAcceptedDecoder;
-import io.lockstep.codecs.log.HoldingAdoptedDecoder;
 import static io.lockstep.statemachine.engine.session.Role.FEED;
 import static io.lockstep.statemachine.engine.session.Role.GATEWAY;
 import static io.lockstep.statemachine.engine.session.Role.OPERATOR;
@@ -17,6 +12,7 @@ import static io.lockstep.statemachine.wire.InputFamily.MARKET;
 import io.lockstep.codecs.log.AdjustmentRequestedDecoder;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.BalanceReportDecoder;
+import io.lockstep.codecs.log.BalancesAcceptedDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.BotClaimDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder;
@@ -37,6 +33,7 @@ import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.HistorySuppliedDecoder;
+import io.lockstep.codecs.log.HoldingAdoptedDecoder;
 import io.lockstep.codecs.log.HoldingsSampledDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
@@ -45,8 +42,11 @@ import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRequestDecoder;
 import io.lockstep.codecs.log.LedgerQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
+import io.lockstep.codecs.log.LeverageReportDecoder;
+import io.lockstep.codecs.log.LeverageRequestedDecoder;
 import io.lockstep.codecs.log.LimitSetDecoder;
 import io.lockstep.codecs.log.MarginBracketsSetDecoder;
+import io.lockstep.codecs.log.MarginQueryDecoder;
 import io.lockstep.codecs.log.MarginReportDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
@@ -144,10 +144,10 @@ final class InputTable {
         add(ShardStatusQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(PortfolioQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(SignalMessages.TEMPLATE_ID, COMMANDS, OPERATOR);
-add(LeverageRequestedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
-add(MarginQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
-add(HoldingAdoptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
-add(BalancesAcceptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(LeverageRequestedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(MarginQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(HoldingAdoptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(BalancesAcceptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
     }
 
     private static void addProcessMessages() {
@@ -178,7 +178,7 @@ add(BalancesAcceptedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(HoldingsSampledDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(SpotFundsReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
         add(MarginReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
-add(LeverageReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
+        add(LeverageReportDecoder.TEMPLATE_ID, GATEWAYS, GATEWAY);
     }
 
     /**

@@ -26,7 +26,7 @@ public final class InputText {
     private final Family configuration;
     private final Family commands;
     private final LedgerText ledger;
-private final VenueText venues;
+    private final VenueText venues;
     private final PortfolioText portfolios;
     private final ExternalText external;
 
@@ -36,7 +36,7 @@ private final VenueText venues;
         configuration = new ConfigurationText(names);
         commands = new CommandText(names);
         ledger = new LedgerText(names);
-venues = new VenueText(names);
+        venues = new VenueText(names);
         portfolios = new PortfolioText(names);
         external = new ExternalText(names);
     }
@@ -95,8 +95,10 @@ venues = new VenueText(names);
         if (ofPortfolio != null) {
             return ofPortfolio;
         }
-        if (VenueDispatcher.handles(header.templateId())) { return venues.input(buffer, offset, header); }
-if (LedgerDispatcher.handles(header.templateId())) {
+        if (VenueDispatcher.handles(header.templateId())) {
+            return venues.input(buffer, offset, header);
+        }
+        if (LedgerDispatcher.handles(header.templateId())) {
             return ledger.input(buffer, offset, header);
         }
         return switch (InputFamily.of(header.templateId())) {

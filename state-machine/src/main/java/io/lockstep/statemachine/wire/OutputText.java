@@ -14,7 +14,7 @@ public final class OutputText {
     private final AnswerText answers;
     private final EventText events;
     private final LedgerText ledger;
-private final VenueText venues;
+    private final VenueText venues;
     private final PortfolioText portfolios;
     private final ExternalText external;
     private final RiskStatusText riskStatus;
@@ -23,7 +23,7 @@ private final VenueText venues;
         answers = new AnswerText(names);
         events = new EventText(names);
         ledger = new LedgerText(names);
-venues = new VenueText(names);
+        venues = new VenueText(names);
         portfolios = new PortfolioText(names);
         external = new ExternalText(names);
         riskStatus = new RiskStatusText(names);
@@ -36,8 +36,10 @@ venues = new VenueText(names);
             return status;
         }
         header.wrap(buffer, offset);
-final LogLine ofVenue = venues.output(buffer, offset, header);
-if (ofVenue != null) { return ofVenue; }
+        final LogLine ofVenue = venues.output(buffer, offset, header);
+        if (ofVenue != null) {
+            return ofVenue;
+        }
         final LogLine ofLedger =
                 ledger.output(buffer, offset, header.templateId(), header.blockLength(), header.version());
         if (ofLedger != null) {

@@ -179,7 +179,8 @@ final class ScopeTables {
                 case RISK_LIMIT -> new PendingChange.NewLimit(scopeKind, scopeId, limit, values[0]);
                 case SHARD_LIMITS -> new PendingChange.NewShardLimits(scopeId, values);
                 case ADJUSTMENT -> new PendingChange.Adjustment(scopeId, (int) values[1], values[0]);
-                case MARGIN, MARGIN_BRACKETS, REPORTING_ASSET, LEVERAGE, RESUMPTION, ADOPTION -> TermsChange.of(kind, scopeId, values);
+                case MARGIN, MARGIN_BRACKETS, REPORTING_ASSET, LEVERAGE, RESUMPTION, ADOPTION ->
+                    TermsChange.of(kind, scopeId, values);
                 case CORRECTION, TOLERANCE ->
                     throw new CorruptSnapshotException("corrupt snapshot: " + kind + " in a ChangeRow");
             };

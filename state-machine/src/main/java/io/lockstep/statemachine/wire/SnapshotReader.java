@@ -1,7 +1,5 @@
 package io.lockstep.statemachine.wire;
 
-import io.lockstep.codecs.snapshot.BookmarkRowDecoder;
-import io.lockstep.codecs.snapshot.ShardVenueRowDecoder;
 import static io.lockstep.statemachine.wire.WireEnums.require;
 
 import io.lockstep.codecs.CellIdentity;
@@ -10,6 +8,7 @@ import io.lockstep.codecs.snapshot.AssetRowDecoder;
 import io.lockstep.codecs.snapshot.AttemptOwnerRowDecoder;
 import io.lockstep.codecs.snapshot.BackstopRowDecoder;
 import io.lockstep.codecs.snapshot.BookingRowDecoder;
+import io.lockstep.codecs.snapshot.BookmarkRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
 import io.lockstep.codecs.snapshot.BudgetRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
@@ -48,6 +47,7 @@ import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
 import io.lockstep.codecs.snapshot.SessionRowDecoder;
 import io.lockstep.codecs.snapshot.ShardBracketsRowDecoder;
 import io.lockstep.codecs.snapshot.ShardRowDecoder;
+import io.lockstep.codecs.snapshot.ShardVenueRowDecoder;
 import io.lockstep.codecs.snapshot.SnapshotBeginDecoder;
 import io.lockstep.codecs.snapshot.SnapshotEndDecoder;
 import io.lockstep.codecs.snapshot.SourceRowDecoder;
@@ -260,8 +260,9 @@ public final class SnapshotReader {
             case OrderPurposeRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OrderPurposeRowDecoder(), buffer, at), state);
             case BookmarkRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new BookmarkRowDecoder(), buffer, at), state);
-case ShardVenueRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new ShardVenueRowDecoder(), buffer, at), state);
-case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
+            case ShardVenueRowDecoder.TEMPLATE_ID ->
+                VenueTables.read(wrap(new ShardVenueRowDecoder(), buffer, at), state);
+            case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);
             default -> throw corrupt("unknown row " + templateId);

@@ -73,7 +73,7 @@ public final class SnapshotWriter {
         OwnerTables.writeAccounts(writer.rows, state.accounts());
         LostStopTable.write(writer.rows, state.shards());
         VenueTables.write(writer.rows, state);
-writer.rows.end();
+        writer.rows.end();
     }
 
     private void begin(EngineHost host, EngineState state, boolean heartbeatRunning) {

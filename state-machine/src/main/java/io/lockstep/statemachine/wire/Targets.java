@@ -33,7 +33,7 @@ final class Targets {
             case BUDGET_LIFETIME_NS -> state.levels().has(Behaviour.FIRM_BUDGETS);
             case BACKSTOP_PPM -> state.levels().has(Behaviour.BACKSTOPS);
             case MAX_LEVERAGE -> state.levels().has(Behaviour.VENUE_EVENTS);
-case BACKSTOP_OWNERS -> state.levels().has(Behaviour.OWNED_POSITIONS);
+            case BACKSTOP_OWNERS -> state.levels().has(Behaviour.OWNED_POSITIONS);
             case CLOSE_ON_LOSS -> state.levels().has(Behaviour.PROTECTED_POSITIONS);
             default -> true;
         };

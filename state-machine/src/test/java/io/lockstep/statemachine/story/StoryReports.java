@@ -82,7 +82,10 @@ final class StoryReports {
 
     static LeaseRenewEncoder renewal(LogEncoder log, String[] w) {
         final int shardId = (int) option(w, "killFile", -1);
-        final LeaseRenewEncoder renewal = log.begin(log.leaseRenew).comparedNs(option(w, "compared", 0) * Long.MAX_VALUE).hasBookmark((short) option(w, "bookmark", 0)).isRefused((short) option(w, "refused", 0))
+        final LeaseRenewEncoder renewal = log.begin(log.leaseRenew)
+                .comparedNs(option(w, "compared", 0) * Long.MAX_VALUE)
+                .hasBookmark((short) option(w, "bookmark", 0))
+                .isRefused((short) option(w, "refused", 0))
                 .supportsOwnerTags((short) option(w, "tags", 0))
                 .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN))
                 .accountId(Integer.parseInt(w[1]))

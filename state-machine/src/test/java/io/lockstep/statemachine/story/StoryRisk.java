@@ -65,7 +65,9 @@ final class StoryRisk {
                                 .scopeKind(w.length == 2 ? Scope.TOTAL : Scope.valueOf(w[2].toUpperCase(Locale.ROOT)))
                                 .scopeId(scopeId(w, 3)));
             case "margin", "brackets", "report-in" -> margin(w);
-            default -> { return new StoryVenue(world, log).execute(w); }
+            default -> {
+                return new StoryVenue(world, log).execute(w);
+            }
         }
         return true;
     }

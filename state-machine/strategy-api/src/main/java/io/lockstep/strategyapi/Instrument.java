@@ -139,16 +139,16 @@ public interface Instrument extends Explainer {
      */
     void pauseEntries(Duration duration);
 
-/**
- * Sets a derivative's leverage and margin mode at the exchange. Entries wait for its confirmation, and are rejected if it has other
- * settings. Repeating the call costs nothing.
- *
- * @param leverage from 1 to 1000, within the limit {@code MAX_LEVERAGE}
- * @param isolated false selects cross margin
- */
-default void leverage(int leverage, boolean isolated) {
-throw new UnsupportedOperationException("this implementation of Instrument cannot set leverage");
-}
+    /**
+     * Sets a derivative's leverage and margin mode at the exchange. Entries wait for its confirmation, and are rejected if it has other
+     * settings. Repeating the call costs nothing.
+     *
+     * @param leverage from 1 to 1000, within the limit {@code MAX_LEVERAGE}
+     * @param isolated false selects cross margin
+     */
+    default void leverage(int leverage, boolean isolated) {
+        throw new UnsupportedOperationException("this implementation of Instrument cannot set leverage");
+    }
     /**
      * Sets or moves the stop-loss of the position, or of the entry that is being made. It closes the whole position at market when
      * the bid (for a long) or the ask (for a short) reaches the price. Exits follow the position's size, and end with it.

@@ -89,22 +89,29 @@ final class ModelChanges {
             return propose(new Pending(person, set, () -> enter(scope, set.state())));
         }
         if (set.state() == TradingState.ACTIVE && !haltedShards(scope).isEmpty()) {
-return propose(person, () -> { haltedShards(scope).forEach(each -> enter(each, TradingState.ACTIVE)); return RejectReason.NONE; });
-}
-dropResumes(scope, set.state());
+            return propose(person, () -> {
+                haltedShards(scope).forEach(each -> enter(each, TradingState.ACTIVE));
+                return RejectReason.NONE;
+            });
+        }
+        dropResumes(scope, set.state());
         return enter(scope, set.state());
     }
 
     private List<ModelScope> haltedShards(ModelScope within) {
-return world.shards.values().stream().filter(shard -> shard.scope.resumesWithAccount && (within == world.total || within == world.accountScopes.get(shard.account.id))).map(shard -> shard.scope).toList();
-}
+        return world.shards.values().stream()
+                .filter(shard -> shard.scope.resumesWithAccount
+                        && (within == world.total || within == world.accountScopes.get(shard.account.id)))
+                .map(shard -> shard.scope)
+                .toList();
+    }
 
-void haltWithAccount(ModelShard shard) {
-shard.scope.resumesWithAccount |= shard.scope.state != TradingState.HALTED;
-halt(shard);
-}
+    void haltWithAccount(ModelShard shard) {
+        shard.scope.resumesWithAccount |= shard.scope.state != TradingState.HALTED;
+        halt(shard);
+    }
 
-private void dropResumes(ModelScope scope, TradingState state) {
+    private void dropResumes(ModelScope scope, TradingState state) {
         pending.values()
                 .removeIf(each -> each.request instanceof Input.SetState to
                         && world.scope(to.scope(), to.id()) == scope
@@ -128,7 +135,7 @@ private void dropResumes(ModelScope scope, TradingState state) {
     /** Halting cancels, also where it is halted already. */
     RejectReason enter(ModelScope scope, TradingState state) {
         scope.state = state;
-scope.resumesWithAccount = false;
+        scope.resumesWithAccount = false;
         scope.isKilled = state == TradingState.HALTED;
         scope.unconfirmedAccounts.clear();
         if (scope.isKilled) {

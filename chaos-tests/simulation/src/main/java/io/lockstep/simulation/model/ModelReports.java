@@ -233,7 +233,9 @@ final class ModelReports {
         }
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, account.id, asset);
         if (!world.ledger.move(from, wallet, whole(amount)).post()) {
-            world.shards.values().stream().filter(shard -> shard.account == account).forEach(changes::halt);
+            world.shards.values().stream()
+                    .filter(shard -> shard.account == account)
+                    .forEach(changes::halt);
             return RejectReason.CAPACITY;
         }
         remember(account.transactions, transaction);

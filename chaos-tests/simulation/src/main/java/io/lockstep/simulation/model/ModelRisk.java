@@ -170,9 +170,11 @@ final class ModelRisk {
             return RejectReason.PRICES_NOT_LIVE;
         }
 
-        if (!reduces && rules.expiryNs() != 0 && !rules.kind().isDated()) { return RejectReason.DELISTING; }
+        if (!reduces && rules.expiryNs() != 0 && !rules.kind().isDated()) {
+            return RejectReason.DELISTING;
+        }
 
-final boolean mayOpen = wish.lots() > world.closable(shard, wish.strategy, wish.side())
+        final boolean mayOpen = wish.lots() > world.closable(shard, wish.strategy, wish.side())
                 || (shard.account.mayLackFills && !ModelReductions.isUrgent(wish.leg()));
         if ((shard.isUnowned || shard.account.mayLackFills)
                 && wish.strategy() != SyntheticOrder.NO_STRATEGY

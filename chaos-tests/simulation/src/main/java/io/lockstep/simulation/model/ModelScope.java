@@ -23,9 +23,8 @@ public final class ModelScope {
     /** Whether its halt also holds back exits. */
     boolean isKilled;
 
-/** Whether a ledger difference or the gateway has halted this shard. */
-boolean resumesWithAccount;
-
+    /** Whether a ledger difference or the gateway has halted this shard. */
+    boolean resumesWithAccount;
 
     /** In a halt for recovery, the accounts whose holdings the venue has not reported yet. */
     final Set<Integer> unconfirmedAccounts = new HashSet<>();

@@ -2,16 +2,33 @@ package io.lockstep.simulation.month;
 
 /** What can happen on one day of a month world. */
 enum DayEvent {
-TRANSFERS, OUTSIDE_TRADE, TRADE_ON_A_SHARD, NEW_SHARD, DOWNTIME, LONG_DOWNTIME, MAINTENANCE, SLOW_RESPONSES, NEW_STEPS, DELISTING, PARTIAL_BACKSTOP, FEE_COIN, ADOPTION, NEW_LEVERAGE,
-EXPIRED_KEY("renew the key at the exchange"),
-UNLISTED_CHANGE("accept-balances, because no history explains the change"),
-LEVERAGE_CHANGED_IN_THE_APP("request the leverage again"),
-LIQUIDATION("unkill the shard");
+    TRANSFERS,
+    OUTSIDE_TRADE,
+    TRADE_ON_A_SHARD,
+    NEW_SHARD,
+    DOWNTIME,
+    LONG_DOWNTIME,
+    MAINTENANCE,
+    SLOW_RESPONSES,
+    NEW_STEPS,
+    DELISTING,
+    PARTIAL_BACKSTOP,
+    FEE_COIN,
+    ADOPTION,
+    NEW_LEVERAGE,
+    EXPIRED_KEY("renew the key at the exchange"),
+    UNLISTED_CHANGE("accept-balances, because no history explains the change"),
+    LEVERAGE_CHANGED_IN_THE_APP("request the leverage again"),
+    LIQUIDATION("unkill the shard");
 
-/** Empty if trading must resume by itself. */
-final String remedy;
+    /** Empty if trading must resume by itself. */
+    final String remedy;
 
-DayEvent() { this(""); }
+    DayEvent() {
+        this("");
+    }
 
-DayEvent(String remedy) { this.remedy = remedy; }
+    DayEvent(String remedy) {
+        this.remedy = remedy;
+    }
 }

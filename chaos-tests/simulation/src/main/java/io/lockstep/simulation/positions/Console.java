@@ -1,21 +1,15 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.simulation.world.CommandText;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.cell.EngineQueries;
-import io.lockstep.commands.json.JsonField;
-import io.lockstep.commands.json.RecordBinder;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.simulation.world.ClusterObserver;
+import io.lockstep.simulation.world.CommandText;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.wire.EngineHost;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends an operator's commands through the real command layer, which validates them and fills in the defaults. */

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 record RiskCommands(World world, Console console, int shardId, SplittableRandom random) {
     private static final List<RiskLimit> LIMITS = Stream.of(RiskLimit.values())
             .filter(each -> each != RiskLimit.NULL_VAL && each != RiskLimit.SBE_UNKNOWN)
-.filter(each -> each != RiskLimit.MAX_LEVERAGE) // month worlds set it
-
+            .filter(each -> each != RiskLimit.MAX_LEVERAGE) // month worlds set it
             .toList();
 
     void cancelAll() {

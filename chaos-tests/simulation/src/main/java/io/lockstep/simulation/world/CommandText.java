@@ -1,18 +1,19 @@
 package io.lockstep.simulation.world;
 
-import io.lockstep.commands.json.RecordBinder;
+import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.json.JsonField;
+import io.lockstep.commands.json.RecordBinder;
 import java.util.HashMap;
-import com.fasterxml.jackson.core.JsonToken;
-import java.util.stream.Stream;
 import java.util.Map;
+import java.util.stream.Stream;
+
 /** Builds an operator's command from the API's fields. */
 public final class CommandText {
-private CommandText() {}
+    private CommandText() {}
 
-/** @param arguments such as {@code shard=1 force}; a field without a value is true */
-public static OperatorCommand parse(Class<? extends OperatorCommand> type, String arguments) {
+    /** @param arguments such as {@code shard=1 force}; a field without a value is true */
+    public static OperatorCommand parse(Class<? extends OperatorCommand> type, String arguments) {
         final Map<String, JsonField> fields = new HashMap<>();
         Stream.of(arguments.split(" ", -1))
                 .filter(field -> !field.isEmpty())
@@ -22,6 +23,6 @@ public static OperatorCommand parse(Class<? extends OperatorCommand> type, Strin
                         field.length == 1
                                 ? new JsonField(JsonToken.VALUE_TRUE, "true")
                                 : new JsonField(JsonToken.VALUE_STRING, field[1])));
-return RecordBinder.read(type, fields, Map.of());
-}
+        return RecordBinder.read(type, fields, Map.of());
+    }
 }

@@ -40,11 +40,13 @@ public final class ModelledWire implements VenueWire {
     private final Set<String> placed = new HashSet<>();
 
     /** A wire without partitions or fail points. */
-public static ModelledWire reliable(VenueHandlers handlers, VirtualTime time, SplittableRandom random, Listener session) {
-return new ModelledWire(handlers, new Network(), Node.GATEWAY_1, time, time::nowNs, random, new FailPoints(random), session);
-}
+    public static ModelledWire reliable(
+            VenueHandlers handlers, VirtualTime time, SplittableRandom random, Listener session) {
+        return new ModelledWire(
+                handlers, new Network(), Node.GATEWAY_1, time, time::nowNs, random, new FailPoints(random), session);
+    }
 
-/** @param session what is told */
+    /** @param session what is told */
     ModelledWire(
             VenueHandlers handlers,
             Network network,

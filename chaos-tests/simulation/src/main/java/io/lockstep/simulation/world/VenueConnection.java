@@ -1,6 +1,5 @@
 package io.lockstep.simulation.world;
 
-import io.netty.handler.codec.http.HttpResponseStatus;
 import io.lockstep.venue.server.VenueHandlers;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -9,6 +8,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -138,9 +138,9 @@ public final class VenueConnection {
         switch (message) {
             case FullHttpResponse response -> {
                 if (handshaker != null && !response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
-close();
-listener.onClosed();
-} else if (handshaker != null) {
+                    close();
+                    listener.onClosed();
+                } else if (handshaker != null) {
                     handshaker.finishHandshake(client, response);
                     listener.onOpened();
                 } else {

@@ -1,51 +1,58 @@
 package io.lockstep.simulation.month;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import io.lockstep.commands.SetLeverage;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.io.TempDir;
-import io.lockstep.statemachine.engine.risk.Margins;
-import io.lockstep.commands.SetStop;
-import io.lockstep.statemachine.engine.venue.MarginStatus;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.commands.SetLeverage;
+import io.lockstep.commands.SetStop;
 import io.lockstep.statemachine.engine.risk.MarginMode;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LeverageTest {
-@ParameterizedTest @EnumSource(names = {"BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
-void shouldBlockEntriesButNotTheStopIfTheVenueKeepsItsSettings(Venue market, @TempDir Path directory) {
-try (MonthCell cell = new MonthCell(market, 1, 0, directory, null)) {
-cell.addShard(0);
-cell.startGateway(false);
-cell.awaitComparison();
-cell.command(new SetLeverage("0", MarginMode.ISOLATED, "25", false));
-cell.buy(0, StrictExchange.COIN);
-cell.await(5, "the entry", () -> !cell.isFlat(0));
-cell.setStop(0);
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
+    void shouldBlockEntriesButNotTheStopIfTheVenueKeepsItsSettings(Venue market, @TempDir Path directory) {
+        try (MonthCell cell = new MonthCell(market, 1, 0, directory, null)) {
+            cell.addShard(0);
+            cell.startGateway(false);
+            cell.awaitComparison();
+            cell.command(new SetLeverage("0", MarginMode.ISOLATED, "25", false));
+            cell.buy(0, StrictExchange.COIN);
+            cell.await(5, "the entry", () -> !cell.isFlat(0));
+            cell.setStop(0);
 
-// (1,001 - 1,001 / 25) / (1 - 0.4%), which is above the stop at 950
-assertThat(status(cell).liquidationTicks() * Math.pow(10, cell.shard(0).instrument().priceExponent())).isBetween(964.81, 964.82);
-assertThat(status(cell).preempts(cell.positions().getFirst(), 1)).isTrue();
+            // (1,001 - 1,001 / 25) / (1 - 0.4%), which is above the stop at 950
+            assertThat(status(cell).liquidationTicks()
+                            * Math.pow(10, cell.shard(0).instrument().priceExponent()))
+                    .isBetween(964.81, 964.82);
+            assertThat(status(cell).preempts(cell.positions().getFirst(), 1)).isTrue();
 
-for (final SetLeverage refused : List.of(new SetLeverage("0", MarginMode.ISOLATED, "500", false), new SetLeverage("0", MarginMode.CROSS, "5", false))) {
-cell.command(refused);
-cell.await(10, "the result", () -> !status(cell).isPending());
-assertThat(status(cell).code()).isNotZero();
-assertThat(cell.buy(0, StrictExchange.COIN)).isEqualTo(RejectReason.LEVERAGE_DIFFERS);
-}
+            for (final SetLeverage refused : List.of(
+                    new SetLeverage("0", MarginMode.ISOLATED, "500", false),
+                    new SetLeverage("0", MarginMode.CROSS, "5", false))) {
+                cell.command(refused);
+                cell.await(10, "the result", () -> !status(cell).isPending());
+                assertThat(status(cell).code()).isNotZero();
+                assertThat(cell.buy(0, StrictExchange.COIN)).isEqualTo(RejectReason.LEVERAGE_DIFFERS);
+            }
 
-cell.command(new SetStop("0", null, "990"));
-cell.killGateway();
-cell.exchange.ticks[0] = 989_00;
-cell.startGateway(true);
-cell.await(15, "the stop", () -> cell.isFlat(0));
-assertThat(cell.shard(0).scope().cause()).isNull();
-}
-}
+            cell.command(new SetStop("0", null, "990"));
+            cell.killGateway();
+            cell.exchange.ticks[0] = 989_00;
+            cell.startGateway(true);
+            cell.await(15, "the stop", () -> cell.isFlat(0));
+            assertThat(cell.shard(0).scope().cause()).isNull();
+        }
+    }
 
-private static MarginStatus status(MonthCell cell) { return MarginStatus.of(new Margins(cell.log.state()), cell.shard(0)); }
+    private static MarginStatus status(MonthCell cell) {
+        return MarginStatus.of(new Margins(cell.log.state()), cell.shard(0));
+    }
 }

@@ -61,12 +61,15 @@ final class RandomCommandsTest implements ClusterObserver {
                 .filteredOn(message -> Set.of(InputFamily.COMMANDS, InputFamily.CONFIGURATION)
                         .contains(InputFamily.of(Integer.parseInt(message.group(2)))))
                 // Month worlds send these, because they need events at the venue.
-.filteredOn(message -> !message.group(1).matches("LeverageRequested|BalancesAccepted|HoldingAdopted|MarginQuery"))
-.hasSizeGreaterThan(30)
+                .filteredOn(message ->
+                        !message.group(1).matches("LeverageRequested|BalancesAccepted|HoldingAdopted|MarginQuery"))
+                .hasSizeGreaterThan(30)
                 .allSatisfy(message -> assertThat(inputs)
                         .as("RandomCommands sends " + message.group(1))
                         .contains(Integer.parseInt(message.group(2))));
-        assertThat(RiskLimit.values()).filteredOn(limit -> limit != RiskLimit.MAX_LEVERAGE).allSatisfy(limit -> assertThat(limits).contains(limit.name()));
+        assertThat(RiskLimit.values())
+                .filteredOn(limit -> limit != RiskLimit.MAX_LEVERAGE)
+                .allSatisfy(limit -> assertThat(limits).contains(limit.name()));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.lockstep.simulation.world;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.lockstep.venue.ExchangeEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.FeedState;
@@ -22,6 +20,7 @@ import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
+import io.lockstep.venue.ExchangeEvents;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
@@ -55,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The suite of {@code account certify} in virtual time, on the spot and perpetual market of every registered exchange. */
@@ -170,7 +170,7 @@ final class ConformanceTest {
         /** Less than a lot of the coin may remain, because it cannot be sold. */
         void assertClean(Findings findings) {
             assertThat(findings.leftovers()).isEmpty();
-assertThat(account.settings().leverage(listing)).isEqualTo(20);
+            assertThat(account.settings().leverage(listing)).isEqualTo(20);
             assertThat(account.holding(listing).open()).isEmpty();
             assertThat(exchange.algos().find(API_KEY, algo -> algo.status() == AlgoOrder.Status.NEW))
                     .isEmpty();
@@ -243,7 +243,10 @@ assertThat(account.settings().leverage(listing)).isEqualTo(20);
                 Set.of(Venue.BINANCE_USDM, Venue.OKX_SPOT, Venue.OKX_SWAP).contains(market);
         assertThat(findings.with(Verdict.HELD))
                 .as("%s", findings)
-                .hasSize(Assumption.values().length - (hasSwitch ? 0 : 2) - (VenueRegistry.isSpot(market) ? 3 : 0) - (Set.of(Venue.BINANCE_SPOT, Venue.BYBIT_LINEAR).contains(market) ? 1 : 0));
+                .hasSize(Assumption.values().length
+                        - (hasSwitch ? 0 : 2)
+                        - (VenueRegistry.isSpot(market) ? 3 : 0)
+                        - (Set.of(Venue.BINANCE_SPOT, Venue.BYBIT_LINEAR).contains(market) ? 1 : 0));
         assertThat(findings.isComplete()).isTrue();
         run.assertClean(findings);
         assertThat(Traffic.replay(file)).isEqualTo(findings);
@@ -358,7 +361,9 @@ assertThat(account.settings().leverage(listing)).isEqualTo(20);
                         .transfers()
                         .transfer(API_KEY, run.listing.market(), "USDT", new BigDecimal("-0.00001"), false));
 
-        assertThat(run.certify().with(Verdict.VIOLATED)).map(Assumption::id).isEqualTo(market == Venue.BINANCE_SPOT ? List.of("wallet") : List.of("wallet", "statement"));
+        assertThat(run.certify().with(Verdict.VIOLATED))
+                .map(Assumption::id)
+                .isEqualTo(market == Venue.BINANCE_SPOT ? List.of("wallet") : List.of("wallet", "statement"));
     }
 
     @ParameterizedTest
@@ -404,16 +409,22 @@ assertThat(account.settings().leverage(listing)).isEqualTo(20);
         assertThat(findings.with(Verdict.VIOLATED)).isEmpty();
     }
 
-@ParameterizedTest @CsvSource({"BINANCE_USDM, maintenance=on", "OKX_SWAP, keys-expire-in=0", "BYBIT_LINEAR, delist-in=0&symbol=usdm:BTCUSDT", "OKX_SPOT, quantity-step=0.3&symbol=spot:BTCUSDT"})
-void shouldNotCertifyDuringAnEventAtTheExchange(Venue market, String event) throws Exception {
-final Run run = new Run(market);
-final TestPlan plan = run.plan(PositionSide.NET);
-new ExchangeEvents(run.exchange, run.venue.handlers()).apply(event);
+    @ParameterizedTest
+    @CsvSource({
+        "BINANCE_USDM, maintenance=on",
+        "OKX_SWAP, keys-expire-in=0",
+        "BYBIT_LINEAR, delist-in=0&symbol=usdm:BTCUSDT",
+        "OKX_SPOT, quantity-step=0.3&symbol=spot:BTCUSDT"
+    })
+    void shouldNotCertifyDuringAnEventAtTheExchange(Venue market, String event) throws Exception {
+        final Run run = new Run(market);
+        final TestPlan plan = run.plan(PositionSide.NET);
+        new ExchangeEvents(run.exchange, run.venue.handlers()).apply(event);
 
-final Findings findings = run.certify(plan, WireJournal.NONE);
+        final Findings findings = run.certify(plan, WireJournal.NONE);
 
-assertThat(findings.isComplete()).isFalse();
-assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).isEmpty();
-assertThat(run.account.holding(run.listing).trades()).isEmpty();
-}
+        assertThat(findings.isComplete()).isFalse();
+        assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).isEmpty();
+        assertThat(run.account.holding(run.listing).trades()).isEmpty();
+    }
 }

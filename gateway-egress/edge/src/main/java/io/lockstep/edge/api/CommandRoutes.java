@@ -1,7 +1,5 @@
 package io.lockstep.edge.api;
 
-import io.lockstep.process.HostPort;
-import java.util.function.Supplier;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.cell.EngineQueries;
@@ -16,10 +14,12 @@ import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Binds HTTP requests to operator commands. Placing an order, which reports more, is in {@link OrderRoutes}. */

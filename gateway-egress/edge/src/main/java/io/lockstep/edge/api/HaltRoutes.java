@@ -1,8 +1,5 @@
 package io.lockstep.edge.api;
 
-import java.util.function.Supplier;
-import io.lockstep.process.FlatConfirmation;
-import io.lockstep.process.HostPort;
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.HaltTrading;
@@ -17,24 +14,27 @@ import io.lockstep.edge.model.ShardPosition;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Accounts;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.process.FlatConfirmation;
+import io.lockstep.process.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Halts and cancellations of a scope. Their responses list the positions that stay open. */
 final class HaltRoutes {
     private static final long FLATTEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-private static final long CONFIRMATION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
+    private static final long CONFIRMATION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(8);
 
     private final Replica replica;
     private final EngineQueries cell;
     private final CommandValidator validator;
     private final CommandDesk desk;
-private final Supplier<List<HostPort>> gateways;
+    private final Supplier<List<HostPort>> gateways;
 
     HaltRoutes(Replica replica, CommandValidator validator, CommandDesk desk, Supplier<List<HostPort>> gateways) {
-this.gateways = gateways;
+        this.gateways = gateways;
         this.replica = replica;
         this.validator = validator;
         this.desk = desk;
@@ -89,14 +89,20 @@ this.gateways = gateways;
     }
 
     private String confirm(HaltTrading halt) {
-final List<Directory.Shard> shards = shards(halt);
-final FlatConfirmation venues = FlatConfirmation.query(gateways.get(), shards.stream().map(Directory.Shard::accountId).distinct().toList(), id -> halt.shard() == null || id == shards.getFirst().id(), CONFIRMATION_TIMEOUT_NS);
-return venues.failures().isEmpty() ? venues.warning() : notClosed(venues.failures());
-}
+        final List<Directory.Shard> shards = shards(halt);
+        final FlatConfirmation venues = FlatConfirmation.query(
+                gateways.get(),
+                shards.stream().map(Directory.Shard::accountId).distinct().toList(),
+                id -> halt.shard() == null || id == shards.getFirst().id(),
+                CONFIRMATION_TIMEOUT_NS);
+        return venues.failures().isEmpty() ? venues.warning() : notClosed(venues.failures());
+    }
 
-private static String notClosed(List<String> failures) { return "NOT CLOSED, although trading is halted: " + String.join("; ", failures); }
+    private static String notClosed(List<String> failures) {
+        return "NOT CLOSED, although trading is halted: " + String.join("; ", failures);
+    }
 
-private void close(Call call, ClosePosition close) throws IOException {
+    private void close(Call call, ClosePosition close) throws IOException {
         try {
             desk.send(call.caller().person(), close);
         } catch (Problem rejection) {

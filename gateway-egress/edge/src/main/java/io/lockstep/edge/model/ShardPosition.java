@@ -1,10 +1,10 @@
 package io.lockstep.edge.model;
 
-import io.lockstep.statemachine.engine.risk.MarginMode;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +33,24 @@ public record ShardPosition(
 
         @Doc("Funding received") Decimal funding,
         @Doc("Total PnL after fees and funding") Decimal profit,
-        @Doc("The open position by owner") List<Owner> owners, @Doc("Absent on spot, and until the venue has reported it") @Nullable Margin margin) {
-@JsonTypeName("PositionMargin") @Doc("The margin settings at the venue")
-public record Margin(MarginMode mode, int leverage, @Doc("An estimate; absent if there is none") @Nullable Decimal liquidationPrice,
-@Doc("Whether a stop or backstop lies beyond the liquidation price") boolean isStopBeyondLiquidation,
-@Doc("Why entries wait or are rejected; absent if the venue has the requested settings") @Nullable String problem) {}
+        @Doc("The open position by owner") List<Owner> owners,
+
+        @Doc("Absent on spot, and until the venue has reported it") @Nullable
+        Margin margin) {
+    @JsonTypeName("PositionMargin")
+    @Doc("The margin settings at the venue")
+    public record Margin(
+            MarginMode mode,
+            int leverage,
+
+            @Doc("An estimate; absent if there is none") @Nullable
+            Decimal liquidationPrice,
+
+            @Doc("Whether a stop or backstop lies beyond the liquidation price")
+            boolean isStopBeyondLiquidation,
+
+            @Doc("Why entries wait or are rejected; absent if the venue has the requested settings") @Nullable
+            String problem) {}
 
     @JsonTypeName("PositionOwner")
     @Doc("One owner's part of a position, and its stop")

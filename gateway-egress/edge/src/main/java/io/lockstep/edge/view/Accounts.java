@@ -1,7 +1,5 @@
 package io.lockstep.edge.view;
 
-import io.lockstep.statemachine.engine.risk.Margins;
-import io.lockstep.statemachine.engine.venue.MarginStatus;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.edge.model.Balance;
 import io.lockstep.edge.model.Decimal;
@@ -21,7 +19,9 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.protection.Backstop;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.PendingChange;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import io.lockstep.statemachine.wire.ReasonBytes;
@@ -79,13 +79,21 @@ public final class Accounts {
                 Decimal.money(position.fundingUnits()),
                 Decimal.money(total),
                 Stream.of(protection.positions(shard))
-                        .map(each -> owner(state, instrument, each)).toList(), shard.leverage() == 0 ? null : margin(state, shard, protection)); }
+                        .map(each -> owner(state, instrument, each))
+                        .toList(),
+                shard.leverage() == 0 ? null : margin(state, shard, protection));
+    }
 
-private static ShardPosition.Margin margin(EngineState state, Shard shard, Protection protection) {
-final MarginStatus status = MarginStatus.of(new Margins(state), shard);
-return new ShardPosition.Margin(status.mode(), status.leverage(), status.liquidationTicks() == 0 ? null : Decimal.price(shard.instrument(), status.liquidationTicks()),
-Stream.of(protection.positions(shard)).anyMatch(each -> status.preempts(each, shard.position().lots())), status.isPending() || status.differs() ? status.text() : null);
-}
+    private static ShardPosition.Margin margin(EngineState state, Shard shard, Protection protection) {
+        final MarginStatus status = MarginStatus.of(new Margins(state), shard);
+        return new ShardPosition.Margin(
+                status.mode(),
+                status.leverage(),
+                status.liquidationTicks() == 0 ? null : Decimal.price(shard.instrument(), status.liquidationTicks()),
+                Stream.of(protection.positions(shard))
+                        .anyMatch(each -> status.preempts(each, shard.position().lots())),
+                status.isPending() || status.differs() ? status.text() : null);
+    }
 
     private static ShardPosition.Owner owner(EngineState state, Instrument instrument, OwnedPosition position) {
         final Backstop backstop = position.backstop();

@@ -55,7 +55,7 @@ final class AccountEvents {
     private final RequestBudget budget;
     private final Anomalies anomalies;
     private final FieldWatch fields;
-private final OutsideSpotTrades outside = new OutsideSpotTrades();
+    private final OutsideSpotTrades outside = new OutsideSpotTrades();
     private final Map<String, Map<PositionSide, VenueShard>> bySymbol = new HashMap<>();
 
     AccountEvents(
@@ -73,10 +73,12 @@ private final OutsideSpotTrades outside = new OutsideSpotTrades();
         this.fields = fields;
     }
 
-    OutsideSpotTrades outside() { return outside; }
+    OutsideSpotTrades outside() {
+        return outside;
+    }
 
-void shards(List<VenueShard> shards) {
-shards.forEach(outside::onShard);
+    void shards(List<VenueShard> shards) {
+        shards.forEach(outside::onShard);
         shards.forEach(shard -> bySymbol.computeIfAbsent(shard.symbol(), _ -> new EnumMap<>(PositionSide.class))
                 .put(shard.positionSide(), shard));
     }
@@ -198,8 +200,8 @@ shards.forEach(outside::onShard);
             if (shard != null) {
                 tell(shard, json, p);
             } else if (dialect == BinanceDialect.SPOT && "TRADE".equals(json.find(p + "x"))) {
-outside.onTrade(json.text(p + "s"), json.timeNs(p + "T"));
-}
+                outside.onTrade(json.text(p + "s"), json.timeNs(p + "T"));
+            }
             return true;
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.SENSELESS, "an order's event: " + e.getMessage());

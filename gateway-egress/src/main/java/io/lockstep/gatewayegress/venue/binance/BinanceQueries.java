@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.venue.binance;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -40,7 +40,7 @@ final class BinanceQueries implements AccountQueries {
     private final BinanceRequests requests;
     private final FieldWatch fields;
     private final VenueWire wire;
-private final OutsideSpotTrades outside;
+    private final OutsideSpotTrades outside;
 
     BinanceQueries(
             BinanceSession session,
@@ -49,8 +49,9 @@ private final OutsideSpotTrades outside;
             VenueClock clock,
             BinanceRequests requests,
             FieldWatch fields,
-            VenueWire wire, OutsideSpotTrades outside) {
-this.outside = outside;
+            VenueWire wire,
+            OutsideSpotTrades outside) {
+        this.outside = outside;
         this.session = session;
         this.dialect = dialect;
         this.key = key;
@@ -206,12 +207,16 @@ this.outside = outside;
         }
     }
 
-    @Override public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-if (dialect == BinanceDialect.SPOT) { outside.read(this, nowNs, fromNs, then); }
-else { new IncomeReading(this::incomes, nowNs, fromNs, then).withTrades().begin(); }
-}
+    @Override
+    public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        if (dialect == BinanceDialect.SPOT) {
+            outside.read(this, nowNs, fromNs, then);
+        } else {
+            new IncomeReading(this::incomes, nowNs, fromNs, then).withTrades().begin();
+        }
+    }
 
-private void incomes(long nowNs, String kind, long fromNs, Consumer<VenueAnswer<List<Income>>> then) {
+    private void incomes(long nowNs, String kind, long fromNs, Consumer<VenueAnswer<List<Income>>> then) {
         final Map<String, String> params = new LinkedHashMap<>();
         if (!kind.isEmpty()) {
             params.put("incomeType", kind);
@@ -272,21 +277,30 @@ private void incomes(long nowNs, String kind, long fromNs, Consumer<VenueAnswer<
         BinanceMargin.query(this, session::nowNs, shard.symbol(), then);
     }
 
-    @Override public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-final Consumer<Boolean> setLeverage = _ -> set(shard, "leverage", Integer.toString(change.leverage()), then);
-if (change.changesMode()) { set(shard, "marginType", change.isIsolated() ? "ISOLATED" : "CROSSED", VenueAnswer.onOk(setLeverage, then)); }
-else { setLeverage.accept(true); }
-}
+    @Override
+    public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        final Consumer<Boolean> setLeverage = _ -> set(shard, "leverage", Integer.toString(change.leverage()), then);
+        if (change.changesMode()) {
+            set(shard, "marginType", change.isIsolated() ? "ISOLATED" : "CROSSED", VenueAnswer.onOk(setLeverage, then));
+        } else {
+            setLeverage.accept(true);
+        }
+    }
 
-/** The endpoint has the name of its parameter. */
-private void set(VenueShard shard, String name, String value, Consumer<VenueAnswer<Boolean>> then) {
-final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
-params.put(name, value);
-final Verb post = (id, target, headers) -> wire.post(id, target, headers, "");
-session.ask(session.nowNs(), Use.QUERY, 1, then, atNs -> send(atNs, "/fapi/v1/" + name, params, null, then, _ -> true, post));
-}
+    /** The endpoint has the name of its parameter. */
+    private void set(VenueShard shard, String name, String value, Consumer<VenueAnswer<Boolean>> then) {
+        final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
+        params.put(name, value);
+        final Verb post = (id, target, headers) -> wire.post(id, target, headers, "");
+        session.ask(
+                session.nowNs(),
+                Use.QUERY,
+                1,
+                then,
+                atNs -> send(atNs, "/fapi/v1/" + name, params, null, then, _ -> true, post));
+    }
 
-@Override
+    @Override
     public int tradesAtOnce() {
         return TRADES_AT_ONCE;
     }

@@ -112,9 +112,15 @@ public final class BinanceSession extends ProtocolSession {
         return hasWalletApi;
     }
 
-@Override public boolean listsOwnTrades() { return dialect != BinanceDialect.SPOT; }
+    @Override
+    public boolean listsOwnTrades() {
+        return dialect != BinanceDialect.SPOT;
+    }
 
-@Override public void onEventsMissed() { events.outside().onEventsMissed(); }
+    @Override
+    public void onEventsMissed() {
+        events.outside().onEventsMissed();
+    }
 
     // What the wire tells
 

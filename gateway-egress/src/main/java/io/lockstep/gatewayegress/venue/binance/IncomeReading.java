@@ -35,10 +35,10 @@ final class IncomeReading {
             final long timeNs = json.timeNs("time");
             final String asset = BinanceDialect.asset(json.text("asset"));
             if (OF_TRADES.contains(kind)) {
-final String symbol = json.optional("symbol");
-final long id = number(kind + symbol, asset, json.number("tranId"));
-return new Income(kind, units, new TradePayment(symbol, asset, id, units, timeNs));
-} else if (kind.equals(FUNDING)) {
+                final String symbol = json.optional("symbol");
+                final long id = number(kind + symbol, asset, json.number("tranId"));
+                return new Income(kind, units, new TradePayment(symbol, asset, id, units, timeNs));
+            } else if (kind.equals(FUNDING)) {
                 return new Income(
                         kind,
                         units,
@@ -96,7 +96,7 @@ return new Income(kind, units, new TradePayment(symbol, asset, id, units, timeNs
     private final Consumer<VenueAnswer<List<VenueBooking>>> then;
     private final Map<Long, VenueBooking> found = new LinkedHashMap<>();
     private int unanswered;
-private boolean includesTrades;
+    private boolean includesTrades;
 
     IncomeReading(Source source, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
         this.source = source;
@@ -105,9 +105,12 @@ private boolean includesTrades;
         this.then = then;
     }
 
-    IncomeReading withTrades() { includesTrades = true; return this; }
+    IncomeReading withTrades() {
+        includesTrades = true;
+        return this;
+    }
 
-/** It calls back once. */
+    /** It calls back once. */
     void begin() {
         unanswered = 1;
         ask(ALL, fromNs);

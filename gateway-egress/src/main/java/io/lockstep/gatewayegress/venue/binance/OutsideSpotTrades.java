@@ -1,124 +1,169 @@
 package io.lockstep.gatewayegress.venue.binance;
 
-import java.util.LinkedHashSet;
-import java.util.Map;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
-import java.util.Set;
 import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.VenueSession;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.HashSet;
-import io.lockstep.gatewayegress.venue.VenueAnswer;
-import io.lockstep.gatewayegress.venue.VenueBooking;
-import java.util.Comparator;
-import java.io.IOException;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import java.util.function.Consumer;
-import java.util.Optional;
-import io.lockstep.gatewayegress.venue.protocol.FlatJson;
-import java.util.ArrayList;
 import io.lockstep.gatewayegress.venue.TradePayment;
+import io.lockstep.gatewayegress.venue.VenueAnswer;
+import io.lockstep.gatewayegress.venue.VenueBalance;
+import io.lockstep.gatewayegress.venue.VenueBooking;
+import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
+import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 /**
  * Reads the trades in spot pairs without a shard. Binance lists trades only by symbol, so the pairs come from the event stream, and after
  * an outage from the assets that the account holds or has held.
  */
 final class OutsideSpotTrades {
-private static final List<String> COMMON_QUOTES = List.of("USDT", "USDC", "FDUSD", "BTC", "ETH", "BNB", "EUR", "TRY", "BRL", "JPY");
-private static final int WEIGHT = 20;
-private static final int UNKNOWN_SYMBOL = -1121;
+    private static final List<String> COMMON_QUOTES =
+            List.of("USDT", "USDC", "FDUSD", "BTC", "ETH", "BNB", "EUR", "TRY", "BRL", "JPY");
+    private static final int WEIGHT = 20;
+    private static final int UNKNOWN_SYMBOL = -1121;
 
-/** A sixth of a minute's request weight. */
-private static final int MAX_GUESSES = 50;
+    /** A sixth of a minute's request weight. */
+    private static final int MAX_GUESSES = 50;
 
-private record Pair(String base, String quote) {
-String symbol() { return base + quote; }
-}
+    private record Pair(String base, String quote) {
+        String symbol() {
+            return base + quote;
+        }
+    }
 
-private final Set<String> skipped = new HashSet<>();
-private final Set<String> wallets = new TreeSet<>();
-private final Set<String> quotes = new LinkedHashSet<>();
-private final Set<String> held = new TreeSet<>();
-private final Map<String, Long> tradedNs = new TreeMap<>();
-private int outages;
-private int outagesRead;
+    private final Set<String> skipped = new HashSet<>();
+    private final Set<String> wallets = new TreeSet<>();
+    private final Set<String> quotes = new LinkedHashSet<>();
+    private final Set<String> held = new TreeSet<>();
+    private final Map<String, Long> tradedNs = new TreeMap<>();
+    private int outages;
+    private int outagesRead;
 
-void onShard(VenueShard shard) {
-skipped.add(shard.symbol());
-wallets.addAll(List.of(shard.baseAsset(), shard.quoteAsset()));
-quotes.add(shard.quoteAsset());
-}
+    void onShard(VenueShard shard) {
+        skipped.add(shard.symbol());
+        wallets.addAll(List.of(shard.baseAsset(), shard.quoteAsset()));
+        quotes.add(shard.quoteAsset());
+    }
 
-void onTrade(String symbol, long timeNs) { tradedNs.put(symbol, timeNs); }
+    void onTrade(String symbol, long timeNs) {
+        tradedNs.put(symbol, timeNs);
+    }
 
-void onEventsMissed() { outages++; }
+    void onEventsMissed() {
+        outages++;
+    }
 
-void read(BinanceQueries queries, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-tradedNs.values().removeIf(timeNs -> timeNs < fromNs);
-final List<Pair> streamed = tradedNs.keySet().stream().flatMap(symbol -> split(symbol).stream()).filter(this::matters).toList();
-streamed.forEach(pair -> held.add(pair.base));
-if (outagesRead == outages) { read(queries, streamed, nowNs, fromNs, then); return; }
-final int covered = outages;
-final Consumer<VenueAnswer<List<VenueBooking>>> onRead = answer -> {
-outagesRead = answer instanceof VenueAnswer.Ok ? covered : outagesRead;
-then.accept(answer);
-};
-final Consumer<List<VenueBalance>> onBalances = balances -> read(queries, Stream.concat(streamed.stream(), guesses(balances)).distinct().toList(), nowNs, fromNs, onRead);
-queries.balances(nowNs, VenueAnswer.onOk(onBalances, then));
-}
+    void read(BinanceQueries queries, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        tradedNs.values().removeIf(timeNs -> timeNs < fromNs);
+        final List<Pair> streamed = tradedNs.keySet().stream()
+                .flatMap(symbol -> split(symbol).stream())
+                .filter(this::matters)
+                .toList();
+        streamed.forEach(pair -> held.add(pair.base));
+        if (outagesRead == outages) {
+            read(queries, streamed, nowNs, fromNs, then);
+            return;
+        }
+        final int covered = outages;
+        final Consumer<VenueAnswer<List<VenueBooking>>> onRead = answer -> {
+            outagesRead = answer instanceof VenueAnswer.Ok ? covered : outagesRead;
+            then.accept(answer);
+        };
+        final Consumer<List<VenueBalance>> onBalances = balances -> read(
+                queries,
+                Stream.concat(streamed.stream(), guesses(balances)).distinct().toList(),
+                nowNs,
+                fromNs,
+                onRead);
+        queries.balances(nowNs, VenueAnswer.onOk(onBalances, then));
+    }
 
-private Stream<String> allQuotes() { return Stream.concat(quotes.stream(), COMMON_QUOTES.stream()).distinct(); }
+    private Stream<String> allQuotes() {
+        return Stream.concat(quotes.stream(), COMMON_QUOTES.stream()).distinct();
+    }
 
-private Optional<Pair> split(String symbol) {
-return allQuotes().filter(symbol::endsWith).max(Comparator.comparingInt(String::length)).map(quote -> new Pair(symbol.substring(0, symbol.length() - quote.length()), quote));
-}
+    private Optional<Pair> split(String symbol) {
+        return allQuotes()
+                .filter(symbol::endsWith)
+                .max(Comparator.comparingInt(String::length))
+                .map(quote -> new Pair(symbol.substring(0, symbol.length() - quote.length()), quote));
+    }
 
-private Stream<Pair> guesses(List<VenueBalance> balances) {
-held.addAll(wallets);
-balances.stream().filter(each -> each.exactWalletUnits().signum() > 0).forEach(each -> held.add(each.asset()));
-return allQuotes().filter(held::contains).flatMap(quote -> held.stream().map(base -> new Pair(base, quote))).filter(this::matters).limit(MAX_GUESSES);
-}
+    private Stream<Pair> guesses(List<VenueBalance> balances) {
+        held.addAll(wallets);
+        balances.stream().filter(each -> each.exactWalletUnits().signum() > 0).forEach(each -> held.add(each.asset()));
+        return allQuotes()
+                .filter(held::contains)
+                .flatMap(quote -> held.stream().map(base -> new Pair(base, quote)))
+                .filter(this::matters)
+                .limit(MAX_GUESSES);
+    }
 
-private boolean matters(Pair pair) {
-return !pair.base.equals(pair.quote) && !skipped.contains(pair.symbol()) && (wallets.contains(pair.base) || wallets.contains(pair.quote));
-}
+    private boolean matters(Pair pair) {
+        return !pair.base.equals(pair.quote)
+                && !skipped.contains(pair.symbol())
+                && (wallets.contains(pair.base) || wallets.contains(pair.quote));
+    }
 
-private void read(BinanceQueries queries, List<Pair> pairs, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-final Consumer<VenueAnswer<List<VenueBooking>>> joined = VenueAnswer.joining(pairs.size() + 1, then);
-for (final Pair pair : pairs) {
-final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", pair.symbol()));
-params.put("limit", "1000");
-queries.<List<VenueBooking>>rest(nowNs, "/api/v3/myTrades", WEIGHT, params, BinanceFields.TRADE, answer -> joined.accept(orNone(pair, answer)), rows -> payments(pair, rows, fromNs));
-}
-joined.accept(new VenueAnswer.Ok<>(List.of()));
-}
+    private void read(
+            BinanceQueries queries,
+            List<Pair> pairs,
+            long nowNs,
+            long fromNs,
+            Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        final Consumer<VenueAnswer<List<VenueBooking>>> joined = VenueAnswer.joining(pairs.size() + 1, then);
+        for (final Pair pair : pairs) {
+            final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", pair.symbol()));
+            params.put("limit", "1000");
+            queries.<List<VenueBooking>>rest(
+                    nowNs,
+                    "/api/v3/myTrades",
+                    WEIGHT,
+                    params,
+                    BinanceFields.TRADE,
+                    answer -> joined.accept(orNone(pair, answer)),
+                    rows -> payments(pair, rows, fromNs));
+        }
+        joined.accept(new VenueAnswer.Ok<>(List.of()));
+    }
 
-/** A guessed pair may not exist, and its rejection must not prevent the comparison. */
-private VenueAnswer<List<VenueBooking>> orNone(Pair pair, VenueAnswer<List<VenueBooking>> answer) {
-if (answer instanceof VenueAnswer.Refused<?> refused && !VenueSession.isNotSent(refused.code())) {
-if (refused.code() == UNKNOWN_SYMBOL) { skipped.add(pair.symbol()); }
-return new VenueAnswer.Ok<>(List.of());
-}
-return answer;
-}
+    /** A guessed pair may not exist, and its rejection must not prevent the comparison. */
+    private VenueAnswer<List<VenueBooking>> orNone(Pair pair, VenueAnswer<List<VenueBooking>> answer) {
+        if (answer instanceof VenueAnswer.Refused<?> refused && !VenueSession.isNotSent(refused.code())) {
+            if (refused.code() == UNKNOWN_SYMBOL) {
+                skipped.add(pair.symbol());
+            }
+            return new VenueAnswer.Ok<>(List.of());
+        }
+        return answer;
+    }
 
-private static List<VenueBooking> payments(Pair pair, List<FlatJson> rows, long fromNs) throws IOException {
-final List<VenueBooking> payments = new ArrayList<>();
-for (final FlatJson row : rows) {
-final int sign = row.flag("isBuyer") ? 1 : -1;
-final long timeNs = row.timeNs("time");
-final String key = pair.symbol() + " " + row.number("id") + " " + sign + " ";
-final Map<String, Long> changes = new TreeMap<>();
-changes.put(pair.base, sign * VenueBalance.units(row.text("qty")));
-changes.put(pair.quote, -sign * VenueBalance.units(row.text("quoteQty")));
-changes.merge(row.text("commissionAsset"), -VenueNumbers.units(row.text("commission")), Long::sum);
-changes.values().removeIf(units -> units == 0 || timeNs < fromNs);
-changes.forEach((asset, units) -> payments.add(new TradePayment(pair.symbol(), asset, VenueTransfer.listedId(key + asset), units, timeNs)));
-}
-return payments;
-}
+    private static List<VenueBooking> payments(Pair pair, List<FlatJson> rows, long fromNs) throws IOException {
+        final List<VenueBooking> payments = new ArrayList<>();
+        for (final FlatJson row : rows) {
+            final int sign = row.flag("isBuyer") ? 1 : -1;
+            final long timeNs = row.timeNs("time");
+            final String key = pair.symbol() + " " + row.number("id") + " " + sign + " ";
+            final Map<String, Long> changes = new TreeMap<>();
+            changes.put(pair.base, sign * VenueBalance.units(row.text("qty")));
+            changes.put(pair.quote, -sign * VenueBalance.units(row.text("quoteQty")));
+            changes.merge(row.text("commissionAsset"), -VenueNumbers.units(row.text("commission")), Long::sum);
+            changes.values().removeIf(units -> units == 0 || timeNs < fromNs);
+            changes.forEach((asset, units) -> payments.add(
+                    new TradePayment(pair.symbol(), asset, VenueTransfer.listedId(key + asset), units, timeNs)));
+        }
+        return payments;
+    }
 }

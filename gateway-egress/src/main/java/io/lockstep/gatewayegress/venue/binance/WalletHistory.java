@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.venue.binance;
 
-import io.lockstep.codecs.venue.TextIds;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
@@ -35,9 +34,9 @@ enum WalletHistory {
     private static final long CONFIRMATION_NS = TimeUnit.DAYS.toNanos(1);
 
     /** The longest period that one request for conversions may cover. */
-private static final long CONVERSIONS_NS = TimeUnit.DAYS.toNanos(30);
+    private static final long CONVERSIONS_NS = TimeUnit.DAYS.toNanos(30);
 
-private static final Set<String> CREDITED = Set.of("1", "6");
+    private static final Set<String> CREDITED = Set.of("1", "6");
 
     /** Email sent, awaiting approval, processing and completed. */
     private static final Set<String> DEBITED = Set.of("0", "2", "4", "6");
@@ -74,8 +73,10 @@ private static final Set<String> CREDITED = Set.of("1", "6");
         if (!type.isEmpty()) {
             params.put("type", type);
         }
-        final long startNs = this == CONVERSIONS ? Math.max(fromNs, nowNs - CONVERSIONS_NS) : fromNs - (this == DEPOSITS ? CONFIRMATION_NS : 0);
-params.put("startTime", Long.toString(TimeUnit.NANOSECONDS.toMillis(startNs)));
+        final long startNs = this == CONVERSIONS
+                ? Math.max(fromNs, nowNs - CONVERSIONS_NS)
+                : fromNs - (this == DEPOSITS ? CONFIRMATION_NS : 0);
+        params.put("startTime", Long.toString(TimeUnit.NANOSECONDS.toMillis(startNs)));
         params.put("endTime", Long.toString(TimeUnit.NANOSECONDS.toMillis(nowNs)));
         params.put(rows.equals("rows") ? "size" : "limit", "100");
         return params;

@@ -1,7 +1,7 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
-import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
@@ -65,12 +65,12 @@ final class BybitHoldings {
     /** The key does not rely on the rows of one transaction having different ids. */
     static Optional<VenueBooking> booking(FlatJson json, String p) throws IOException {
         return FILL_TYPES.contains(json.text(p + "type")) ? Optional.empty() : row(json, p, "");
-}
+    }
 
-/** Also reads trades. Spot and linear share symbols, so those of another category get its name as a prefix. */
-static Optional<VenueBooking> row(FlatJson json, String p, String ownCategory) throws IOException {
-final String type = json.text(p + "type");
-final long units = VenueNumbers.units(json.text(p + "change"));
+    /** Also reads trades. Spot and linear share symbols, so those of another category get its name as a prefix. */
+    static Optional<VenueBooking> row(FlatJson json, String p, String ownCategory) throws IOException {
+        final String type = json.text(p + "type");
+        final long units = VenueNumbers.units(json.text(p + "change"));
         if (units == 0) {
             return Optional.empty();
         }
@@ -78,11 +78,12 @@ final long units = VenueNumbers.units(json.text(p + "change"));
         final long timeNs = json.timeNs(p + "transactionTime");
         final long id = TextIds.number(json.text(p + "id") + " " + asset + " " + units + " " + timeNs);
         if (FILL_TYPES.contains(type)) {
-final String category = json.optional(p + "category");
-final String symbol = (category.equals(ownCategory) ? "" : category) + json.optional(p + "symbol");
-return Optional.of(new TradePayment(symbol, asset, TextIds.number(id + " " + json.optional(p + "tradeId")), units, timeNs));
-}
-return Optional.of(
+            final String category = json.optional(p + "category");
+            final String symbol = (category.equals(ownCategory) ? "" : category) + json.optional(p + "symbol");
+            return Optional.of(new TradePayment(
+                    symbol, asset, TextIds.number(id + " " + json.optional(p + "tradeId")), units, timeNs));
+        }
+        return Optional.of(
                 type.equals("SETTLEMENT")
                         ? new VenueFunding(json.text(p + "symbol"), id, units, timeNs, asset)
                         : new VenueTransfer(asset, id, units, timeNs));

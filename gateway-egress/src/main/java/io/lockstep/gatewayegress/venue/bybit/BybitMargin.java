@@ -1,10 +1,10 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
-import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueMargin;
+import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
@@ -74,20 +74,37 @@ final class BybitMargin {
                         RoundingMode.DOWN));
     }
 
-/** The mode applies to the whole account, so it is not changed under any open position. */
-static void set(BybitSession session, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-if (!change.changesMode()) { setLeverage(session, shard, change, then); return; }
-final String body = "{\"setMarginMode\":\"" + (change.isIsolated() ? "ISOLATED" : "REGULAR") + "_MARGIN\"}";
-final Consumer<List<VenuePosition>> onPositions = positions -> {
-if (positions.isEmpty()) { session.set("account/set-margin-mode", body, VenueAnswer.onOk(_ -> setLeverage(session, shard, change, then), then)); }
-else { then.accept(new VenueAnswer.Ok<>(false)); }
-};
-session.positions(session.nowNs(), VenueAnswer.onOk(onPositions, then));
-}
+    /** The mode applies to the whole account, so it is not changed under any open position. */
+    static void set(BybitSession session, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        if (!change.changesMode()) {
+            setLeverage(session, shard, change, then);
+            return;
+        }
+        final String body = "{\"setMarginMode\":\"" + (change.isIsolated() ? "ISOLATED" : "REGULAR") + "_MARGIN\"}";
+        final Consumer<List<VenuePosition>> onPositions = positions -> {
+            if (positions.isEmpty()) {
+                session.set(
+                        "account/set-margin-mode",
+                        body,
+                        VenueAnswer.onOk(_ -> setLeverage(session, shard, change, then), then));
+            } else {
+                then.accept(new VenueAnswer.Ok<>(false));
+            }
+        };
+        session.positions(session.nowNs(), VenueAnswer.onOk(onPositions, then));
+    }
 
-/** Bybit rejects an unchanged leverage. */
-private static void setLeverage(BybitSession session, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-if (change.leverage() == change.current().leverage()) { then.accept(new VenueAnswer.Ok<>(true)); return; }
-session.set("position/set-leverage", "{\"category\":\"linear\",\"symbol\":\"%s\",\"buyLeverage\":\"%s\",\"sellLeverage\":\"%s\"}".formatted(shard.symbol(), change.leverage(), change.leverage()), then);
-}
+    /** Bybit rejects an unchanged leverage. */
+    private static void setLeverage(
+            BybitSession session, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        if (change.leverage() == change.current().leverage()) {
+            then.accept(new VenueAnswer.Ok<>(true));
+            return;
+        }
+        session.set(
+                "position/set-leverage",
+                "{\"category\":\"linear\",\"symbol\":\"%s\",\"buyLeverage\":\"%s\",\"sellLeverage\":\"%s\"}"
+                        .formatted(shard.symbol(), change.leverage(), change.leverage()),
+                then);
+    }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -289,9 +289,14 @@ final class BybitQueries implements AccountQueries {
         BybitMargin.query(session, shard, then);
     }
 
-@Override public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) { BybitMargin.set(session, shard, change, then); }
+    @Override
+    public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        BybitMargin.set(session, shard, change, then);
+    }
 
-@Override public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-new Pages<>(session, "account/transaction-log", (json, p) -> BybitHoldings.row(json, p, dialect.category)).read(windows("accountType=UNIFIED&limit=50", TimeUnit.NANOSECONDS.toMillis(fromNs)), then);
-}
+    @Override
+    public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        new Pages<>(session, "account/transaction-log", (json, p) -> BybitHoldings.row(json, p, dialect.category))
+                .read(windows("accountType=UNIFIED&limit=50", TimeUnit.NANOSECONDS.toMillis(fromNs)), then);
+    }
 }

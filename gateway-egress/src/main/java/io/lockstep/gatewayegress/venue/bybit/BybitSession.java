@@ -35,7 +35,7 @@ final class BybitSession extends ProtocolSession {
     private static final long LIMIT_WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(1_100);
 
     private static final int QUERIES_PER_SECOND = 50;
-private static final int SETTINGS_PER_SECOND = 5;
+    private static final int SETTINGS_PER_SECOND = 5;
     private static final Map<String, Integer> LOWER_LIMITS =
             Map.of("account/transaction-log", 25, "account/fee-rate", 5, "user/query-api", 10);
 
@@ -73,9 +73,12 @@ private static final int SETTINGS_PER_SECOND = 5;
         added.forEach(shard -> shards.put(shard.shardId(), shard));
     }
 
-    @Override public boolean sharesMarginMode() { return true; }
+    @Override
+    public boolean sharesMarginMode() {
+        return true;
+    }
 
-@Override
+    @Override
     public int unknownOrderCode() {
         return Responses.UNKNOWN_ORDER;
     }
@@ -239,15 +242,15 @@ private static final int SETTINGS_PER_SECOND = 5;
     }
 
     /** Changes a setting of the account. */
-void set(String endpoint, String body, Consumer<VenueAnswer<Boolean>> then) {
-ask(nowNs(), Use.QUERY, 1, limit(endpoint, SETTINGS_PER_SECOND), then, sentNs -> {
-final Map<String, String> headers = new TreeMap<>(headers(body));
-headers.put("Content-Type", "application/json");
-wire.post(pending.add(sentNs, then, Responses.of(_ -> true)), "/v5/" + endpoint, headers, body);
-});
-}
+    void set(String endpoint, String body, Consumer<VenueAnswer<Boolean>> then) {
+        ask(nowNs(), Use.QUERY, 1, limit(endpoint, SETTINGS_PER_SECOND), then, sentNs -> {
+            final Map<String, String> headers = new TreeMap<>(headers(body));
+            headers.put("Content-Type", "application/json");
+            wire.post(pending.add(sentNs, then, Responses.of(_ -> true)), "/v5/" + endpoint, headers, body);
+        });
+    }
 
-private Map<String, String> headers(String query) {
+    private Map<String, String> headers(String query) {
         final String time = Long.toString(venueMs());
         return Map.of(
                 "X-BAPI-API-KEY",

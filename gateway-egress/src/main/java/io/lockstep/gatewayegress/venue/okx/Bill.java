@@ -1,13 +1,13 @@
 package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.venue.TradePayment;
-import java.math.BigDecimal;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueFunding;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -29,13 +29,18 @@ record Bill(String kind, long units, VenueBooking booking) {
     static Bill read(FlatJson json, String p) throws IOException {
         final String kind = json.text(p + "type");
         // An isolated position has its own balance, which counts as part of the wallet.
-final BigDecimal isolated = json.optional(p + "mgnMode").equals("isolated") ? OkxHoldings.amount(json, p + "posBalChg") : BigDecimal.ZERO;
-final long units = VenueNumbers.units(VenueNumbers.decimal(json.text(p + "balChg")).add(isolated).toPlainString());
+        final BigDecimal isolated = json.optional(p + "mgnMode").equals("isolated")
+                ? OkxHoldings.amount(json, p + "posBalChg")
+                : BigDecimal.ZERO;
+        final long units = VenueNumbers.units(
+                VenueNumbers.decimal(json.text(p + "balChg")).add(isolated).toPlainString());
         final long id = json.number(p + "billId");
         final long timeNs = json.timeNs(p + "ts");
         final String asset = OkxDialect.asset(json.text(p + "ccy"));
-        if (OF_TRADES.contains(kind)) { return new Bill(kind, units, new TradePayment(json.optional(p + "instId"), asset, id, units, timeNs)); }
-return new Bill(
+        if (OF_TRADES.contains(kind)) {
+            return new Bill(kind, units, new TradePayment(json.optional(p + "instId"), asset, id, units, timeNs));
+        }
+        return new Bill(
                 kind,
                 units,
                 kind.equals(FUNDING)
@@ -45,12 +50,15 @@ return new Bill(
 
     /** What was booked beside trades, oldest first. */
     static List<VenueBooking> bookings(List<Bill> bills) {
-        return statement(bills.stream().filter(bill -> !OF_TRADES.contains(bill.kind)).toList());
-}
+        return statement(
+                bills.stream().filter(bill -> !OF_TRADES.contains(bill.kind)).toList());
+    }
 
-static List<VenueBooking> statement(List<Bill> bills) {
-return bills.stream().filter(bill -> bill.units != 0)
-                .map(Bill::booking).distinct()
+    static List<VenueBooking> statement(List<Bill> bills) {
+        return bills.stream()
+                .filter(bill -> bill.units != 0)
+                .map(Bill::booking)
+                .distinct()
                 .sorted(Comparator.comparingLong(VenueBooking::transactionId))
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.lockstep.gatewayegress.venue.okx;
 
-import java.math.RoundingMode;
-import java.math.BigDecimal;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 
 /** What the account has, as REST answers tell it. */
@@ -52,14 +52,19 @@ final class OkxHoldings {
         };
     }
 
-/** The cash balance lacks the margin of isolated positions, which is their equity less their unrealised PnL. */
-private static String wallet(FlatJson json, String p) throws IOException {
-final BigDecimal margin = amount(json, p + "isoEq").subtract(amount(json, p + "isoUpl"));
-return margin.signum() == 0 ? json.text(p + "cashBal") : VenueNumbers.decimal(json.text(p + "cashBal")).add(margin).setScale(8, RoundingMode.HALF_EVEN).toPlainString();
-}
+    /** The cash balance lacks the margin of isolated positions, which is their equity less their unrealised PnL. */
+    private static String wallet(FlatJson json, String p) throws IOException {
+        final BigDecimal margin = amount(json, p + "isoEq").subtract(amount(json, p + "isoUpl"));
+        return margin.signum() == 0
+                ? json.text(p + "cashBal")
+                : VenueNumbers.decimal(json.text(p + "cashBal"))
+                        .add(margin)
+                        .setScale(8, RoundingMode.HALF_EVEN)
+                        .toPlainString();
+    }
 
-/** An empty field is 0. */
-static BigDecimal amount(FlatJson json, String path) throws IOException {
-return json.optional(path).isEmpty() ? BigDecimal.ZERO : VenueNumbers.decimal(json.text(path));
-}
+    /** An empty field is 0. */
+    static BigDecimal amount(FlatJson json, String path) throws IOException {
+        return json.optional(path).isEmpty() ? BigDecimal.ZERO : VenueNumbers.decimal(json.text(path));
+    }
 }

@@ -1,12 +1,12 @@
 package io.lockstep.gatewayegress.venue.okx;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
-import io.lockstep.gatewayegress.venue.VenueOrder;
-import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueMargin;
+import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.math.RoundingMode;
@@ -35,8 +35,8 @@ final class OkxMargin {
             VenueShard shard,
             Consumer<VenueAnswer<VenueMargin>> then) {
         final boolean isIsolated = queries.modes().isIsolated(shard.symbol());
-final String mode = MarginModes.name(isIsolated);
-final Consumer<Integer> queryTiers = leverage -> queries.publicData(
+        final String mode = MarginModes.name(isIsolated);
+        final Consumer<Integer> queryTiers = leverage -> queries.publicData(
                 clockNs.getAsLong(),
                 "position-tiers",
                 new TreeMap<>(Map.of("instType", dialect.name(), "tdMode", mode, "instFamily", family(shard))),
@@ -83,30 +83,45 @@ final Consumer<Integer> queryTiers = leverage -> queries.publicData(
         return VenueMargin.checked(brackets);
     }
 
-static void set(OkxQueries queries, OkxRest rest, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-final Consumer<Boolean> onSet = _ -> {
-queries.modes().use(shard.symbol(), change.isIsolated());
-then.accept(new VenueAnswer.Ok<>(true));
-};
-final Runnable set = () -> rest.set("/api/v5/account/set-leverage", body(shard, change), VenueAnswer.onOk(onSet, then));
-if (!change.changesMode()) { set.run(); return; }
+    static void set(
+            OkxQueries queries,
+            OkxRest rest,
+            VenueShard shard,
+            MarginChange change,
+            Consumer<VenueAnswer<Boolean>> then) {
+        final Consumer<Boolean> onSet = _ -> {
+            queries.modes().use(shard.symbol(), change.isIsolated());
+            then.accept(new VenueAnswer.Ok<>(true));
+        };
+        final Runnable set =
+                () -> rest.set("/api/v5/account/set-leverage", body(shard, change), VenueAnswer.onOk(onSet, then));
+        if (!change.changesMode()) {
+            set.run();
+            return;
+        }
 
-// Orders first: one that fills between the two queries is then among the positions.
-final Consumer<List<VenueOrder>> onOrders = orders -> {
-final Consumer<List<VenuePosition>> onPositions = _ -> {
-if (orders.isEmpty() && !queries.modes().hasPosition(shard.symbol(), !change.isIsolated())) { set.run(); }
-else { then.accept(new VenueAnswer.Ok<>(false)); }
-};
-queries.positions(rest.nowNs(), VenueAnswer.onOk(onPositions, then));
-};
-queries.openOrders(rest.nowNs(), shard, VenueAnswer.onOk(onOrders, then));
-}
+        // Orders first: one that fills between the two queries is then among the positions.
+        final Consumer<List<VenueOrder>> onOrders = orders -> {
+            final Consumer<List<VenuePosition>> onPositions = _ -> {
+                if (orders.isEmpty() && !queries.modes().hasPosition(shard.symbol(), !change.isIsolated())) {
+                    set.run();
+                } else {
+                    then.accept(new VenueAnswer.Ok<>(false));
+                }
+            };
+            queries.positions(rest.nowNs(), VenueAnswer.onOk(onPositions, then));
+        };
+        queries.openOrders(rest.nowNs(), shard, VenueAnswer.onOk(onOrders, then));
+    }
 
-private static String body(VenueShard shard, MarginChange change) {
-final Map<String, String> args = new TreeMap<>(Map.of("lever", Integer.toString(change.leverage()), "mgnMode", MarginModes.name(change.isIsolated())));
-if (change.isIsolated() && shard.positionSide() != PositionSide.NET) { args.put("posSide", shard.positionSide().name().toLowerCase(Locale.ROOT)); }
-final StringBuilder json = new StringBuilder("{\"instId\":\"" + shard.symbol() + "\"");
-OkxDialect.appendArguments(json, args);
-return json.append('}').toString();
-}
+    private static String body(VenueShard shard, MarginChange change) {
+        final Map<String, String> args = new TreeMap<>(
+                Map.of("lever", Integer.toString(change.leverage()), "mgnMode", MarginModes.name(change.isIsolated())));
+        if (change.isIsolated() && shard.positionSide() != PositionSide.NET) {
+            args.put("posSide", shard.positionSide().name().toLowerCase(Locale.ROOT));
+        }
+        final StringBuilder json = new StringBuilder("{\"instId\":\"" + shard.symbol() + "\"");
+        OkxDialect.appendArguments(json, args);
+        return json.append('}').toString();
+    }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.venue.okx;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -39,15 +39,15 @@ final class OkxQueries implements AccountQueries {
     private static final long LONG_NS = TimeUnit.HOURS.toNanos(1);
 
     /** The list of recent bills covers seven days, and the archive three months. */
-private static final long RECENT_BILLS_NS = TimeUnit.DAYS.toNanos(6);
+    private static final long RECENT_BILLS_NS = TimeUnit.DAYS.toNanos(6);
 
-private static final String TRADE = "/api/v5/trade/";
+    private static final String TRADE = "/api/v5/trade/";
     private static final String ACCOUNT = "/api/v5/account/";
 
     private final OkxDialect dialect;
     private final OkxRest rest;
     private final OkxPages pages;
-private final MarginModes modes = new MarginModes();
+    private final MarginModes modes = new MarginModes();
     private final List<Consumer<VenueAnswer<List<ListedOrder>>>> stopReaders = new ArrayList<>();
 
     OkxQueries(OkxDialect dialect, OkxRest rest) {
@@ -234,19 +234,21 @@ private final MarginModes modes = new MarginModes();
         });
     }
 
-    @Override public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-final boolean isOld = nowNs - fromNs > RECENT_BILLS_NS;
-final List<String> lists = isOld ? List.of("bills", "bills-archive") : List.of("bills");
-final Consumer<VenueAnswer<List<Bill>>> joined = VenueAnswer.joining(lists.size(), VenueAnswer.map(Bill::statement, then));
-final Element<Bill> bill = new Element<>(OkxFields.BILL, BILL, Bill::read);
-for (final String list : lists) {
-final long beginNs = list.equals("bills") && isOld ? nowNs - RECENT_BILLS_NS : fromNs;
-final Map<String, String> params = params("begin", Long.toString(TimeUnit.NANOSECONDS.toMillis(beginNs)));
-pages.read(nowNs, ACCOUNT + list, RARE, params, bill, _ -> false, new LinkedHashMap<>(), joined);
-}
-}
+    @Override
+    public void statement(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        final boolean isOld = nowNs - fromNs > RECENT_BILLS_NS;
+        final List<String> lists = isOld ? List.of("bills", "bills-archive") : List.of("bills");
+        final Consumer<VenueAnswer<List<Bill>>> joined =
+                VenueAnswer.joining(lists.size(), VenueAnswer.map(Bill::statement, then));
+        final Element<Bill> bill = new Element<>(OkxFields.BILL, BILL, Bill::read);
+        for (final String list : lists) {
+            final long beginNs = list.equals("bills") && isOld ? nowNs - RECENT_BILLS_NS : fromNs;
+            final Map<String, String> params = params("begin", Long.toString(TimeUnit.NANOSECONDS.toMillis(beginNs)));
+            pages.read(nowNs, ACCOUNT + list, RARE, params, bill, _ -> false, new LinkedHashMap<>(), joined);
+        }
+    }
 
-private void eachKind(
+    private void eachKind(
             long nowNs,
             long fromNs,
             Iterator<String> kinds,
@@ -345,11 +347,16 @@ private void eachKind(
         OkxMargin.query(this, dialect, rest::nowNs, shard, then);
     }
 
-    @Override public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) { OkxMargin.set(this, rest, shard, change, then); }
+    @Override
+    public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        OkxMargin.set(this, rest, shard, change, then);
+    }
 
-MarginModes modes() { return modes; }
+    MarginModes modes() {
+        return modes;
+    }
 
-private static Map<String, String> params(String name, String value) {
+    private static Map<String, String> params(String name, String value) {
         final Map<String, String> params = new LinkedHashMap<>();
         params.put(name, value);
         return params;

@@ -27,8 +27,8 @@ final class OkxRest {
     private final Map<String, EndpointLimit> limits = Map.ofEntries(
             Map.entry("/api/v5/account/bills", limit(5, 1)),
             Map.entry("/api/v5/account/bills-archive", limit(5, 2)),
-Map.entry("/api/v5/account/set-leverage", limit(20, 2)),
-Map.entry("/api/v5/account/config", limit(5, 2)),
+            Map.entry("/api/v5/account/set-leverage", limit(20, 2)),
+            Map.entry("/api/v5/account/config", limit(5, 2)),
             Map.entry("/api/v5/account/trade-fee", limit(5, 2)),
             Map.entry("/api/v5/account/balance", limit(10, 2)),
             Map.entry("/api/v5/account/positions", limit(10, 2)),
@@ -89,11 +89,17 @@ Map.entry("/api/v5/account/config", limit(5, 2)),
     }
 
     /** Changes a setting of the account, once the rate limit allows it. */
-void set(String path, String body, Consumer<VenueAnswer<Boolean>> then) {
-session.ask(nowNs(), Use.QUERY, 1, limits.get(path), then, atNs -> post(requests.addRest(atNs, then, _ -> true), Long.MAX_VALUE, path, body));
-}
+    void set(String path, String body, Consumer<VenueAnswer<Boolean>> then) {
+        session.ask(
+                nowNs(),
+                Use.QUERY,
+                1,
+                limits.get(path),
+                then,
+                atNs -> post(requests.addRest(atNs, then, _ -> true), Long.MAX_VALUE, path, body));
+    }
 
-private record Request<T>(
+    private record Request<T>(
             String path, String target, int weight, OkxRequests.Reader<T> reader, Consumer<VenueAnswer<T>> then) {}
 
     private <T> void send(long nowNs, Request<T> request, int retriesLeft) {

@@ -94,9 +94,12 @@ public final class OkxSession extends ProtocolSession {
         return instrument == null ? 0 : instrument.contractUnits();
     }
 
-    @Override public void useMarginMode(VenueShard shard, boolean isIsolated) { queries.modes().use(shard.symbol(), isIsolated); }
+    @Override
+    public void useMarginMode(VenueShard shard, boolean isIsolated) {
+        queries.modes().use(shard.symbol(), isIsolated);
+    }
 
-@Override
+    @Override
     public int unknownOrderCode() {
         return OkxDialect.UNKNOWN_ORDER;
     }
@@ -163,7 +166,9 @@ public final class OkxSession extends ProtocolSession {
     public void place(long atNs, PlaceRequest request, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
         at(atNs);
         final InstrumentCodes.Told instrument = codes.find(shard.symbol());
-        final String tradeMode = dialect == OkxDialect.SPOT ? mode.spotMode() : MarginModes.name(queries.modes().isIsolated(shard.symbol()));
+        final String tradeMode = dialect == OkxDialect.SPOT
+                ? mode.spotMode()
+                : MarginModes.name(queries.modes().isIsolated(shard.symbol()));
         final boolean isPrepared = instrument != null && tradeMode != null;
         final VenueAnswer<VenueOrder> refusal = line.refusal(atNs, life.isUp() && isPrepared, 0);
         if (refusal != null || instrument == null || tradeMode == null) {

@@ -1,11 +1,11 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.codecs.wire.WireKind;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -377,7 +377,13 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         queries().transferHistory(atNs, fromNs, failures.logging(atNs, "transfer history", then));
     }
 
-@Override public void statement(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) { queries().statement(atNs, fromNs, failures.logging(atNs, "account statement", then)); }
+    @Override
+    public void statement(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        queries().statement(atNs, fromNs, failures.logging(atNs, "account statement", then));
+    }
 
-@Override public void setMargin(long atNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) { queries().setMargin(atNs, shard, change, then); }
+    @Override
+    public void setMargin(long atNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        queries().setMargin(atNs, shard, change, then);
+    }
 }

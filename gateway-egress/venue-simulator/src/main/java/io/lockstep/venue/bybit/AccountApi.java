@@ -1,11 +1,11 @@
 package io.lockstep.venue.bybit;
 
-import io.lockstep.venue.exchange.account.Holding;
 import static io.lockstep.venue.bybit.OrderRows.money;
 import static io.lockstep.venue.bybit.OrderRows.price;
 import static io.lockstep.venue.bybit.OrderRows.size;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.PaperIncome;
 import io.lockstep.venue.exchange.account.PaperMark;
@@ -46,7 +46,10 @@ record AccountApi(PaperVenue venue, Restrictions restrictions, boolean hasLastPa
             case "position/list" -> account -> selectedPositions(call, account);
             case "account/fee-rate" ->
                 _ -> call.list(call.listings().stream().map(this::fees).toList());
-            case "account/info" -> account -> new Row().number("unifiedMarginStatus", UNIFIED_ACCOUNT_2).put("marginMode", marginMode(account));
+            case "account/info" ->
+                account -> new Row()
+                        .number("unifiedMarginStatus", UNIFIED_ACCOUNT_2)
+                        .put("marginMode", marginMode(account));
             case "user/query-api" -> _ -> key();
             case "asset/coin/query-info" -> _ -> new Row().list("rows", List.of());
             default -> throw new Refusal(BybitErrors.NO_ROUTE);
@@ -108,7 +111,6 @@ record AccountApi(PaperVenue venue, Restrictions restrictions, boolean hasLastPa
         return page.result(hasLastPageCursor);
     }
 
-    
     private Row transactions(Call call, PaperAccount account) throws Refusal {
         final Page page = new Page(call, 20, 50).withinPeriod(1);
         final Stream<PaperIncome> transfers = account.transfers().stream()
@@ -123,50 +125,69 @@ record AccountApi(PaperVenue venue, Restrictions restrictions, boolean hasLastPa
         Stream.concat(account.incomes().stream().filter(each -> each.kind() != PaperIncome.Kind.TRANSFER), transfers)
                 .filter(each -> call.matches("type", type(each)) && call.matches("currency", each.asset()))
                 .forEach(each -> page.add(each.timeNs(), each.transactionId(), () -> transaction(each)));
-for (final Holding holding : account.holdings(Market.SPOT)) {
-if (call.matches("type", "TRADE")) { holding.trades().forEach(trade -> addSpotTrade(page, call, holding.listing(), trade)); }
-}
+        for (final Holding holding : account.holdings(Market.SPOT)) {
+            if (call.matches("type", "TRADE")) {
+                holding.trades().forEach(trade -> addSpotTrade(page, call, holding.listing(), trade));
+            }
+        }
         return page.result(hasLastPageCursor);
     }
 
     private static void addSpotTrade(Page page, Call call, Listing listing, PaperTrade trade) {
-for (int leg = 0; leg < 2; leg++) {
-final String asset = leg == 0 ? listing.rules().baseAsset() : listing.rules().quoteAsset();
-final long units = trade.side().sign() * (leg == 0 ? listing.baseUnits(trade.quantityLots()) : -trade.quoteUnits()) - (asset.equals(trade.feeAsset()) ? trade.feeUnits() : 0);
-final long id = -2 * trade.tradeId() - leg;
-final PaperIncome row = new PaperIncome(id, listing, PaperIncome.Kind.REALIZED_PNL, units, asset, trade.timeNs(), 0);
-if (call.matches("currency", asset)) { page.add(trade.timeNs(), id, () -> transaction(row).put("category", "spot")); }
-}
-}
+        for (int leg = 0; leg < 2; leg++) {
+            final String asset =
+                    leg == 0 ? listing.rules().baseAsset() : listing.rules().quoteAsset();
+            final long units =
+                    trade.side().sign() * (leg == 0 ? listing.baseUnits(trade.quantityLots()) : -trade.quoteUnits())
+                            - (asset.equals(trade.feeAsset()) ? trade.feeUnits() : 0);
+            final long id = -2 * trade.tradeId() - leg;
+            final PaperIncome row =
+                    new PaperIncome(id, listing, PaperIncome.Kind.REALIZED_PNL, units, asset, trade.timeNs(), 0);
+            if (call.matches("currency", asset)) {
+                page.add(trade.timeNs(), id, () -> transaction(row).put("category", "spot"));
+            }
+        }
+    }
 
-/** Null if the endpoint changes no setting. */
-Call.@Nullable Query setting(String endpoint, Call call) {
-return switch (endpoint) {
-case "position/set-leverage" -> account -> setLeverage(call, account);
-case "account/set-margin-mode" -> account -> setMarginMode(call.args().require("setMarginMode"), account);
-default -> null;
-};
-}
+    /** Null if the endpoint changes no setting. */
+    Call.@Nullable Query setting(String endpoint, Call call) {
+        return switch (endpoint) {
+            case "position/set-leverage" -> account -> setLeverage(call, account);
+            case "account/set-margin-mode" ->
+                account -> setMarginMode(call.args().require("setMarginMode"), account);
+            default -> null;
+        };
+    }
 
-private Row setLeverage(Call call, PaperAccount account) throws Refusal {
-final long leverage = call.args().number("buyLeverage", 0);
-if (call.isSpot() || leverage != call.args().number("sellLeverage", 0)) { throw BybitErrors.invalid("leverage"); }
-else if (leverage == account.settings().leverage(call.listing())) { throw new Refusal(BybitErrors.SAME_LEVERAGE); }
-venue.margins().setLeverage(account, call.listing(), leverage);
-return new Row();
-}
+    private Row setLeverage(Call call, PaperAccount account) throws Refusal {
+        final long leverage = call.args().number("buyLeverage", 0);
+        if (call.isSpot() || leverage != call.args().number("sellLeverage", 0)) {
+            throw BybitErrors.invalid("leverage");
+        } else if (leverage == account.settings().leverage(call.listing())) {
+            throw new Refusal(BybitErrors.SAME_LEVERAGE);
+        }
+        venue.margins().setLeverage(account, call.listing(), leverage);
+        return new Row();
+    }
 
-private Row setMarginMode(String mode, PaperAccount account) throws Refusal {
-if (!mode.matches("(ISOLATED|REGULAR)_MARGIN") || !account.holdings(Market.USDM).stream().allMatch(Holding::isIdle)) { throw BybitErrors.invalid("setMarginMode"); }
-for (final Listing listing : venue.listings().in(Market.USDM)) { venue.margins().ensureMode(account, listing, mode.startsWith("ISOLATED")); }
-return new Row().list("reasons", List.of());
-}
+    private Row setMarginMode(String mode, PaperAccount account) throws Refusal {
+        if (!mode.matches("(ISOLATED|REGULAR)_MARGIN")
+                || !account.holdings(Market.USDM).stream().allMatch(Holding::isIdle)) {
+            throw BybitErrors.invalid("setMarginMode");
+        }
+        for (final Listing listing : venue.listings().in(Market.USDM)) {
+            venue.margins().ensureMode(account, listing, mode.startsWith("ISOLATED"));
+        }
+        return new Row().list("reasons", List.of());
+    }
 
-private String marginMode(PaperAccount account) {
-return venue.listings().in(Market.USDM).stream().anyMatch(account.settings()::isIsolated) ? "ISOLATED_MARGIN" : "REGULAR_MARGIN";
-}
+    private String marginMode(PaperAccount account) {
+        return venue.listings().in(Market.USDM).stream().anyMatch(account.settings()::isIsolated)
+                ? "ISOLATED_MARGIN"
+                : "REGULAR_MARGIN";
+    }
 
-private static String type(PaperIncome income) {
+    private static String type(PaperIncome income) {
         return switch (income.kind()) {
             case FUNDING_FEE -> "SETTLEMENT";
             case TRANSFER -> income.units() > 0 ? "TRANSFER_IN" : "TRANSFER_OUT";
@@ -177,7 +198,8 @@ private static String type(PaperIncome income) {
     private static Row transaction(PaperIncome income) {
         return new Row()
                 .put("id", "paper_" + income.symbol() + "_" + income.transactionId())
-                .put("type", type(income)).put("category", income.listing() == null ? "" : "linear")
+                .put("type", type(income))
+                .put("category", income.listing() == null ? "" : "linear")
                 .put("symbol", income.symbol())
                 .put("currency", income.asset())
                 .put("change", money(income.units()))

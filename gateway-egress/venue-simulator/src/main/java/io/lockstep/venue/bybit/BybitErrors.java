@@ -15,7 +15,7 @@ final class BybitErrors {
     static final VenueError UNAVAILABLE = error(10016, "Server error.");
     static final VenueError NO_ROUTE = new VenueError(10017, "Route not found.", 404);
     static final VenueError SAME_LEVERAGE = error(110043, "Set leverage has not been modified.");
-static final VenueError BUSY = error(10429, "System level frequency protection");
+    static final VenueError BUSY = error(10429, "System level frequency protection");
 
     private static final int INVALID_PARAMETER = 10001;
 

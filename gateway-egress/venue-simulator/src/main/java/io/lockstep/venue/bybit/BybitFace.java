@@ -87,7 +87,11 @@ final class BybitFace implements Face {
                         request.body(),
                         Args.parse(request.body()).stream().findFirst().orElse(Args.NONE));
                 final Call.Query setting = accounts.setting(endpoint, call);
-if (setting == null) { orders.post(endpoint, call); } else { call.answer(setting); }
+                if (setting == null) {
+                    orders.post(endpoint, call);
+                } else {
+                    call.answer(setting);
+                }
             } else {
                 call = Call.overRest(venue, connection, request.headers(), target.rawQuery(), Args.ofQuery(target));
                 if (endpoint.startsWith("market/")) {

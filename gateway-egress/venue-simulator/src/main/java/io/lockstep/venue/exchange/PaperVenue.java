@@ -1,6 +1,5 @@
 package io.lockstep.venue.exchange;
 
-import org.jspecify.annotations.Nullable;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.FundingPayments;
@@ -46,6 +45,7 @@ import io.lockstep.venue.exchange.service.RequestPipeline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The exchange: two markets with their books and accounts. The caller uses one thread, sets the time with {@link #advance}
@@ -185,9 +185,11 @@ public final class PaperVenue implements AutoCloseable {
     }
 
     /** See {@link OrderRecorder#payFeesIn}. */
-public void payFeesIn(@Nullable Listing coin) { recorder.payFeesIn(coin == null ? null : book(coin)); }
+    public void payFeesIn(@Nullable Listing coin) {
+        recorder.payFeesIn(coin == null ? null : book(coin));
+    }
 
-public void listen(Execution.Listener listener) {
+    public void listen(Execution.Listener listener) {
         recorder.listen(listener);
     }
 

@@ -207,7 +207,7 @@ final class AccountApi {
         final List<Row> rows = new ArrayList<>();
         for (final String instId : args.require("instId").split(",")) {
             final Instrument instrument = instruments.require(args.with("instId", instId));
-            rows.add(leverage(instrument, args,  modes.leverage(account.name(), instrument.listing())));
+            rows.add(leverage(instrument, args, modes.leverage(account.name(), instrument.listing())));
         }
         return new Outcome.Told(Row.array(rows));
     }
@@ -240,7 +240,7 @@ final class AccountApi {
                                             outcome instanceof Outcome.Refused
                                                     ? outcome
                                                     : new Outcome.Told(
-                                                            Row.array(List.of(leverage(instrument, args,  leverage))))));
+                                                            Row.array(List.of(leverage(instrument, args, leverage))))));
         } catch (Refusal refusal) {
             reply.refuse(OkxErrors.of(refusal.error()));
         }

@@ -61,10 +61,15 @@ final class AccountModes {
         }
         if (!instrument.isSpot()) {
             if (level(account) < FUTURES) {
-                throw new Refusal(OkxErrors.ACCOUNT_MODE); }
-// OKX would open a second position in the other mode. The paper venue has only one, and rejects the order.
-venue.margins().ensureMode(venue.account(account), instrument.listing(), order.text("tdMode").equals("isolated"));
-return;
+                throw new Refusal(OkxErrors.ACCOUNT_MODE);
+            }
+            // OKX would open a second position in the other mode. The paper venue has only one, and rejects the order.
+            venue.margins()
+                    .ensureMode(
+                            venue.account(account),
+                            instrument.listing(),
+                            order.text("tdMode").equals("isolated"));
+            return;
         }
         final String currency = order.text("tradeQuoteCcy");
         if (currency.isEmpty()
@@ -83,9 +88,11 @@ return;
         return venue.account(account).settings().isHedged() ? "long_short_mode" : "net_mode";
     }
 
-    String marginMode(String account, Listing listing) { return venue.account(account).settings().isIsolated(listing) ? "isolated" : "cross"; }
+    String marginMode(String account, Listing listing) {
+        return venue.account(account).settings().isIsolated(listing) ? "isolated" : "cross";
+    }
 
-String leverage(String account, Listing listing) {
+    String leverage(String account, Listing listing) {
         return Integer.toString(venue.account(account).settings().leverage(listing));
     }
 

@@ -1,6 +1,5 @@
 package io.lockstep.venue.okx;
 
-import io.lockstep.venue.exchange.margin.IsolatedMargin;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
@@ -8,6 +7,7 @@ import io.lockstep.venue.exchange.account.PaperMark;
 import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.IsolatedMargin;
 import io.lockstep.venue.exchange.margin.Margin;
 import io.lockstep.venue.face.Args;
 import io.lockstep.venue.face.Row;
@@ -51,9 +51,13 @@ final class AccountRows {
     private Row balance(PaperAccount account, String asset, BigInteger units) {
         final Margin margin = venue.margins().margin(account, asset);
         final List<IsolatedMargin> isolated = IsolatedMargin.all(account, asset);
-final long isolatedUnits = isolated.stream().mapToLong(IsolatedMargin::units).sum();
-final long isolatedEquityUnits = isolated.stream().mapToLong(each -> each.equityUnits(venue.funding().mark(each.position().listing()))).sum();
-final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
+        final long isolatedUnits =
+                isolated.stream().mapToLong(IsolatedMargin::units).sum();
+        final long isolatedEquityUnits = isolated.stream()
+                .mapToLong(each ->
+                        each.equityUnits(venue.funding().mark(each.position().listing())))
+                .sum();
+        final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
         final BigInteger equityUnits = units.add(BigInteger.valueOf(margin.unrealisedUnits()));
         final String available = exact(
                 account,

@@ -88,8 +88,8 @@ final class Bills {
         final long paidUnits = isSpot ? -sign * trade.quoteUnits() : trade.realisedUnits();
         final List<Page.Line> lines = new ArrayList<>();
         final String paidAsset = isSpot ? instrument.listing().rules().quoteAsset() : trade.feeAsset();
-final long feeUnits = paidAsset.equals(trade.feeAsset()) ? trade.feeUnits() : 0;
-if (wantedAsset.isEmpty() || wantedAsset.equals(paidAsset)) {
+        final long feeUnits = paidAsset.equals(trade.feeAsset()) ? trade.feeUnits() : 0;
+        if (wantedAsset.isEmpty() || wantedAsset.equals(paidAsset)) {
             final long number = number(trade);
             lines.add(new Page.Line(
                     number,
@@ -102,7 +102,8 @@ if (wantedAsset.isEmpty() || wantedAsset.equals(paidAsset)) {
         final String baseAsset = instrument.listing().rules().baseAsset();
         if (isSpot && (wantedAsset.isEmpty() || wantedAsset.equals(baseAsset))) {
             final long number = number(trade.timeNs(), trade.tradeId(), OF_ASSET);
-            final long baseUnits = sign * instrument.listing().baseUnits(trade.quantityLots()) - (trade.feeUnits() - feeUnits);
+            final long baseUnits =
+                    sign * instrument.listing().baseUnits(trade.quantityLots()) - (trade.feeUnits() - feeUnits);
             lines.add(new Page.Line(
                     number,
                     trade.timeNs(),

@@ -74,7 +74,11 @@ final class OrderRows {
                 .put("ordType", type(terms))
                 .put("side", side(terms.side()))
                 .put("posSide", position(instrument, terms.positionSide()))
-                .put("tdMode", instrument.isSpot() ? modes.spotMode(order.account()) : modes.marginMode(order.account(), instrument.listing()))
+                .put(
+                        "tdMode",
+                        instrument.isSpot()
+                                ? modes.spotMode(order.account())
+                                : modes.marginMode(order.account(), instrument.listing()))
                 .put("state", state(order))
                 .put("accFillSz", instrument.size(order.filledLots()))
                 .put("avgPx", order.filledLots() == 0 ? "" : average(order))

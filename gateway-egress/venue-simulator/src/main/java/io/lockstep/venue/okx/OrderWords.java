@@ -45,7 +45,8 @@ final class OrderWords {
             }
         }
         final String tradeMode = order.require("tdMode");
-        if (!tradeMode.equals(instrument.isSpot() ? spotMode : "cross") && (instrument.isSpot() || !tradeMode.equals("isolated"))) {
+        if (!tradeMode.equals(instrument.isSpot() ? spotMode : "cross")
+                && (instrument.isSpot() || !tradeMode.equals("isolated"))) {
             throw new Refusal(
                     List.of("cash", "cross", "isolated").contains(tradeMode)
                             ? OkxErrors.ACCOUNT_MODE

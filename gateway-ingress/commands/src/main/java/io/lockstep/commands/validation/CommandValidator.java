@@ -1,11 +1,10 @@
 package io.lockstep.commands.validation;
 
-import io.lockstep.commands.SetLeverage;
-import io.lockstep.commands.AdoptHolding;
-import io.lockstep.commands.AcceptBalances;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
+import io.lockstep.commands.AcceptBalances;
+import io.lockstep.commands.AdoptHolding;
 import io.lockstep.commands.AmendOrder;
 import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.CancelAll;
@@ -26,6 +25,7 @@ import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RaiseLevel;
 import io.lockstep.commands.RequestCheckpoint;
 import io.lockstep.commands.ScopedCommand;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetMargin;
 import io.lockstep.commands.SetMarginBrackets;
@@ -90,9 +90,9 @@ public final class CommandValidator {
             case SetTolerance set -> ledger.tolerance(set);
             case DefineShard define -> setup.defineShard(define);
             case SetLeverage set -> new VenueValidator(cell, arguments).leverage(set);
-case AcceptBalances accept -> new VenueValidator(cell, arguments).accept(accept);
-case AdoptHolding adopt -> new VenueValidator(cell, arguments).adopt(adopt);
-case SetMargin set -> setup.margin(set);
+            case AcceptBalances accept -> new VenueValidator(cell, arguments).accept(accept);
+            case AdoptHolding adopt -> new VenueValidator(cell, arguments).adopt(adopt);
+            case SetMargin set -> setup.margin(set);
             case SetMarginBrackets set -> setup.marginBrackets(set);
             case RaiseCapacity raise -> setup.capacity(raise);
             case RaiseLevel raise -> setup.level(raise);

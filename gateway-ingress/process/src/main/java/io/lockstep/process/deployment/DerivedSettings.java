@@ -128,9 +128,7 @@ public final class DerivedSettings {
             }
             case EDGE -> deriveEdge(process);
             case RISK -> usePrincipal(process.name());
-            case CONNECT ->
-                derived.put(
-                        "notify.gateways", gatewayAddresses());
+            case CONNECT -> derived.put("notify.gateways", gatewayAddresses());
             case MEMBER, BACKUP, OFFSITE -> {}
         }
     }
@@ -150,10 +148,14 @@ public final class DerivedSettings {
         deployment.addresses(ProcessKind.VENUE).forEach(venue -> derived.put(venuePath, "http://" + venue));
     }
 
-    private List<String> gatewayAddresses() { return deployment.all(ProcessKind.GATEWAY).stream().map(gateway -> gateway.status().toString()).toList(); }
+    private List<String> gatewayAddresses() {
+        return deployment.all(ProcessKind.GATEWAY).stream()
+                .map(gateway -> gateway.status().toString())
+                .toList();
+    }
 
-private void deriveEdge(DeployedProcess edge) {
-derived.put("gateways", gatewayAddresses());
+    private void deriveEdge(DeployedProcess edge) {
+        derived.put("gateways", gatewayAddresses());
         if (!settings.getString("certificate").isEmpty()) {
             derived.put("host", edge.host());
         }

@@ -90,8 +90,10 @@ final class CellSetup {
         engine.scopes().define(Scope.STRATEGY, strategy.id());
     }
 
-/** The rules do not record when a delisting was announced, and it must not block the entries before that. */
-static FeedInstrument withoutDelisting(FeedInstrument rules) {
-return rules.kind().name().endsWith("FUTURE") ? rules : rules.withTerms(rules.terms().withExpiry(0));
-}
+    /** The rules do not record when a delisting was announced, and it must not block the entries before that. */
+    static FeedInstrument withoutDelisting(FeedInstrument rules) {
+        return rules.kind().name().endsWith("FUTURE")
+                ? rules
+                : rules.withTerms(rules.terms().withExpiry(0));
+    }
 }

@@ -1,9 +1,9 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.UsdmSettings;
 import io.lockstep.venue.exchange.common.Refusal;
@@ -25,7 +25,9 @@ final class Leverages {
     double of(Shard shard) {
         if (shard.instrument().kind().isSpot()) {
             return 0;
-        } else if (shard.leverageRequest().exists()) { return shard.leverage(); }
+        } else if (shard.leverageRequest().exists()) {
+            return shard.leverage();
+        }
         final double own = TradeDetails.of(engine)
                 .map(details -> details.leverage(shard.shardId()))
                 .orElse(0.0);
@@ -40,17 +42,21 @@ final class Leverages {
         final SimulatedInstrument instrument =
                 instruments.get(shard.instrument().instrumentId());
         if (shard.leverageRequest().exists()) { // the gateway has set it
-if (shard.marginMode() == MarginMode.ISOLATED) { instrument.margin().isolate(account, leverage); } else { instrument.margin().cross(account); }
-return;
-}
-final Listing listing = instrument.venueBook().listing();
+            if (shard.marginMode() == MarginMode.ISOLATED) {
+                instrument.margin().isolate(account, leverage);
+            } else {
+                instrument.margin().cross(account);
+            }
+            return;
+        }
+        final Listing listing = instrument.venueBook().listing();
         final UsdmSettings settings = account.settings();
         try {
             // A strategy that sets its own leverage also limits its own stakes, so the venue only has to allow them.
             settings.setLeverage(
                     listing,
                     Math.max((long) Math.ceil(leverage), terms.leverage() > 0 ? 1 : settings.lowestLeverage()));
-            
+
         } catch (Refusal refusal) {
             throw new IllegalStateException("the paper venue rejected the leverage " + leverage, refusal);
         }

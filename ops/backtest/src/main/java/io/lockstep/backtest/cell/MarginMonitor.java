@@ -49,7 +49,9 @@ final class MarginMonitor {
             }
         }
 
-void cross(PaperAccount account) { isolated.removeIf(each -> each.account() == account); }
+        void cross(PaperAccount account) {
+            isolated.removeIf(each -> each.account() == account);
+        }
 
         void onFill(long nowNs) {
             filledNs = nowNs;

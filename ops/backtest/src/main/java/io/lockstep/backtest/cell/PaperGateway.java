@@ -1,9 +1,9 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.LeaseGrantedDecoder;
+import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
 import io.lockstep.codecs.outbox.LeaseShardDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
@@ -184,8 +184,9 @@ final class PaperGateway {
             }
             case LeaseShardDecoder.TEMPLATE_ID ->
                 onShard(VenueShard.of(new LeaseShardDecoder().wrapAndApplyHeader(buffer, offset, header)));
-            case LeaseLeverageDecoder.TEMPLATE_ID -> hasWork |= gateway.extras().onMessage(nowNs, header, buffer, offset);
-default -> {} // a lease that has no end needs no more
+            case LeaseLeverageDecoder.TEMPLATE_ID ->
+                hasWork |= gateway.extras().onMessage(nowNs, header, buffer, offset);
+            default -> {} // a lease that has no end needs no more
         }
     }
 

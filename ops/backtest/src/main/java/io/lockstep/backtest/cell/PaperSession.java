@@ -1,12 +1,12 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.OrderParameters;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -26,7 +26,6 @@ import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.MarginBracket;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
@@ -55,11 +54,8 @@ final class PaperSession implements VenueSession {
     /** The gateway reads a booking five seconds after it is announced. */
     private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
 
-    
-    
-
     private final PaperVenue venue;
-private final PaperMargins margins = new PaperMargins();
+    private final PaperMargins margins = new PaperMargins();
     private final Market market;
     private final int cell;
     private final String account;
@@ -333,11 +329,14 @@ private final PaperMargins margins = new PaperMargins();
     @Override
     public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
         final Listing listing = Objects.requireNonNull(venue.listings().find(market, shard.symbol()));
-        then.accept(margins.read(account(), listing)); }
+        then.accept(margins.read(account(), listing));
+    }
 
-@Override public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-then.accept(margins.set(account(), Objects.requireNonNull(venue.listings().find(market, shard.symbol())), change));
-}
+    @Override
+    public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        then.accept(
+                margins.set(account(), Objects.requireNonNull(venue.listings().find(market, shard.symbol())), change));
+    }
 
     private List<VenuePosition> positions() {
         if (market == Market.SPOT) {

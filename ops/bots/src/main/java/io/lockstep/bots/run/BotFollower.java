@@ -1,6 +1,5 @@
 package io.lockstep.bots.run;
 
-import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.observer.Observer;
@@ -16,6 +15,7 @@ import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -152,7 +152,11 @@ final class BotFollower implements Observer.Listener {
                 && attached != null
                 && !attached.bot().portfolio().rules().areAvailable()) {
             throw new BotException(TradeRules.UNAVAILABLE);
-        } else if (collector.setsLeverage() && attached != null && !attached.bot().portfolio().rules().canSetLeverage()) { throw new BotException(LeverageDesk.UNAVAILABLE); }
+        } else if (collector.setsLeverage()
+                && attached != null
+                && !attached.bot().portfolio().rules().canSetLeverage()) {
+            throw new BotException(LeverageDesk.UNAVAILABLE);
+        }
         if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
             throw new BotException(definition.name() + " made " + collector.intentCount()
                     + " orders, targets and exits in one event, but " + DecisionPart.MAX_INTENTS + " are allowed");

@@ -24,7 +24,7 @@ final class DecisionCollector implements BotIntents {
     private final List<Decision.Reason> reasons = new ArrayList<>();
     private boolean isNewResponse;
     private boolean managesTrades;
-private boolean setsLeverage;
+    private boolean setsLeverage;
     private byte @Nullable [] checkpoint;
     private long wakeNs = Long.MAX_VALUE;
 
@@ -98,7 +98,7 @@ private boolean setsLeverage;
     @Override
     public void manage(int leg, TradeRequest request, long value, long key) {
         managesTrades = true;
-setsLeverage |= request == TradeRequest.LEVERAGE;
+        setsLeverage |= request == TradeRequest.LEVERAGE;
         intents.add(new Decision.Intent(IntentKind.valueOf(request.name()), shardIds.get(leg), value, 0, key));
     }
 
@@ -143,5 +143,7 @@ setsLeverage |= request == TradeRequest.LEVERAGE;
         checkpoint = state;
     }
 
-boolean setsLeverage() { return setsLeverage; }
+    boolean setsLeverage() {
+        return setsLeverage;
+    }
 }

@@ -1,8 +1,8 @@
 package io.lockstep.events.alerts;
 
-import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.stream.EventContext;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
@@ -129,7 +129,10 @@ final class OutageConditions {
                 labels.of(List.of(shard)),
                 "Trading in " + names.instrument(shard.instrument().instrumentId()) + " ends at "
                         + EpochNanos.toInstant(shard.instrument().expiryNs()),
-                (shard.instrument().kind().isDated() || !state.levels().has(Behaviour.VENUE_EVENTS) ? "" : "Entries are rejected. ") + "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
+                (shard.instrument().kind().isDated() || !state.levels().has(Behaviour.VENUE_EVENTS)
+                                ? ""
+                                : "Entries are rejected. ")
+                        + "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
     }
 
     private Alert doubt(Shard shard) {

@@ -78,7 +78,7 @@ final class RiskConditions {
             }
         }
         new MarginAlerts(state, names, labels).addTo(alerts);
-final Slots<PendingChange> changes = state.changes().pending();
+        final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
     }
 
@@ -233,9 +233,10 @@ final Slots<PendingChange> changes = state.changes().pending();
             case PendingChange.NewLimit to -> "loosen the limit " + to.limit() + " of";
             case PendingChange.NewShardLimits _ -> "loosen the limits of";
             case TermsChange.ReportingAsset _ -> "change the reporting asset of";
-            case TermsChange.Resumption to -> (to.wallets() == 0 ? "" : "accept the balances and ") + "resume trading on";
-case TermsChange.Adoption _ -> "adopt a holding on";
-case TermsChange _ -> "change the margin terms of";
+            case TermsChange.Resumption to ->
+                (to.wallets() == 0 ? "" : "accept the balances and ") + "resume trading on";
+            case TermsChange.Adoption _ -> "adopt a holding on";
+            case TermsChange _ -> "change the margin terms of";
             case PendingChange.NewTolerance _ -> "raise a ledger tolerance of";
             case PendingChange.Correction _, PendingChange.Adjustment _ -> "correct the ledger of";
         };

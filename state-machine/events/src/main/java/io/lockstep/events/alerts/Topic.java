@@ -28,7 +28,7 @@ public enum Topic {
     SIGNAL_REJECTED,
     DELISTING,
     ACCOUNT,
-MARGIN,
+    MARGIN,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -57,7 +57,8 @@ public final class BotDesk {
             return RejectReason.UNKNOWN_STRATEGY;
         }
         for (int i = 0; i < part.intentCount() && !slot.context().has(Behaviour.VENUE_EVENTS); i++) {
-if (part.kind(i) == IntentKind.LEVERAGE || (part.kind(i).managesTrades() && !bot.portfolio().rules().areAvailable())) {
+            if (part.kind(i) == IntentKind.LEVERAGE
+                    || (part.kind(i).managesTrades() && !bot.portfolio().rules().areAvailable())) {
                 return RejectReason.MALFORMED; // as on a member with an older build
             }
         }

@@ -21,7 +21,7 @@ public enum IntentKind {
     TRAILING_ACTIVATION,
     PARTIAL_EXIT,
     TAG,
-LEVERAGE;
+    LEVERAGE;
 
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
 

@@ -1,11 +1,11 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
@@ -192,8 +192,8 @@ final class ExitSender {
         if (exit.state() == OrderState.WAITING) {
             worker.changed(exit); // a late fill
         } else if (attempt.state() == OrderState.NOT_SENT && attempt.venueCode() == NotSentCause.OVER_BUDGET.code()) {
-pause(exit, RejectReason.NONE, SECOND_NS); // other orders were first, which is no reason to back off
-} else if (attempt.filledLots() == 0) {
+            pause(exit, RejectReason.NONE, SECOND_NS); // other orders were first, which is no reason to back off
+        } else if (attempt.filledLots() == 0) {
             final int doublings = Math.min(
                     purpose.failures(), exit.role() == OrderRole.TARGET ? MAX_TARGET_DOUBLINGS : MAX_STOP_DOUBLINGS);
             purpose.setFailures(doublings + 1);

@@ -149,15 +149,17 @@ public final class Bookkeeper {
     }
 
     /** Adds a holding that the venue already has to the position. */
-public boolean bookAdoption(Shard shard, long signedLots, long priceTicks, long changeId) {
-final long units = signedLots * shard.instrument().unitsPerLot();
-if (shard.instrument().kind().isSpot()) { return bookWriteOff(shard, -units, priceTicks); }
-final boolean isBooked = bookPositionAdjustment(shard, signedLots, priceTicks, changeId);
-shard.accounts().heldQuantity.comparison().corrected(isBooked ? units : 0);
-return isBooked;
-}
+    public boolean bookAdoption(Shard shard, long signedLots, long priceTicks, long changeId) {
+        final long units = signedLots * shard.instrument().unitsPerLot();
+        if (shard.instrument().kind().isSpot()) {
+            return bookWriteOff(shard, -units, priceTicks);
+        }
+        final boolean isBooked = bookPositionAdjustment(shard, signedLots, priceTicks, changeId);
+        shard.accounts().heldQuantity.comparison().corrected(isBooked ? units : 0);
+        return isBooked;
+    }
 
-/** What the venue's rounding added to a wallet. */
+    /** What the venue's rounding added to a wallet. */
     boolean bookRounding(int accountId, int assetId, long amountUnits) {
         return bookWallet(accountId, assetId, LedgerKind.ROUNDING, amountUnits, PostingReason.ROUNDING, 0);
     }
@@ -168,7 +170,9 @@ return isBooked;
      */
     public void rememberFill(Shard shard, long signedLots, ExecutionReport fill, boolean isLate) {
         remember(fill.venueTimeNs());
-if (fill.venueTimeNs() > 0 && fill.venueTimeNs() <= shard.accounts().prepaidUntilNs()) { refundWallets(fill); }
+        if (fill.venueTimeNs() > 0 && fill.venueTimeNs() <= shard.accounts().prepaidUntilNs()) {
+            refundWallets(fill);
+        }
         final Instrument instrument = shard.instrument();
         if (instrument.kind().isSpot() || !levels.has(Behaviour.VENUE_ROUNDING)) {
             return;
@@ -187,21 +191,24 @@ if (fill.venueTimeNs() > 0 && fill.venueTimeNs() <= shard.accounts().prepaidUnti
     }
 
     /** The wallets got this fill as a transfer while its symbol had no shard, so that transfer is reversed. */
-private void refundWallets(ExecutionReport fill) {
-final LedgerAccount[] accounts = new LedgerAccount[group.size()];
-final long[] amounts = new long[group.size()];
-for (int i = 0; i < accounts.length; i++) {
-accounts[i] = group.account(i);
-amounts[i] = group.amountUnits(i);
-}
-for (int i = 0; i < accounts.length; i++) {
-if (accounts[i].kind() == LedgerKind.WALLET && accounts[i].isOpened() && amounts[i] != 0 && bookTransfer(accounts[i].ownerId(), accounts[i].assetId(), -amounts[i], fill.tradeId())) {
-remember(fill.venueTimeNs());
-}
-}
-}
+    private void refundWallets(ExecutionReport fill) {
+        final LedgerAccount[] accounts = new LedgerAccount[group.size()];
+        final long[] amounts = new long[group.size()];
+        for (int i = 0; i < accounts.length; i++) {
+            accounts[i] = group.account(i);
+            amounts[i] = group.amountUnits(i);
+        }
+        for (int i = 0; i < accounts.length; i++) {
+            if (accounts[i].kind() == LedgerKind.WALLET
+                    && accounts[i].isOpened()
+                    && amounts[i] != 0
+                    && bookTransfer(accounts[i].ownerId(), accounts[i].assetId(), -amounts[i], fill.tradeId())) {
+                remember(fill.venueTimeNs());
+            }
+        }
+    }
 
-/** Keeps what was just booked for comparisons with the venue. */
+    /** Keeps what was just booked for comparisons with the venue. */
     void remember(long venueTimeNs) {
         if (!levels.has(Behaviour.BUSY_RECONCILIATION)) {
             return;

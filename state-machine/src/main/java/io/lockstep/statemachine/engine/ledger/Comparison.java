@@ -113,9 +113,9 @@ public final class Comparison {
         failedSamples = failed;
     }
 
-/** Whether there is a difference, and only rounding separates it from this amount. */
-public boolean isNear(long units) {
-final long gapUnits = Money.add(differenceUnits, -units);
-return differenceUnits != 0 && gapUnits != Money.OVERFLOW && Math.abs(gapUnits) <= allowanceUnits();
-}
+    /** Whether there is a difference, and only rounding separates it from this amount. */
+    public boolean isNear(long units) {
+        final long gapUnits = Money.add(differenceUnits, -units);
+        return differenceUnits != 0 && gapUnits != Money.OVERFLOW && Math.abs(gapUnits) <= allowanceUnits();
+    }
 }

@@ -71,7 +71,9 @@ public final class Reconciliation {
         }
         final int assetId = assets.idOf(assetHead, assetTail);
         final boolean booked = bookkeeper.bookTransfer(account.accountId(), assetId, amountUnits, transactionId);
-if (booked) { account.bookmark().onTransfer(transactionId, amountUnits, venueTimeNs, assetId); }
+        if (booked) {
+            account.bookmark().onTransfer(transactionId, amountUnits, venueTimeNs, assetId);
+        }
         return finish(account, transactionId, amountUnits, venueTimeNs, booked);
     }
 
@@ -90,7 +92,7 @@ if (booked) { account.bookmark().onTransfer(transactionId, amountUnits, venueTim
             return RejectReason.CAPACITY;
         }
         bookkeeper.remember(venueTimeNs);
-account.bookmark().onBooked(venueTimeNs);
+        account.bookmark().onBooked(venueTimeNs);
         final SeenIds seen = account.transactionIds();
         seen.add(transactionId, limits.of(Limit.TRADE_IDS));
         return RejectReason.NONE;

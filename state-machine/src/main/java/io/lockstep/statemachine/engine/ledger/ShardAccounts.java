@@ -31,7 +31,7 @@ public final class ShardAccounts {
 
     private long prepaidUntilNs;
 
-private ShardAccounts(Ledger ledger, int shardId, int accountId, Instrument instrument) {
+    private ShardAccounts(Ledger ledger, int shardId, int accountId, Instrument instrument) {
         final int quantityAsset = instrument.quantityAssetId();
         final int settleAsset = instrument.settleAssetId();
         exchangedQuantity = open(ledger, LedgerKind.EXCHANGE, shardId, quantityAsset);
@@ -122,11 +122,17 @@ private ShardAccounts(Ledger ledger, int shardId, int accountId, Instrument inst
         return heldQuantity.spotShards[index];
     }
 
-/** Whether the last comparison of the settlement wallet found no difference. */
-public boolean isWalletAgreed() { return wallet.comparison().differenceUnits() == 0 && wallet.comparison().failedSamples() == 0; }
+    /** Whether the last comparison of the settlement wallet found no difference. */
+    public boolean isWalletAgreed() {
+        return wallet.comparison().differenceUnits() == 0 && wallet.comparison().failedSamples() == 0;
+    }
 
-/** Fills until this time were in the wallets before the shard was defined; 0 if there are none. */
-public long prepaidUntilNs() { return prepaidUntilNs; }
+    /** Fills until this time were in the wallets before the shard was defined; 0 if there are none. */
+    public long prepaidUntilNs() {
+        return prepaidUntilNs;
+    }
 
-public void setPrepaidUntilNs(long timeNs) { prepaidUntilNs = timeNs; }
+    public void setPrepaidUntilNs(long timeNs) {
+        prepaidUntilNs = timeNs;
+    }
 }

@@ -22,5 +22,7 @@ public enum InstrumentKind {
         return this == INVERSE_PERPETUAL || this == INVERSE_FUTURE;
     }
 
-public boolean isDated() { return this == LINEAR_FUTURE || this == INVERSE_FUTURE; }
+    public boolean isDated() {
+        return this == LINEAR_FUTURE || this == INVERSE_FUTURE;
+    }
 }

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.order;
 
-import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -16,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 
 /**
  * Works an open order by attempts: sends the first one when its time has come, and decides after every change of an
@@ -146,12 +146,11 @@ public final class OrderWorker {
     }
 
     public void firstAttempt(SyntheticOrder order) {
-final LeverageRequest leverage = order.shard().leverageRequest();
-if (leverage.isPending() && !order.role().reduces() && clock.nowNs() < leverage.deadlineNs()) {
-wakeAfter(order, leverage.deadlineNs() - clock.nowNs());
-setWaiting(order, RejectReason.LEVERAGE_PENDING);
-} else 
-        if (order.terms.algorithm == Algorithm.TWAP) {
+        final LeverageRequest leverage = order.shard().leverageRequest();
+        if (leverage.isPending() && !order.role().reduces() && clock.nowNs() < leverage.deadlineNs()) {
+            wakeAfter(order, leverage.deadlineNs() - clock.nowNs());
+            setWaiting(order, RejectReason.LEVERAGE_PENDING);
+        } else if (order.terms.algorithm == Algorithm.TWAP) {
             order.reserve(order.leavesLots());
             slice(order);
         } else {

@@ -1,10 +1,10 @@
 package io.lockstep.statemachine.engine.outbox;
 
-import io.lockstep.statemachine.engine.venue.Bookmark;
 import io.lockstep.statemachine.engine.SeenIds;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.Bookmark;
 import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +27,9 @@ public final class Account {
     long expiresNs;
     private long firstUnconfirmedOrderId;
     private long ownerTagsSinceEpoch;
-private final Bookmark bookmark = new Bookmark();
-private boolean isRefused;
-private boolean hasLeverageRequests;
+    private final Bookmark bookmark = new Bookmark();
+    private boolean isRefused;
+    private boolean hasLeverageRequests;
     private final IntArrayList killFiles = new IntArrayList();
     long expiryTimerId = Timers.NONE;
 
@@ -177,14 +177,24 @@ private boolean hasLeverageRequests;
         }
     }
 
-public Bookmark bookmark() { return bookmark; }
+    public Bookmark bookmark() {
+        return bookmark;
+    }
 
-/** Whether the lease holder reports that the venue does not accept its requests. */
-public boolean isRefused() { return isRefused; }
+    /** Whether the lease holder reports that the venue does not accept its requests. */
+    public boolean isRefused() {
+        return isRefused;
+    }
 
-public void setRefused(boolean refused) { isRefused = refused; }
+    public void setRefused(boolean refused) {
+        isRefused = refused;
+    }
 
-public boolean hasLeverageRequests() { return hasLeverageRequests; }
+    public boolean hasLeverageRequests() {
+        return hasLeverageRequests;
+    }
 
-public void markLeverageRequested() { hasLeverageRequests = true; }
+    public void markLeverageRequested() {
+        hasLeverageRequests = true;
+    }
 }

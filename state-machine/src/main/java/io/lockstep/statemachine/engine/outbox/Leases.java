@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.outbox;
 
-import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
@@ -13,6 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,7 @@ public final class Leases {
     private final Levels levels;
     private final Outputs out;
     private final Listener listener;
-private @Nullable VenueDesk venues;
+    private @Nullable VenueDesk venues;
 
     public Leases(
             EngineClock clock,
@@ -65,9 +65,11 @@ private @Nullable VenueDesk venues;
         this.listener = listener;
     }
 
-    public void attach(VenueDesk desk) { venues = desk; }
+    public void attach(VenueDesk desk) {
+        venues = desk;
+    }
 
-public RejectReason request(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
+    public RejectReason request(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
         final Account account = accounts.find(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
@@ -91,13 +93,17 @@ public RejectReason request(long sessionId, int accountId, int gatewayId, VenueE
         account.acknowledgedSequence = 0;
         recordEnvironment(account, environment);
         out.leaseChanged(account);
-        if (venues != null) { venues.sendBookmark(account); }
-out.leaseGranted(account, onBook(account, false));
+        if (venues != null) {
+            venues.sendBookmark(account);
+        }
+        out.leaseGranted(account, onBook(account, false));
         sendBudget(account);
         tellShards(account);
         onBook(account, true);
-        if (venues != null) { venues.leverage().resend(account, true); }
-outbox.resume(account, 0);
+        if (venues != null) {
+            venues.leverage().resend(account, true);
+        }
+        outbox.resume(account, 0);
         return RejectReason.NONE;
     }
 
@@ -236,7 +242,7 @@ outbox.resume(account, 0);
         account.holderSessionId = Account.NO_SESSION;
         account.holderGatewayId = Account.NO_GATEWAY;
         account.killFiles().clear();
-account.setRefused(false);
+        account.setRefused(false);
         out.leaseChanged(account);
         listener.onLeaseEnded(account);
     }

@@ -3,9 +3,10 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import org.jspecify.annotations.Nullable;
+
 /** What is waiting across all strategies, so that an input with nothing to do costs two comparisons. It is derived, and in no snapshot. */
 public final class PortfolioAgenda {
-private @Nullable LeverageDesk leverage;
+    private @Nullable LeverageDesk leverage;
     /** Nothing is due before this time; 0 if that must be recalculated. */
     private long nextDueNs;
 
@@ -38,9 +39,13 @@ private @Nullable LeverageDesk leverage;
         return hadWork;
     }
 
-public void attach(LeverageDesk desk) { leverage = desk; }
+    public void attach(LeverageDesk desk) {
+        leverage = desk;
+    }
 
-void requestLeverage(PortfolioLeg leg, MarginMode mode, int value) {
-if (leverage != null) { leverage.onStrategy(leg.shard(), leg.strategyId(), mode, value); }
-}
+    void requestLeverage(PortfolioLeg leg, MarginMode mode, int value) {
+        if (leverage != null) {
+            leverage.onStrategy(leg.shard(), leg.strategyId(), mode, value);
+        }
+    }
 }

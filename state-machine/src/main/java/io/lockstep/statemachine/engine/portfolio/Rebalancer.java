@@ -371,7 +371,13 @@ public final class Rebalancer {
 
     private static boolean isTemporary(RejectReason reason) {
         return switch (reason) {
-            case NO_GATEWAY, STALE_BOOK, STALE_VALUATION, SHARD_IN_DOUBT, ORDER_RATE, MARGIN_UNKNOWN, LEVERAGE_PENDING -> true;
+            case NO_GATEWAY,
+                    STALE_BOOK,
+                    STALE_VALUATION,
+                    SHARD_IN_DOUBT,
+                    ORDER_RATE,
+                    MARGIN_UNKNOWN,
+                    LEVERAGE_PENDING -> true;
             default -> false;
         };
     }

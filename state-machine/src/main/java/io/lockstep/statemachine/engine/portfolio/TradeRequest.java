@@ -1,8 +1,8 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
-import io.lockstep.statemachine.engine.Money;
 
 /** A strategy's request to manage its trades, with a value and a key. The log's schema describes both under the same name. */
 public enum TradeRequest {
@@ -14,7 +14,7 @@ public enum TradeRequest {
     TRAILING_ACTIVATION,
     PARTIAL_EXIT,
     TAG,
-LEVERAGE;
+    LEVERAGE;
 
     public static final long MAX_DURATION_NS = 3_660 * 86_400_000_000_000L;
     public static final long MAX_RETURN_PPM = 1_000 * Money.PPM;
@@ -32,7 +32,7 @@ LEVERAGE;
             case PROFIT_TARGET -> isWithin(value, -Money.PPM, MAX_RETURN_PPM) && isWithin(key, 0, MAX_DURATION_NS);
             case PARTIAL_EXIT -> isWithin(value, 0, Money.PPM);
             case LEVERAGE -> isWithin(value, 1, LeverageRequest.MAX_LEVERAGE) && isWithin(key, 0, 1);
-case TAG -> isWithin(key, 0, OpenTrade.TAG_WORDS - 1);
+            case TAG -> isWithin(key, 0, OpenTrade.TAG_WORDS - 1);
         };
     }
 
@@ -55,8 +55,10 @@ case TAG -> isWithin(key, 0, OpenTrade.TAG_WORDS - 1);
             case PAUSE_ENTRIES -> leg.trade().pauseEntries(value);
             case TRAILING_ACTIVATION -> leg.trade().setActivationTicks(value);
             case PARTIAL_EXIT -> leg.trade().requestPartialExit(value);
-            case LEVERAGE -> leg.portfolio().agenda().requestLeverage(leg, key == 0 ? MarginMode.CROSS : MarginMode.ISOLATED, (int) value);
-case TAG -> leg.trade().setNextTag((int) key, value);
+            case LEVERAGE ->
+                leg.portfolio().agenda().requestLeverage(leg, key == 0 ? MarginMode.CROSS : MarginMode.ISOLATED, (int)
+                        value);
+            case TAG -> leg.trade().setNextTag((int) key, value);
         }
         leg.markChanged();
     }

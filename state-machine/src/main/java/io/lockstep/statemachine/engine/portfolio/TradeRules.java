@@ -32,9 +32,11 @@ public final class TradeRules {
         state = blocks.declare("the trade rules", RETURNS_PPM + MAX_TARGETS);
     }
 
-    public boolean canSetLeverage() { return levels.has(Behaviour.VENUE_EVENTS); }
+    public boolean canSetLeverage() {
+        return levels.has(Behaviour.VENUE_EVENTS);
+    }
 
-public boolean areAvailable() {
+    public boolean areAvailable() {
         return levels.has(Behaviour.TRADE_MANAGEMENT);
     }
 

@@ -283,7 +283,10 @@ public final class Protection {
                         : shard.book().bidTicks())) {
             return StopState.BELOW_MINIMUM;
         }
-        return instrument.status() == InstrumentStatus.TRADING && !shard.account().isRefused() ? state : StopState.REFUSED;
+        return instrument.status() == InstrumentStatus.TRADING
+                        && !shard.account().isRefused()
+                ? state
+                : StopState.REFUSED;
     }
 
     public static boolean hasStalePrices(Shard shard, long nowNs) {

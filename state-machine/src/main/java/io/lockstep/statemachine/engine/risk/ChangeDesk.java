@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.risk;
 
-import io.lockstep.statemachine.engine.venue.VenueDesk;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limit;
@@ -10,6 +9,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.session.Sessions;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public final class ChangeDesk {
     private final Outputs out;
     private Slots<PendingChange> pending = new Slots<>();
     private long nextChangeId = 1;
-private @Nullable VenueDesk venues;
+    private @Nullable VenueDesk venues;
 
     public ChangeDesk(
             Limits limits,
@@ -54,16 +54,20 @@ private @Nullable VenueDesk venues;
     }
 
     /** Each of the two desks needs the other. */
-public void attach(VenueDesk desk) { venues = desk; }
+    public void attach(VenueDesk desk) {
+        venues = desk;
+    }
 
-public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
+    public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
         if (scope.state().isNarrowerThan(state)) {
             return propose(sessionId, new PendingChange.NewState(scope.kind(), scope.id(), state));
         }
-        if (state == TradingState.ACTIVE && venues != null && venues.resumptions().hasHaltedShards(scope)) {
-return venues.resumptions().request(sessionId, scope);
-}
-if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
+        if (state == TradingState.ACTIVE
+                && venues != null
+                && venues.resumptions().hasHaltedShards(scope)) {
+            return venues.resumptions().request(sessionId, scope);
+        }
+        if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
             dropResumes(scope, state, sessions.person(sessionId));
         }
         supervision.set(scope, state, StateCause.COMMAND);
@@ -240,7 +244,7 @@ if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
             applyAll(scope, to.values());
         } else if (wanted instanceof TermsChange to) {
             terms.apply(to);
-return venues == null ? RejectReason.NONE : venues.onApproved(to, change.changeId());
+            return venues == null ? RejectReason.NONE : venues.onApproved(to, change.changeId());
         }
         return RejectReason.NONE;
     }

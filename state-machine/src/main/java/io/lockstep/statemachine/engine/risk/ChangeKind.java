@@ -18,10 +18,10 @@ public enum ChangeKind {
     MARGIN,
     MARGIN_BRACKETS,
     REPORTING_ASSET,
-/** A shard's margin mode or leverage at the venue. */
-LEVERAGE,
-/** The shards that one cause has halted resume, with any accepted balances. */
-RESUMPTION,
-/** A holding becomes an owner's position. */
-ADOPTION
+    /** A shard's margin mode or leverage at the venue. */
+    LEVERAGE,
+    /** The shards that one cause has halted resume, with any accepted balances. */
+    RESUMPTION,
+    /** A holding becomes an owner's position. */
+    ADOPTION
 }

@@ -46,9 +46,9 @@ public enum Check {
             "exposure in the asset, or at the venue, is within the cell's share of the firm's limit"),
     OWNERS_KNOWN(
             "after a recovery, the account has been compared and every position has an owner, or the strategy only closes its own"),
-LISTED("no delisting is announced, or the order only reduces; shown only if one is"),
-LEVERAGE_SET("the venue has the requested leverage and margin mode, or is about to confirm them"),
-LEVERAGE(Unit.COUNT, Bound.AT_MOST, "the leverage is within the limit");
+    LISTED("no delisting is announced, or the order only reduces; shown only if one is"),
+    LEVERAGE_SET("the venue has the requested leverage and margin mode, or is about to confirm them"),
+    LEVERAGE(Unit.COUNT, Bound.AT_MOST, "the leverage is within the limit");
 
     /** What a check's numbers are. */
     public enum Unit {

@@ -1,31 +1,40 @@
 package io.lockstep.statemachine.engine.risk;
 
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.statemachine.engine.venue.LeverageRequest;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.time.EngineClock;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
+
 /** Checks an order that adds risk against an announced delisting, and against the leverage at the venue. */
 record EntryChecks(EngineClock clock, RiskScopes scopes, Levels levels, Checks checks) {
-RejectReason check(CheckedOrder order) {
-final Shard shard = order.shard();
-if (shard.instrument().expiryNs() != 0 && !shard.instrument().kind().isDated() && levels.has(Behaviour.VENUE_EVENTS)) {
-checks.flag(Check.LISTED, false);
-return RejectReason.DELISTING;
-}
-return shard.instrument().kind().isSpot() ? RejectReason.NONE : leverage(shard, order.strategyId);
-}
+    RejectReason check(CheckedOrder order) {
+        final Shard shard = order.shard();
+        if (shard.instrument().expiryNs() != 0
+                && !shard.instrument().kind().isDated()
+                && levels.has(Behaviour.VENUE_EVENTS)) {
+            checks.flag(Check.LISTED, false);
+            return RejectReason.DELISTING;
+        }
+        return shard.instrument().kind().isSpot() ? RejectReason.NONE : leverage(shard, order.strategyId);
+    }
 
-private RejectReason leverage(Shard shard, int strategyId) {
-final LeverageRequest request = shard.leverageRequest();
-if (request.exists() && !checks.flag(Check.LEVERAGE_SET, request.isPending() ? clock.nowNs() < request.deadlineNs() : request.isMetBy(shard))) {
-return request.isPending() ? RejectReason.LEVERAGE_PENDING : RejectReason.LEVERAGE_DIFFERS;
-}
-final long max = RiskLimit.MAX_LEVERAGE.tightestOf(scopes.of(shard, strategyId));
-final int leverage = request.exists() ? request.leverage() : shard.leverage();
-if (max == RiskLimit.NONE) { return RejectReason.NONE; }
-else if (!checks.flag(Check.MARGIN_KNOWN, leverage > 0)) { return RejectReason.MARGIN_UNKNOWN; }
-return checks.atMost(Check.LEVERAGE, leverage, max) ? RejectReason.NONE : RejectReason.LEVERAGE_LIMIT;
-}
+    private RejectReason leverage(Shard shard, int strategyId) {
+        final LeverageRequest request = shard.leverageRequest();
+        if (request.exists()
+                && !checks.flag(
+                        Check.LEVERAGE_SET,
+                        request.isPending() ? clock.nowNs() < request.deadlineNs() : request.isMetBy(shard))) {
+            return request.isPending() ? RejectReason.LEVERAGE_PENDING : RejectReason.LEVERAGE_DIFFERS;
+        }
+        final long max = RiskLimit.MAX_LEVERAGE.tightestOf(scopes.of(shard, strategyId));
+        final int leverage = request.exists() ? request.leverage() : shard.leverage();
+        if (max == RiskLimit.NONE) {
+            return RejectReason.NONE;
+        } else if (!checks.flag(Check.MARGIN_KNOWN, leverage > 0)) {
+            return RejectReason.MARGIN_UNKNOWN;
+        }
+        return checks.atMost(Check.LEVERAGE, leverage, max) ? RejectReason.NONE : RejectReason.LEVERAGE_LIMIT;
+    }
 }

@@ -173,14 +173,17 @@ public final class Margins {
     }
 
     /** The estimated liquidation price of the shard's position; 0 if it has none, or its margin is unknown. */
-public long liquidationTicks(Shard shard) {
-if (shard.position().units() == 0 || !isKnown(shard)) { return 0; }
-final long costUnits = shard.position().costUnits();
-final long ticks = liquidationTicks(shard, shard.position().units(), costUnits, marginUnits(shard, costUnits, true));
-return ticks == Long.MAX_VALUE ? 0 : Math.max(0, ticks);
-}
+    public long liquidationTicks(Shard shard) {
+        if (shard.position().units() == 0 || !isKnown(shard)) {
+            return 0;
+        }
+        final long costUnits = shard.position().costUnits();
+        final long ticks =
+                liquidationTicks(shard, shard.position().units(), costUnits, marginUnits(shard, costUnits, true));
+        return ticks == Long.MAX_VALUE ? 0 : Math.max(0, ticks);
+    }
 
-private long distancePpm(Shard shard, long units, long costUnits, long marginUnits) {
+    private long distancePpm(Shard shard, long units, long costUnits, long marginUnits) {
         final long markTicks = valuation.ticks(shard.book(), false);
         final long priceTicks = liquidationTicks(shard, units, costUnits, marginUnits);
         if (markTicks == 0 || priceTicks == Money.OVERFLOW) {

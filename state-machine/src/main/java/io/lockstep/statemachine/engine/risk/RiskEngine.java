@@ -29,7 +29,7 @@ public final class RiskEngine {
     private final Levels levels;
     private final Checks checks;
     private final VenueFilters venueFilters;
-private final EntryChecks entryChecks;
+    private final EntryChecks entryChecks;
     private final BudgetChecks budgetChecks;
     private final ExitRules exitRules;
     private final RecoveryState recovery;
@@ -53,7 +53,7 @@ private final EntryChecks entryChecks;
         spotFunds = portfolio.newSpotFunds();
         venueFilters = new VenueFilters(levels, checks);
         entryChecks = new EntryChecks(clock, scopes, levels, checks);
-budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
+        budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, exitRules, checks);
     }
 
@@ -264,8 +264,10 @@ budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.b
             return RejectReason.PRICES_NOT_LIVE;
         }
         final RejectReason refusal = reduces ? RejectReason.NONE : entryChecks.check(order);
-if (refusal != RejectReason.NONE) { return refusal; }
-final boolean isUnowned = shard.owners().unowned().exists();
+        if (refusal != RejectReason.NONE) {
+            return refusal;
+        }
+        final boolean isUnowned = shard.owners().unowned().exists();
         final boolean mayLackFills =
                 recovery.awaitsComparison(shard.account().accountId()) && levels.has(Behaviour.RECOVERED_OWNERS);
         if (mayLackFills && exitRules.isTarget(order)) {

@@ -34,7 +34,7 @@ public enum RiskLimit {
     BACKSTOP_PPM(
             false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
     BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
-MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry");
+    MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;

@@ -25,9 +25,11 @@ public sealed interface TermsChange extends PendingChange.Wanted {
         return switch (kind) {
             case MARGIN -> new Margin(scopeId, MarginMode.values()[(int) values[0]], (int) values[1]);
             case LEVERAGE -> new Leverage(scopeId, MarginMode.values()[(int) values[0]], (int) values[1]);
-case RESUMPTION -> new Resumption(scopeId, values);
-case ADOPTION -> new Adoption(scopeId, (int) values[0], values[1], values[2], values[3], (int) values[4], (int) values[5]);
-case REPORTING_ASSET -> new ReportingAsset((int) values[0]);
+            case RESUMPTION -> new Resumption(scopeId, values);
+            case ADOPTION ->
+                new Adoption(
+                        scopeId, (int) values[0], values[1], values[2], values[3], (int) values[4], (int) values[5]);
+            case REPORTING_ASSET -> new ReportingAsset((int) values[0]);
             case MARGIN_BRACKETS -> {
                 final MarginBrackets brackets = new MarginBrackets();
                 for (int i = 1; i < values.length; i += 3) {
@@ -85,44 +87,78 @@ case REPORTING_ASSET -> new ReportingAsset((int) values[0]);
         }
     }
 
-/** A shard's settings at the venue. A leverage of 0 withdraws the request. */
-record Leverage(int scopeId, MarginMode mode, int leverage) implements TermsChange {
-@Override public ChangeKind kind() { return ChangeKind.LEVERAGE; }
+    /** A shard's settings at the venue. A leverage of 0 withdraws the request. */
+    record Leverage(int scopeId, MarginMode mode, int leverage) implements TermsChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.LEVERAGE;
+        }
 
-@Override public long[] values() { return new long[] {mode.ordinal(), leverage}; }
-}
+        @Override
+        public long[] values() {
+            return new long[] {mode.ordinal(), leverage};
+        }
+    }
 
-/** The exponents let an approver read the amounts. */
-record Adoption(int scopeId, int ownerId, long lots, long priceTicks, long stopTicks, int quantityExponent, int priceExponent) implements TermsChange {
-@Override public ChangeKind kind() { return ChangeKind.ADOPTION; }
+    /** The exponents let an approver read the amounts. */
+    record Adoption(
+            int scopeId,
+            int ownerId,
+            long lots,
+            long priceTicks,
+            long stopTicks,
+            int quantityExponent,
+            int priceExponent)
+            implements TermsChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.ADOPTION;
+        }
 
-@Override public long[] values() { return new long[] {ownerId, lots, priceTicks, stopTicks, quantityExponent, priceExponent}; }
-}
+        @Override
+        public long[] values() {
+            return new long[] {ownerId, lots, priceTicks, stopTicks, quantityExponent, priceExponent};
+        }
+    }
 
-/** @param values the scope's kind, then for each accepted wallet its asset's head and tail, and its difference */
-@SuppressWarnings("ArrayRecordComponent") // never modified
-record Resumption(int scopeId, long[] values) implements TermsChange {
-public static Resumption of(Scope scope, int scopeId, Slots<LedgerAccount> wallets, Assets assets) {
-final long[] values = new long[1 + 3 * wallets.end()];
-values[0] = scope.ordinal();
-for (int i = 0; i < wallets.end(); i++) {
-values[3 * i + 1] = assets.head(wallets.get(i).assetId());
-values[3 * i + 2] = assets.tail(wallets.get(i).assetId());
-values[3 * i + 3] = wallets.get(i).comparison().differenceUnits();
-}
-return new Resumption(scopeId, values);
-}
+    /** @param values the scope's kind, then for each accepted wallet its asset's head and tail, and its difference */
+    @SuppressWarnings("ArrayRecordComponent") // never modified
+    record Resumption(int scopeId, long[] values) implements TermsChange {
+        public static Resumption of(Scope scope, int scopeId, Slots<LedgerAccount> wallets, Assets assets) {
+            final long[] values = new long[1 + 3 * wallets.end()];
+            values[0] = scope.ordinal();
+            for (int i = 0; i < wallets.end(); i++) {
+                values[3 * i + 1] = assets.head(wallets.get(i).assetId());
+                values[3 * i + 2] = assets.tail(wallets.get(i).assetId());
+                values[3 * i + 3] = wallets.get(i).comparison().differenceUnits();
+            }
+            return new Resumption(scopeId, values);
+        }
 
-@Override public ChangeKind kind() { return ChangeKind.RESUMPTION; }
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.RESUMPTION;
+        }
 
-@Override public Scope scope() { return Scope.values()[(int) values[0]]; }
+        @Override
+        public Scope scope() {
+            return Scope.values()[(int) values[0]];
+        }
 
-public int wallets() { return values.length / 3; }
+        public int wallets() {
+            return values.length / 3;
+        }
 
-public long assetHead(int wallet) { return values[3 * wallet + 1]; }
+        public long assetHead(int wallet) {
+            return values[3 * wallet + 1];
+        }
 
-public int assetTail(int wallet) { return (int) values[3 * wallet + 2]; }
+        public int assetTail(int wallet) {
+            return (int) values[3 * wallet + 2];
+        }
 
-public long differenceUnits(int wallet) { return values[3 * wallet + 3]; }
-}
+        public long differenceUnits(int wallet) {
+            return values[3 * wallet + 3];
+        }
+    }
 }

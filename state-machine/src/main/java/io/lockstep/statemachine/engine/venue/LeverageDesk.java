@@ -1,141 +1,168 @@
 package io.lockstep.statemachine.engine.venue;
 
-import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
-import io.lockstep.statemachine.engine.order.OrderWorker;
-import io.lockstep.statemachine.engine.risk.RiskScope;
-import io.lockstep.statemachine.engine.risk.MarginMode;
-import io.lockstep.statemachine.engine.Outputs;
-import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.outbox.Leases;
-import io.lockstep.statemachine.engine.risk.TermsChange;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.risk.Margins;
-import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.risk.MarginMode;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.TermsChange;
+
 /** Passes requests for leverage to the lease holder until it reports a result. Repeating one at the venue is harmless. */
 public final class LeverageDesk {
-public static final String UNAVAILABLE = "setting leverage needs behaviour level 9: run ./lockstep command upgrade";
+    public static final String UNAVAILABLE = "setting leverage needs behaviour level 9: run ./lockstep command upgrade";
 
-private final EngineState state;
-private final Leases leases;
-private final OrderWorker worker;
-private final Outputs out;
+    private final EngineState state;
+    private final Leases leases;
+    private final OrderWorker worker;
+    private final Outputs out;
 
-LeverageDesk(EngineState state, Leases leases, OrderWorker worker, Outputs out) {
-this.state = state; this.leases = leases; this.worker = worker; this.out = out;
-}
+    LeverageDesk(EngineState state, Leases leases, OrderWorker worker, Outputs out) {
+        this.state = state;
+        this.leases = leases;
+        this.worker = worker;
+        this.out = out;
+    }
 
-/** A change that puts more of the wallet at risk than the venue's current settings needs approval. */
-public RejectReason onOperator(long sessionId, Shard shard, MarginMode mode, int leverage) {
-final TermsChange.Leverage change = new TermsChange.Leverage(shard.shardId(), mode, leverage);
-if (shard.instrument().kind().isSpot() || leverage > LeverageRequest.MAX_LEVERAGE) {
-return RejectReason.INVALID_VALUE;
-} else if (exceedsLimit(shard, Owner.OPERATOR, leverage)) {
-return RejectReason.LEVERAGE_LIMIT;
-}
-final LeverageRequest request = shard.leverageRequest();
-final boolean loosens = leverage == 0 ? request.exists() && !request.isMetBy(shard)
- : shard.leverage() > 0 && (leverage > shard.leverage() || (mode == MarginMode.CROSS && shard.marginMode() != mode));
-return loosens ? state.changes().propose(sessionId, change) : apply(change);
-}
+    /** A change that puts more of the wallet at risk than the venue's current settings needs approval. */
+    public RejectReason onOperator(long sessionId, Shard shard, MarginMode mode, int leverage) {
+        final TermsChange.Leverage change = new TermsChange.Leverage(shard.shardId(), mode, leverage);
+        if (shard.instrument().kind().isSpot() || leverage > LeverageRequest.MAX_LEVERAGE) {
+            return RejectReason.INVALID_VALUE;
+        } else if (exceedsLimit(shard, Owner.OPERATOR, leverage)) {
+            return RejectReason.LEVERAGE_LIMIT;
+        }
+        final LeverageRequest request = shard.leverageRequest();
+        final boolean loosens = leverage == 0
+                ? request.exists() && !request.isMetBy(shard)
+                : shard.leverage() > 0
+                        && (leverage > shard.leverage() || (mode == MarginMode.CROSS && shard.marginMode() != mode));
+        return loosens ? state.changes().propose(sessionId, change) : apply(change);
+    }
 
-RejectReason apply(TermsChange.Leverage change) {
-final Shard shard = state.shards().get(change.scopeId());
-if (exceedsLimit(shard, Owner.OPERATOR, change.leverage())) { return RejectReason.LEVERAGE_LIMIT; }
-begin(shard, change.mode(), change.leverage());
-send(shard);
-releaseEntries(shard);
-return RejectReason.NONE;
-}
+    RejectReason apply(TermsChange.Leverage change) {
+        final Shard shard = state.shards().get(change.scopeId());
+        if (exceedsLimit(shard, Owner.OPERATOR, change.leverage())) {
+            return RejectReason.LEVERAGE_LIMIT;
+        }
+        begin(shard, change.mode(), change.leverage());
+        send(shard);
+        releaseEntries(shard);
+        return RejectReason.NONE;
+    }
 
-/**
- * A strategy may repeat its request on every bar. One that has failed is sent again at most once a minute.
- *
- * @throws IllegalStateException below the behaviour level, or on spot
- */
-public void onStrategy(Shard shard, int strategyId, MarginMode mode, int leverage) {
-if (!state.levels().has(Behaviour.VENUE_EVENTS)) {
-throw new IllegalStateException(UNAVAILABLE);
-} else if (shard.instrument().kind().isSpot()) {
-throw new IllegalStateException("leverage needs a derivative, but " + shard.instrument().symbol() + " is a spot pair");
-}
-final LeverageRequest request = shard.leverageRequest();
-if (request.mode() == mode && request.leverage() == leverage && (request.isPending() || request.isMetBy(shard) || state.clock().nowNs() < request.deadlineNs())) {
-return;
-}
-begin(shard, mode, leverage);
-if (exceedsLimit(shard, strategyId, leverage) || widensOwnLimits(shard, strategyId, leverage)) {
-request.finish(LeverageRequest.ABOVE_LIMIT);
-}
-send(shard);
-}
+    /**
+     * A strategy may repeat its request on every bar. One that has failed is sent again at most once a minute.
+     *
+     * @throws IllegalStateException below the behaviour level, or on spot
+     */
+    public void onStrategy(Shard shard, int strategyId, MarginMode mode, int leverage) {
+        if (!state.levels().has(Behaviour.VENUE_EVENTS)) {
+            throw new IllegalStateException(UNAVAILABLE);
+        } else if (shard.instrument().kind().isSpot()) {
+            throw new IllegalStateException(
+                    "leverage needs a derivative, but " + shard.instrument().symbol() + " is a spot pair");
+        }
+        final LeverageRequest request = shard.leverageRequest();
+        if (request.mode() == mode
+                && request.leverage() == leverage
+                && (request.isPending()
+                        || request.isMetBy(shard)
+                        || state.clock().nowNs() < request.deadlineNs())) {
+            return;
+        }
+        begin(shard, mode, leverage);
+        if (exceedsLimit(shard, strategyId, leverage) || widensOwnLimits(shard, strategyId, leverage)) {
+            request.finish(LeverageRequest.ABOVE_LIMIT);
+        }
+        send(shard);
+    }
 
-private boolean exceedsLimit(Shard shard, int strategyId, int leverage) {
-final long max = RiskLimit.MAX_LEVERAGE.tightestOf(state.scopes().of(shard, strategyId));
-return max != RiskLimit.NONE && leverage > max;
-}
+    private boolean exceedsLimit(Shard shard, int strategyId, int leverage) {
+        final long max = RiskLimit.MAX_LEVERAGE.tightestOf(state.scopes().of(shard, strategyId));
+        return max != RiskLimit.NONE && leverage > max;
+    }
 
-/** These limits divide by the leverage, so a strategy may raise it only up to a bound that an operator has set. */
-private boolean widensOwnLimits(Shard shard, int strategyId, int leverage) {
-final RiskScope[] scopes = state.scopes().of(shard, strategyId);
-return leverage > Math.max(1, shard.leverage()) && RiskLimit.MAX_LEVERAGE.tightestOf(scopes) == RiskLimit.NONE
- && (RiskLimit.FUNDS_UNITS.tightestOf(scopes) != RiskLimit.NONE || RiskLimit.MARGIN_USE_PPM.tightestOf(scopes) != RiskLimit.NONE);
-}
+    /** These limits divide by the leverage, so a strategy may raise it only up to a bound that an operator has set. */
+    private boolean widensOwnLimits(Shard shard, int strategyId, int leverage) {
+        final RiskScope[] scopes = state.scopes().of(shard, strategyId);
+        return leverage > Math.max(1, shard.leverage())
+                && RiskLimit.MAX_LEVERAGE.tightestOf(scopes) == RiskLimit.NONE
+                && (RiskLimit.FUNDS_UNITS.tightestOf(scopes) != RiskLimit.NONE
+                        || RiskLimit.MARGIN_USE_PPM.tightestOf(scopes) != RiskLimit.NONE);
+    }
 
-private void begin(Shard shard, MarginMode mode, int leverage) {
-shard.leverageRequest().set(shard.leverageRequest().id() + 1, mode, leverage, state.clock().nowNs());
-shard.account().markLeverageRequested();
-}
+    private void begin(Shard shard, MarginMode mode, int leverage) {
+        shard.leverageRequest()
+                .set(
+                        shard.leverageRequest().id() + 1,
+                        mode,
+                        leverage,
+                        state.clock().nowNs());
+        shard.account().markLeverageRequested();
+    }
 
-/** The result of a superseded request is ignored. */
-public RejectReason onResult(long sessionId, Shard shard, long epoch, long requestId, int code) {
-if (!leases.isHolder(shard.account(), sessionId, epoch)) { return RejectReason.NOT_LEASE_HOLDER; }
-if (shard.leverageRequest().isPending() && shard.leverageRequest().id() == requestId) {
-shard.leverageRequest().finish(code);
-releaseEntries(shard);
-}
-return RejectReason.NONE;
-}
+    /** The result of a superseded request is ignored. */
+    public RejectReason onResult(long sessionId, Shard shard, long epoch, long requestId, int code) {
+        if (!leases.isHolder(shard.account(), sessionId, epoch)) {
+            return RejectReason.NOT_LEASE_HOLDER;
+        }
+        if (shard.leverageRequest().isPending() && shard.leverageRequest().id() == requestId) {
+            shard.leverageRequest().finish(code);
+            releaseEntries(shard);
+        }
+        return RejectReason.NONE;
+    }
 
-/** Starting one order can end others, so the search restarts after each. */
-private void releaseEntries(Shard shard) {
-long lastId = 0;
-SyntheticOrder order = shard.orders().first();
-while (order != null && !shard.leverageRequest().isPending()) {
-if (order.orderId() > lastId && order.isReady() && order.reason() == RejectReason.LEVERAGE_PENDING) {
-lastId = order.orderId();
-worker.checkAndStart(order);
-order = shard.orders().first();
-} else {
-order = order.nextInShard();
-}
-}
-}
+    /** Starting one order can end others, so the search restarts after each. */
+    private void releaseEntries(Shard shard) {
+        long lastId = 0;
+        SyntheticOrder order = shard.orders().first();
+        while (order != null && !shard.leverageRequest().isPending()) {
+            if (order.orderId() > lastId && order.isReady() && order.reason() == RejectReason.LEVERAGE_PENDING) {
+                lastId = order.orderId();
+                worker.checkAndStart(order);
+                order = shard.orders().first();
+            } else {
+                order = order.nextInShard();
+            }
+        }
+    }
 
-/** A new lease holder needs every request, and the current one those that it may have missed. */
-public void resend(Account account, boolean isNewLease) {
-for (int id = 0; account.hasLeverageRequests() && id < state.shards().end(); id++) {
-final Shard shard = state.shards().find(id);
-if (shard != null && shard.account() == account && shard.leverageRequest().id() > 0 && (isNewLease || shard.leverageRequest().isPending() || orderMode(shard) != shard.marginMode())) {
-send(shard);
-}
-}
-}
+    /** A new lease holder needs every request, and the current one those that it may have missed. */
+    public void resend(Account account, boolean isNewLease) {
+        for (int id = 0; account.hasLeverageRequests() && id < state.shards().end(); id++) {
+            final Shard shard = state.shards().find(id);
+            if (shard != null
+                    && shard.account() == account
+                    && shard.leverageRequest().id() > 0
+                    && (isNewLease || shard.leverageRequest().isPending() || orderMode(shard) != shard.marginMode())) {
+                send(shard);
+            }
+        }
+    }
 
-private void send(Shard shard) {
-if (shard.account().isLeased()) { out.leaseLeverage(shard, orderMode(shard)); }
-}
+    private void send(Shard shard) {
+        if (shard.account().isLeased()) {
+            out.leaseLeverage(shard, orderMode(shard));
+        }
+    }
 
-private static MarginMode orderMode(Shard shard) {
-final LeverageRequest request = shard.leverageRequest();
-return request.exists() && request.code() == 0 ? request.mode() : shard.marginMode();
-}
+    private static MarginMode orderMode(Shard shard) {
+        final LeverageRequest request = shard.leverageRequest();
+        return request.exists() && request.code() == 0 ? request.mode() : shard.marginMode();
+    }
 
-public RejectReason onQuery(long sessionId, Shard shard) {
-out.marginInfo(sessionId, shard.shardId(), MarginStatus.of(new Margins(state), shard));
-return RejectReason.NONE;
-}
+    public RejectReason onQuery(long sessionId, Shard shard) {
+        out.marginInfo(sessionId, shard.shardId(), MarginStatus.of(new Margins(state), shard));
+        return RejectReason.NONE;
+    }
 }

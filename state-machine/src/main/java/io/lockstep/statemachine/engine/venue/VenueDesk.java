@@ -1,60 +1,76 @@
 package io.lockstep.statemachine.engine.venue;
 
-import io.lockstep.statemachine.engine.outbox.Leases;
-import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.risk.Supervision;
-import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.risk.TermsChange;
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Outputs;
-import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.risk.Supervision;
+import io.lockstep.statemachine.engine.risk.TermsChange;
+
 /** Keeps the engine and the lease holder in step about an account at its venue. */
 public final class VenueDesk {
-private final EngineState state;
-private final LeverageDesk leverage;
-private final Resumptions resumptions;
-private final Adoptions adoptions;
-private final Outputs out;
+    private final EngineState state;
+    private final LeverageDesk leverage;
+    private final Resumptions resumptions;
+    private final Adoptions adoptions;
+    private final Outputs out;
 
-public VenueDesk(ExitPolicies.Parts parts, Leases leases, Supervision supervision, Corrections corrections) {
-state = parts.state();
-out = parts.out();
-leverage = new LeverageDesk(state, leases, parts.desk().worker(), out);
-resumptions = new Resumptions(state, supervision, corrections);
-adoptions = new Adoptions(state, parts.bookkeeper(), resumptions);
-state.changes().attach(this);
-state.strategies().agenda().attach(leverage);
-leases.attach(this);
-}
+    public VenueDesk(ExitPolicies.Parts parts, Leases leases, Supervision supervision, Corrections corrections) {
+        state = parts.state();
+        out = parts.out();
+        leverage = new LeverageDesk(state, leases, parts.desk().worker(), out);
+        resumptions = new Resumptions(state, supervision, corrections);
+        adoptions = new Adoptions(state, parts.bookkeeper(), resumptions);
+        state.changes().attach(this);
+        state.strategies().agenda().attach(leverage);
+        leases.attach(this);
+    }
 
-public LeverageDesk leverage() { return leverage; }
+    public LeverageDesk leverage() {
+        return leverage;
+    }
 
-public Resumptions resumptions() { return resumptions; }
+    public Resumptions resumptions() {
+        return resumptions;
+    }
 
-public Adoptions adoptions() { return adoptions; }
+    public Adoptions adoptions() {
+        return adoptions;
+    }
 
-/** Ignores the kinds that only change a valuation. */
-public RejectReason onApproved(TermsChange change, long changeId) {
-if (change instanceof TermsChange.Leverage to) { return leverage.apply(to); }
-else if (change instanceof TermsChange.Resumption to) { return resumptions.apply(to, changeId); }
-return change instanceof TermsChange.Adoption to ? adoptions.apply(to, changeId) : RejectReason.NONE;
-}
+    /** Ignores the kinds that only change a valuation. */
+    public RejectReason onApproved(TermsChange change, long changeId) {
+        if (change instanceof TermsChange.Leverage to) {
+            return leverage.apply(to);
+        } else if (change instanceof TermsChange.Resumption to) {
+            return resumptions.apply(to, changeId);
+        }
+        return change instanceof TermsChange.Adoption to ? adoptions.apply(to, changeId) : RejectReason.NONE;
+    }
 
-public void sendBookmark(Account account) {
-if (account.bookmark().exists()) { out.leaseBookmark(account, state.assets()); }
-}
+    public void sendBookmark(Account account) {
+        if (account.bookmark().exists()) {
+            out.leaseBookmark(account, state.assets());
+        }
+    }
 
-/** The lease holder's status, from a renewal that was accepted. */
-public void onRenewed(int accountId, long comparedNs, boolean hasBookmark, boolean isRefused) {
-if (!state.levels().has(Behaviour.VENUE_EVENTS)) { return; }
-final Account account = state.accounts().get(accountId);
-account.setRefused(isRefused);
-if (comparedNs > 0) {
-account.bookmark().onCompared(Math.min(comparedNs, state.clock().nowNs()));
-}
-if (!hasBookmark) { sendBookmark(account); }
-leverage.resend(account, false);
-}
+    /** The lease holder's status, from a renewal that was accepted. */
+    public void onRenewed(int accountId, long comparedNs, boolean hasBookmark, boolean isRefused) {
+        if (!state.levels().has(Behaviour.VENUE_EVENTS)) {
+            return;
+        }
+        final Account account = state.accounts().get(accountId);
+        account.setRefused(isRefused);
+        if (comparedNs > 0) {
+            account.bookmark().onCompared(Math.min(comparedNs, state.clock().nowNs()));
+        }
+        if (!hasBookmark) {
+            sendBookmark(account);
+        }
+        leverage.resend(account, false);
+    }
 }

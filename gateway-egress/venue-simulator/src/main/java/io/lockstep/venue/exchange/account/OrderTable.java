@@ -91,7 +91,7 @@ public final class OrderTable {
                         Decimals.parseSigned(insured.amount(), Decimals.MONEY_EXPONENT),
                         Decimals::sum);
             case Fact.Margined margin -> account(margin.account()).settings().restore(listings, margin);
-case Fact.Funded funded -> fund(funded);
+            case Fact.Funded funded -> fund(funded);
             case Fact.Transferred transfer -> {
                 account(transfer.account()).book(transfer);
                 nextTransactionId = transfer.transactionId() + 1;

@@ -1,11 +1,11 @@
 package io.lockstep.venue.exchange.account;
 
-import io.lockstep.venue.exchange.listing.Listings;
-import io.lockstep.venue.exchange.ledger.Fact;
-import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Listings;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.HashMap;
 import java.util.List;
@@ -88,12 +88,12 @@ public final class UsdmSettings {
         isolated.put(holding.listing(), isIsolated);
     }
 
-void restore(Listings listings, Fact.Margined margin) {
-final Listing listing = listings.find(Market.USDM, margin.symbol());
-if (listing != null) {
-isolated.put(listing, margin.isIsolated());
-leverages.put(listing, Math.clamp(margin.leverage(), 1, LEVERAGE_MAX));
-lowestLeverage = leverages.values().stream().reduce(LEVERAGE, Math::min);
-}
-}
+    void restore(Listings listings, Fact.Margined margin) {
+        final Listing listing = listings.find(Market.USDM, margin.symbol());
+        if (listing != null) {
+            isolated.put(listing, margin.isIsolated());
+            leverages.put(listing, Math.clamp(margin.leverage(), 1, LEVERAGE_MAX));
+            lowestLeverage = leverages.values().stream().reduce(LEVERAGE, Math::min);
+        }
+    }
 }

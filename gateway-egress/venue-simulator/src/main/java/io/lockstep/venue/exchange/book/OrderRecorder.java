@@ -44,7 +44,7 @@ public final class OrderRecorder implements PaperBook.Fills {
     private final SequencedSet<Holding> traded = new LinkedHashSet<>();
     private final SequencedSet<OrderList> changedLists = new LinkedHashSet<>();
     private LiquidationFee liquidationFee = new LiquidationFee(0);
-private @Nullable PaperBook feeCoin;
+    private @Nullable PaperBook feeCoin;
     private Settling settling = _ -> {};
     private ListSettling listSettling = _ -> {};
     private OrderList.Listener listListener = _ -> {};
@@ -192,32 +192,54 @@ private @Nullable PaperBook feeCoin;
     }
 
     /** Binance's spot accounts pay their fees in this book's base asset while they have enough of it. Null turns that off. */
-public void payFeesIn(@Nullable PaperBook book) { feeCoin = book; }
+    public void payFeesIn(@Nullable PaperBook book) {
+        feeCoin = book;
+    }
 
-private record Fee(String amount, String asset) {}
+    private record Fee(String amount, String asset) {}
 
-private Fee fee(PaperOrder order, long priceTicks, long lots, boolean isMaker) {
-final Listing listing = order.listing();
-final PaperAccount account = Objects.requireNonNull(table.findAccount(order.account()));
-final long quoteUnits = order.isForced() ? liquidationFee.units(order, priceTicks, lots) : fees.feeUnits(listing.market(), isMaker, listing.notionalUnits(priceTicks, lots));
-if (feeCoin != null && listing.market() == Market.SPOT && !account.isUnified()) {
-final Listing coin = feeCoin.listing();
-final long coinLots = coin.rules().quantityStepLots() * 1_000;
-final long valueUnits = coin.notionalUnits(feeCoin.referenceTicks(OrderSide.SELL), coinLots);
-final long units = valueUnits <= 0 ? 0 : Decimals.share(quoteUnits, coin.baseUnits(coinLots), valueUnits);
-if (units > 0 && coin.rules().quoteAsset().equals(listing.rules().quoteAsset()) && units <= account.balance(Market.SPOT, coin.rules().baseAsset())) {
-return new Fee(Decimals.money(units), coin.rules().baseAsset());
-}
-}
-if (!fees.isInBase(listing.market(), order.terms().side())) { return new Fee(Decimals.money(quoteUnits), listing.rules().quoteAsset()); }
-final long baseUnits = listing.baseUnits(lots);
-return new Fee(account.isUnified() ? fees.exactSpotFee(isMaker, baseUnits).toPlainString() : Decimals.money(fees.feeUnits(Market.SPOT, isMaker, baseUnits)), listing.rules().baseAsset());
-}
+    private Fee fee(PaperOrder order, long priceTicks, long lots, boolean isMaker) {
+        final Listing listing = order.listing();
+        final PaperAccount account = Objects.requireNonNull(table.findAccount(order.account()));
+        final long quoteUnits = order.isForced()
+                ? liquidationFee.units(order, priceTicks, lots)
+                : fees.feeUnits(listing.market(), isMaker, listing.notionalUnits(priceTicks, lots));
+        if (feeCoin != null && listing.market() == Market.SPOT && !account.isUnified()) {
+            final Listing coin = feeCoin.listing();
+            final long coinLots = coin.rules().quantityStepLots() * 1_000;
+            final long valueUnits = coin.notionalUnits(feeCoin.referenceTicks(OrderSide.SELL), coinLots);
+            final long units = valueUnits <= 0 ? 0 : Decimals.share(quoteUnits, coin.baseUnits(coinLots), valueUnits);
+            if (units > 0
+                    && coin.rules().quoteAsset().equals(listing.rules().quoteAsset())
+                    && units <= account.balance(Market.SPOT, coin.rules().baseAsset())) {
+                return new Fee(Decimals.money(units), coin.rules().baseAsset());
+            }
+        }
+        if (!fees.isInBase(listing.market(), order.terms().side())) {
+            return new Fee(Decimals.money(quoteUnits), listing.rules().quoteAsset());
+        }
+        final long baseUnits = listing.baseUnits(lots);
+        return new Fee(
+                account.isUnified()
+                        ? fees.exactSpotFee(isMaker, baseUnits).toPlainString()
+                        : Decimals.money(fees.feeUnits(Market.SPOT, isMaker, baseUnits)),
+                listing.rules().baseAsset());
+    }
 
-@Override public void onFill(PaperOrder order, long priceTicks, long lots, boolean isMaker) {
-final Listing listing = order.listing();
-final Fee fee = fee(order, priceTicks, lots, isMaker);
-final long number = say(new Fact.Filled(time.epochNs(), order.orderId(), table.nextTradeId(), listing.price(priceTicks), listing.quantity(lots), fee.amount, fee.asset, isMaker, listing.market() == Market.USDM && table.truncatesPnl()));
+    @Override
+    public void onFill(PaperOrder order, long priceTicks, long lots, boolean isMaker) {
+        final Listing listing = order.listing();
+        final Fee fee = fee(order, priceTicks, lots, isMaker);
+        final long number = say(new Fact.Filled(
+                time.epochNs(),
+                order.orderId(),
+                table.nextTradeId(),
+                listing.price(priceTicks),
+                listing.quantity(lots),
+                fee.amount,
+                fee.asset,
+                isMaker,
+                listing.market() == Market.USDM && table.truncatesPnl()));
         final PaperTrade trade = table.latestTrade();
         recentTrades.add(trade);
         traded.add(order.holding());

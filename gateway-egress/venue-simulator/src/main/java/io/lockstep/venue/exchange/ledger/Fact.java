@@ -235,8 +235,11 @@ public sealed interface Fact {
         }
     }
 
-/** An account has changed a contract's margin settings. */
-record Margined(long timeNs, String account, String symbol, boolean isIsolated, long leverage) implements Fact {
-@Override public long orderId() { return 0; }
-}
+    /** An account has changed a contract's margin settings. */
+    record Margined(long timeNs, String account, String symbol, boolean isIsolated, long leverage) implements Fact {
+        @Override
+        public long orderId() {
+            return 0;
+        }
+    }
 }

@@ -1,16 +1,12 @@
 package io.lockstep.venue.exchange.ledger;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +45,7 @@ final class FactJson {
             case Fact.Insured _ -> "insured";
             case Fact.Funded _ -> "funding";
             case Fact.Margined _ -> "margin";
-case Fact.Transferred _ -> "transfer";
+            case Fact.Transferred _ -> "transfer";
         };
     }
 
@@ -101,7 +97,7 @@ case Fact.Transferred _ -> "transfer";
             case Fact.Insured insured -> writeInsured(json, insured);
             case Fact.Funded funded -> writeFunding(json, funded);
             case Fact.Margined margin -> writeMargin(json, margin);
-case Fact.Transferred transfer -> writeTransfer(json, transfer);
+            case Fact.Transferred transfer -> writeTransfer(json, transfer);
         }
     }
 
@@ -127,18 +123,19 @@ case Fact.Transferred transfer -> writeTransfer(json, transfer);
     }
 
     private static void writeMargin(JsonGenerator json, Fact.Margined margin) throws IOException {
-json.writeStringField("account", margin.account());
-json.writeStringField("symbol", margin.symbol());
-json.writeBooleanField("isolated", margin.isIsolated());
-json.writeNumberField("leverage", margin.leverage());
-}
+        json.writeStringField("account", margin.account());
+        json.writeStringField("symbol", margin.symbol());
+        json.writeBooleanField("isolated", margin.isIsolated());
+        json.writeNumberField("leverage", margin.leverage());
+    }
 
-private static Fact readMargin(long timeNs, FactFields fields) throws IOException {
-final boolean isIsolated = fields.text("isolated").equals("true");
-return new Fact.Margined(timeNs, fields.text("account"), fields.text("symbol"), isIsolated, fields.number("leverage"));
-}
+    private static Fact readMargin(long timeNs, FactFields fields) throws IOException {
+        final boolean isIsolated = fields.text("isolated").equals("true");
+        return new Fact.Margined(
+                timeNs, fields.text("account"), fields.text("symbol"), isIsolated, fields.number("leverage"));
+    }
 
-private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer) throws IOException {
+    private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer) throws IOException {
         json.writeNumberField("transactionId", transfer.transactionId());
         json.writeStringField("account", transfer.account());
         json.writeStringField("market", transfer.market().name());
@@ -226,7 +223,7 @@ private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer)
             case "insured" -> readInsured(timeNs, orderId, fields);
             case "funding" -> readFunding(timeNs, fields);
             case "margin" -> readMargin(timeNs, fields);
-case "transfer" -> readTransfer(timeNs, fields);
+            case "transfer" -> readTransfer(timeNs, fields);
             default -> throw new IOException("unknown fact " + fields.text("fact"));
         };
     }
@@ -323,5 +320,4 @@ case "transfer" -> readTransfer(timeNs, fields);
                 new BigDecimal(fields.text("amount")),
                 fields.text("reported").equals("true"));
     }
-
 }

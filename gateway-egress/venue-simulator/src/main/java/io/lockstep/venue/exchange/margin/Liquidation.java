@@ -41,7 +41,8 @@ public final class Liquidation {
     void run(PaperAccount account, String asset) {
         final List<Position> positions = new ArrayList<>();
         for (final Holding holding : account.holdings(Market.USDM)) {
-            if (holding.listing().rules().terms().settleAsset().equals(asset) && !account.settings().isIsolated(holding.listing())) {
+            if (holding.listing().rules().terms().settleAsset().equals(asset)
+                    && !account.settings().isIsolated(holding.listing())) {
                 expireOrders(holding);
                 positions.addAll(holding.positions());
             }

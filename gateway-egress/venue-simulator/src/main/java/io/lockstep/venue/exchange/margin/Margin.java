@@ -59,7 +59,7 @@ public record Margin(
             final PaperMark mark = funding.mark(holding.listing());
             final int leverage = account.settings().leverage(holding.listing());
             final boolean isIsolated = account.settings().isIsolated(holding.listing());
-unrealisedUnits += mark == null || isIsolated ? 0 : holding.unrealisedUnits(mark.markTicks());
+            unrealisedUnits += mark == null || isIsolated ? 0 : holding.unrealisedUnits(mark.markTicks());
             for (final PositionSide side : PositionSide.values()) {
                 final Position position = holding.position(side);
                 final long notionalUnits = notionalUnits(position, mark);
@@ -67,7 +67,9 @@ unrealisedUnits += mark == null || isIsolated ? 0 : holding.unrealisedUnits(mark
                 positionUnits += neededUnits;
                 orderUnits += largestUnits(holding, side, notionalUnits, wanted, replaced) / leverage - neededUnits;
                 // Cross positions cannot draw on the margin of an isolated one.
-maintenanceUnits += isIsolated ? new IsolatedMargin(position, leverage).units() : MarginBracket.maintenanceUnits(Math.abs(notionalUnits));
+                maintenanceUnits += isIsolated
+                        ? new IsolatedMargin(position, leverage).units()
+                        : MarginBracket.maintenanceUnits(Math.abs(notionalUnits));
             }
         }
         return new Margin(

@@ -1,8 +1,5 @@
 package io.lockstep.venue.exchange.margin;
 
-import io.lockstep.venue.exchange.ledger.Fact;
-import io.lockstep.venue.exchange.common.VenueTime;
-import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.account.FundingPayments;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.OrderTable;
@@ -14,6 +11,9 @@ import io.lockstep.venue.exchange.account.UsdmSettings;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
+import io.lockstep.venue.exchange.common.VenueTime;
+import io.lockstep.venue.exchange.ledger.Fact;
+import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.order.OrderTerms;
 import java.util.HashSet;
@@ -40,13 +40,15 @@ public final class MarginControl {
     private final OrderTable table;
     private final FundingPayments funding;
     private final Liquidation liquidation;
-private final VenueTime time;
-private final VenueLedger ledger;
+    private final VenueTime time;
+    private final VenueLedger ledger;
     private final Set<PaperAccount> called = new HashSet<>();
     private Listener listener = (_, _) -> {};
 
-    public MarginControl(OrderTable table, FundingPayments funding, Liquidation liquidation, VenueTime time, VenueLedger ledger) {
-this.time = time; this.ledger = ledger;
+    public MarginControl(
+            OrderTable table, FundingPayments funding, Liquidation liquidation, VenueTime time, VenueLedger ledger) {
+        this.time = time;
+        this.ledger = ledger;
         this.table = table;
         this.funding = funding;
         this.liquidation = liquidation;
@@ -111,25 +113,32 @@ this.time = time; this.ledger = ledger;
             throw new Refusal(VenueError.USDM_LEVERAGE_TOO_SMALL);
         }
         store(account, listing);
-listener.onLeverage(account, listing);
+        listener.onLeverage(account, listing);
     }
 
-/** @param type ISOLATED or CROSSED */
-public void setMarginType(PaperAccount account, Listing listing, String type) throws Refusal {
-account.settings().setMarginType(account.holding(listing), type);
-store(account, listing);
-}
+    /** @param type ISOLATED or CROSSED */
+    public void setMarginType(PaperAccount account, Listing listing, String type) throws Refusal {
+        account.settings().setMarginType(account.holding(listing), type);
+        store(account, listing);
+    }
 
-/** Does nothing if the contract has this mode. */
-public void ensureMode(PaperAccount account, Listing listing, boolean isIsolated) throws Refusal {
-if (account.settings().isIsolated(listing) != isIsolated) { setMarginType(account, listing, isIsolated ? "ISOLATED" : "CROSSED"); }
-}
+    /** Does nothing if the contract has this mode. */
+    public void ensureMode(PaperAccount account, Listing listing, boolean isIsolated) throws Refusal {
+        if (account.settings().isIsolated(listing) != isIsolated) {
+            setMarginType(account, listing, isIsolated ? "ISOLATED" : "CROSSED");
+        }
+    }
 
-private void store(PaperAccount account, Listing listing) {
-final UsdmSettings settings = account.settings();
-ledger.append(new Fact.Margined(time.epochNs(), account.name(), listing.symbol(), settings.isIsolated(listing), settings.leverage(listing)));
-ledger.commit();
-}
+    private void store(PaperAccount account, Listing listing) {
+        final UsdmSettings settings = account.settings();
+        ledger.append(new Fact.Margined(
+                time.epochNs(),
+                account.name(),
+                listing.symbol(),
+                settings.isIsolated(listing),
+                settings.leverage(listing)));
+        ledger.commit();
+    }
 
     /**
      * The mark at which an account would be liquidated if only this contract moved, and stayed in its bracket; 0 is none.
@@ -140,7 +149,9 @@ ledger.commit();
             return 0;
         }
         final Margin margin = margin(account, position.listing().rules().terms().settleAsset());
-        final long spareUnits = account.settings().isIsolated(position.listing()) ? IsolatedMargin.of(account, position).spareUnits(mark) : margin.balanceUnits() - margin.maintenanceUnits();
+        final long spareUnits = account.settings().isIsolated(position.listing())
+                ? IsolatedMargin.of(account, position).spareUnits(mark)
+                : margin.balanceUnits() - margin.maintenanceUnits();
         final long notionalUnits = Math.abs(mark.notionalUnits(position));
         // the mark's way down costs a long position less than it seems, for less must be there; a short one more
         final int sign = Long.signum(position.lots());
@@ -158,8 +169,13 @@ ledger.commit();
             final Holding holding = account.findHolding(listing);
             if (holding != null && !holding.isFlat()) {
                 if (account.settings().isIsolated(listing)) {
-holding.positions().stream().filter(each -> each.lots() != 0).forEach(each -> IsolatedMargin.of(account, each).liquidateIfDue(account, funding.mark(listing), liquidation));
-} else { value(account, asset); }
+                    holding.positions().stream()
+                            .filter(each -> each.lots() != 0)
+                            .forEach(each -> IsolatedMargin.of(account, each)
+                                    .liquidateIfDue(account, funding.mark(listing), liquidation));
+                } else {
+                    value(account, asset);
+                }
             }
         }
     }
