@@ -109,7 +109,7 @@ public record EdgeConfig(
                 IdentitySettings.of(config, secrets),
                 TelegramSettings.of(config.getConfig("telegram"), secrets),
                 config.getStringList("gateways").stream()
-                        .map(each -> HostPort.parse("gateways", each))
+                        .map(text -> HostPort.parse("gateways", text))
                         .toList());
     }
 

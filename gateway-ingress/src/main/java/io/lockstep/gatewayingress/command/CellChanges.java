@@ -29,7 +29,7 @@ public final class CellChanges {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
                 lines.addAll(leverage(queries, shard));
             }
-            CellApply.cellLimitsOf(cell)
+            cell.limits()
                     .forEach((setting, limit) -> lines.addAll(
                             orError(setting, () -> commands.validator().changes(limit))));
             for (final CellConfig.Strategy strategy : cell.strategies()) {
@@ -46,6 +46,9 @@ public final class CellChanges {
         cell.strategies().stream()
                 .filter(each -> each.start() && CellApply.mayStart(directory.findStrategy(each.id()), startsStopped))
                 .forEach(each -> lines.add(each.name() + ": start"));
+        for (final CellConfig.Strategy strategy : cell.strategies()) {
+            lines.addAll(new RemovedShards(commands, strategy).plan());
+        }
         if (prune) {
             new RemovedStrategies(directory, cell).names().forEach(name -> lines.add(name + ": stop"));
         }

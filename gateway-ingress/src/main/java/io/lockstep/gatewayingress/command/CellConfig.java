@@ -7,11 +7,11 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.SetLeverage;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.risk.MarginMode;
-import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -25,15 +25,10 @@ import org.slf4j.LoggerFactory;
  * The settings that all members share, in user units; {@code ops/config/cell.conf} documents them. Quantities
  * and money are decimal text, durations nanoseconds, parameters as {@link Unit} reads them.
  *
- * @param backstop the distance of backstops from their stops; empty leaves the engine's setting as it is
- * @param backstopOwners the most owners with backstops on one derivative position; empty leaves the engine's setting as it is
+ * @param limits of the whole cell, by setting; one that is absent stays as it is in the engine
  */
 public record CellConfig(
-        List<Instrument> instruments,
-        List<Shard> shards,
-        List<Strategy> strategies,
-        String backstop,
-        String backstopOwners) {
+        List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies, Map<String, SetLimit> limits) {
     /** In place of a number where a strategy has one leg only. */
     public static final int NO_SHARD = 65_535;
 
@@ -152,29 +147,7 @@ public record CellConfig(
     }
 
     public CellConfig(List<Instrument> instruments, List<Shard> shards, List<Strategy> strategies) {
-        this(instruments, shards, strategies, "", "");
-    }
-
-    /** A bare number would be in ppm, and put the backstop right at the stop. */
-    private static String backstop(String distance) {
-        if (distance.isEmpty()) {
-            return distance;
-        }
-        if (!Character.isDigit(distance.charAt(0))
-                || Character.isDigit(distance.charAt(distance.length() - 1))
-                || !RiskLimit.BACKSTOP_PPM.permits(Unit.PPM.parse("backstop", distance))) {
-            throw new IllegalArgumentException("backstop must be above 0% and at most 50%, with its unit, but is \""
-                    + distance + "\". To turn backstops off, see ops/docs/trading/backstops.md");
-        }
-        return distance;
-    }
-
-    private static String backstopOwners(String count) {
-        if (!count.matches("([1-9][0-9]{0,3})?")) {
-            throw new IllegalArgumentException(
-                    "backstop-owners must be a whole number from 1 to 9999, but is \"" + count + "\"");
-        }
-        return count;
+        this(instruments, shards, strategies, Map.of());
     }
 
     /** @throws RuntimeException that names the invalid setting */
@@ -186,8 +159,7 @@ public record CellConfig(
                 config.getConfigList("strategies").stream()
                         .map(CellConfig::strategy)
                         .toList(),
-                backstop(config.getString("backstop").strip()),
-                backstopOwners(config.getString("backstop-owners").strip()));
+                CellLimits.of(config));
     }
 
     /** Reads only the instruments, for a feed, which rereads the file while it runs. */
@@ -277,6 +249,12 @@ public record CellConfig(
                     + " has shards, and also shard or other-shard. Keep only shards");
         }
         return strategy.getIntList("shards");
+    }
+
+    /** The distance of backstops from their stops; empty if the file does not set it. */
+    public String backstop() {
+        final SetLimit limit = limits.get("backstop");
+        return limit == null ? "" : String.valueOf(limit.value());
     }
 
     /** Null for a number that no instrument has. */

@@ -132,7 +132,7 @@ final class RiskReport {
             if (change.state() == TradingState.ACTIVE
                     && change.scope() == scope.kind()
                     && change.scopeId() == scope.id()) {
-                return Commands.approvalCommand(change.id());
+                return approval(change);
             }
         }
         final Directory.Shard shard = scope.kind() == Scope.SHARD ? directory.findShard(scope.id()) : null;
@@ -147,6 +147,10 @@ final class RiskReport {
             case STRATEGY -> COMMAND + "unkill --strategy " + scope.id();
             default -> COMMAND + "unkill";
         };
+    }
+
+    private String approval(Change change) {
+        return status.hasSingleOperator() ? COMMAND + "approve " + change.id() : Commands.approvalCommand(change.id());
     }
 
     private List<String> limits() {
@@ -167,7 +171,7 @@ final class RiskReport {
         for (Change change : status.changes()) {
             lines.add("change " + change.id() + ", requested by " + change.person() + ": "
                     + name(change.scope(), change.scopeId()) + ": " + describe(change));
-            lines.add("  to approve: " + Commands.approvalCommand(change.id()));
+            lines.add("  to approve: " + approval(change));
         }
         return lines;
     }

@@ -199,6 +199,7 @@ final class CommandHandler implements CommandInputs {
         final int before = levels.current();
         final ExitPolicy policy = desk.policy();
         final RejectReason reason = levels.raise(level);
+        changes.scheduleExpiries();
         if (levels.current() != before) {
             out.levelChanged(level);
         }

@@ -6,6 +6,7 @@ record Alarm(long atNs, long number, Kind kind, long subject) implements Compara
         LEASE_ENDS,
         ORDER_EXPIRES,
         SLICE,
+        CHANGE_EXPIRES,
         REVIEW
     }
 

@@ -69,6 +69,7 @@ final class RandomCommandsTest implements ClusterObserver {
                         .contains(Integer.parseInt(message.group(2))));
         assertThat(RiskLimit.values())
                 .filteredOn(limit -> limit != RiskLimit.MAX_LEVERAGE)
+                .filteredOn(limit -> !limit.isPermission())
                 .allSatisfy(limit -> assertThat(limits).contains(limit.name()));
     }
 

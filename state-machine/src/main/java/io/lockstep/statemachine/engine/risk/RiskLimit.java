@@ -34,6 +34,8 @@ public enum RiskLimit {
     BACKSTOP_PPM(
             false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
     BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
+    SINGLE_OPERATOR(false, "whole cell only; 1: a confirmation replaces four-eyes approval; 0: it does not"),
+    RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not"),
     MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry");
 
     /** In place of a value: no limit. */
@@ -66,6 +68,11 @@ public enum RiskLimit {
         return scope != Scope.SHARD && (this == ORDERS_PER_WINDOW || this == WINDOW_NS);
     }
 
+    /** Whether it is a switch of the whole cell that relaxes a rule. Unlike a limit, it is strictest while unset. */
+    public boolean isPermission() {
+        return this == SINGLE_OPERATOR || this == RESUME_NEXT_DAY;
+    }
+
     /** Whether a value makes sense. */
     public boolean permits(long value) {
         if (this == BACKSTOP_PPM) {
@@ -74,7 +81,7 @@ public enum RiskLimit {
         if (this == BACKSTOP_OWNERS) {
             return value == NONE || (value > 0 && value <= MOST_COUNTED);
         }
-        if (this == CLOSE_ON_LOSS) {
+        if (this == CLOSE_ON_LOSS || isPermission()) {
             return value >= NONE && value <= 1;
         }
         final boolean isCounted =
