@@ -6,7 +6,7 @@ import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.session.Flatten;
-import io.lockstep.process.FlatConfirmation;
+import io.lockstep.process.status.FlatConfirmation;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.deployment.DeployedProcess;

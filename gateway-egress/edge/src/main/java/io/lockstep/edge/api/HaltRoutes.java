@@ -14,7 +14,7 @@ import io.lockstep.edge.model.ShardPosition;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Accounts;
 import io.lockstep.edge.view.Replica;
-import io.lockstep.process.FlatConfirmation;
+import io.lockstep.process.status.FlatConfirmation;
 import io.lockstep.process.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
-package io.lockstep.process;
+package io.lockstep.process.status;
 
+import io.lockstep.process.VenueExposure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.process.VenueExposure.Item;

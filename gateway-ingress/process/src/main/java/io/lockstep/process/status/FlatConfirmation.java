@@ -1,7 +1,7 @@
-package io.lockstep.process;
+package io.lockstep.process.status;
 
-import io.lockstep.process.status.StatusClient;
-import io.lockstep.process.status.StatusJson;
+import io.lockstep.process.HostPort;
+import io.lockstep.process.VenueExposure;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
