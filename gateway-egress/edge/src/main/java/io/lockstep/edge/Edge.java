@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.CellRouter;
@@ -149,7 +150,7 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
         final CommandRoutes commands =
-                new CommandRoutes(replica, history, cell.desk(), cell.config()::gatewayAddresses);
+                new CommandRoutes(Conventions.JSON.strict(cell.config().isStrict()), replica, history, cell.desk(), cell.config()::gatewayAddresses);
         final String fileSuffix = isOneOfSeveral ? "-" + name : "";
         routes.addAll(commands.routes());
         routes.addAll(remote.add(

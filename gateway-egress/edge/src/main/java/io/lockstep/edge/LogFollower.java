@@ -10,6 +10,8 @@ import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.process.wake.Bell;
+import io.lockstep.process.wake.SocketSleeper;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.strategies.KeptStrategies;
@@ -17,7 +19,6 @@ import io.lockstep.strategies.StrategyFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ import org.slf4j.LoggerFactory;
 final class LogFollower implements Replica, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
 
-    /** Adds to the latency of every event on the stream. */
-    private static final long DRIVER_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private final Bell bell = new Bell();
+    private final SocketSleeper sleeper;
 
     private final long startNs = ProcessClock.epochNs();
     private final RuntimeDirectory runtime;
@@ -44,10 +45,11 @@ final class LogFollower implements Replica, AutoCloseable {
     LogFollower(EdgeConfig config, CellHistory history, int index) throws IOException {
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
         runtime = new RuntimeDirectory(index == 0 ? "edge" : "edge-" + index);
-        driver = EmbeddedDriver.launchCalm(runtime, DRIVER_SLEEP_NS);
+        sleeper = bell.socketSleeper();
+        driver = EmbeddedDriver.launchWaking(runtime, sleeper);
         stream = new LiveEventStream(
                 source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);
-        stream.start(history);
+        stream.start(history, bell.sleeper());
     }
 
     /** The included strategies and those from jars, of which the edge keeps its own copies. */
@@ -76,12 +78,16 @@ final class LogFollower implements Replica, AutoCloseable {
         return stream.failure() != null;
     }
 
+    void wakeDriver() {
+        bell.ring();
+    }
+
     String aeronDirectory() {
         return driver.aeronDirectoryName();
     }
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(stream, driver, runtime);
+        CloseHelper.quietCloseAll(stream, driver, sleeper, runtime);
     }
 }

@@ -47,6 +47,7 @@ public final class PlayMain {
                 null,
                 null,
                 "PAPER",
+                false,
                 PrincipalsSource.inFile(Path.of("none")),
                 people,
                 PlayCell.SOURCE,

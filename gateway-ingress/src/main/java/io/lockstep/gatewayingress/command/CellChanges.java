@@ -74,7 +74,10 @@ public final class CellChanges {
                             shard.instrumentId(),
                             shard.accountId()));
         }
-        return commands.validator().changes(CellApply.limitsOf(shard));
+        final List<String> lines = new ArrayList<>(commands.validator().changes(CellApply.limitsOf(shard)));
+        CellApply.optionalLimitsOf(shard)
+                .forEach(limit -> lines.addAll(commands.validator().changes(limit)));
+        return lines;
     }
 
     private List<String> compare(CellConfig.Strategy strategy, Directory directory) {

@@ -91,14 +91,18 @@ public final class Commands {
 
     /** @param confirmation replaces the second person in single-operator mode */
     public Commands(Desk desk, long timeoutNs, Confirmation confirmation) {
+        this(desk, timeoutNs, confirmation, false);
+    }
+
+    Commands(Desk desk, long timeoutNs, Confirmation confirmation, boolean isStrict) {
         this.confirmation = confirmation;
         this.desk = desk;
         this.timeoutNs = timeoutNs;
         queries = new ClusterQueries(desk, timeoutNs);
-        validator = new CommandValidator(queries, CONVENTIONS, ProcessClock::epochNs);
+        validator = new CommandValidator(queries, CONVENTIONS.strict(isStrict), ProcessClock::epochNs);
     }
 
-    Desk desk() {
+    public Desk desk() {
         return desk;
     }
 
@@ -127,7 +131,7 @@ public final class Commands {
         }
     }
 
-    Directory directory() throws IOException {
+    public Directory directory() throws IOException {
         return query(ClusterQueries::directory);
     }
 

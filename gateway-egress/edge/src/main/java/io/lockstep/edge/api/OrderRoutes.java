@@ -23,8 +23,11 @@ final class OrderRoutes {
     private final OrderPreview preview;
     private final CommandValidator validator;
     private final CommandDesk desk;
+    private final boolean requiresType;
 
-    OrderRoutes(Replica replica, OrderPreview preview, CommandValidator validator, CommandDesk desk) {
+    OrderRoutes(
+            Replica replica, OrderPreview preview, CommandValidator validator, CommandDesk desk, boolean requiresType) {
+        this.requiresType = requiresType;
         this.replica = replica;
         this.preview = preview;
         this.validator = validator;
@@ -50,8 +53,19 @@ final class OrderRoutes {
                         .returns(new TypeReference<Envelope<List<ClosingOrder>>>() {}, this::closingOrders));
     }
 
+    private PlaceOrder order(Call call) {
+        final PlaceOrder order = call.body(PlaceOrder.class);
+        if (requiresType && order.type() == null) {
+            throw Problem.invalid(
+                    "type",
+                    "is required, so that a missing price is never a market order",
+                    "Add type, such as LIMIT or MARKET.");
+        }
+        return order;
+    }
+
     private Reply<CommandResult> place(Call call) {
-        final PlaceOrder command = call.body(PlaceOrder.class);
+        final PlaceOrder command = order(call);
         return desk.execute(call, command, valid -> {
             final ValidOrder order = validator.order(command);
             return new Receipt(
@@ -60,7 +74,7 @@ final class OrderRoutes {
     }
 
     private OrderCheck check(Call call) {
-        final PlaceOrder command = call.body(PlaceOrder.class);
+        final PlaceOrder command = order(call);
         final ValidOrder order = Problem.unlessInvalid(() -> validator.order(command));
         return preview.of(order, warning(call, command, order));
     }

@@ -177,6 +177,7 @@ public record CellStatus(
                         + status.path("books").size() + " books in sync";
             case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
             case RISK -> status.path("active").asBoolean() ? "active" : "standby";
+            case RUNNER -> String.join(", ", status.path("bots").findValuesAsText("name"));
             case VENUE, EDGE -> "";
         };
     }
