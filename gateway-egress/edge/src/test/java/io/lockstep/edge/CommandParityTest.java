@@ -268,7 +268,8 @@ final class CommandParityTest {
             final var _ = venue.scheduleWithFixedDelay(() -> run(apiCell, 1), 0, 20, TimeUnit.MILLISECONDS);
             assertThat(request("operator", "POST /v1/halts 'flatten': true").body())
                     .contains("\"openPositions\":[]")
-                    .doesNotContain("warning");
+                    .contains("NOT CONFIRMED")
+                    .doesNotContain("NOT CLOSED");
         }
     }
 
