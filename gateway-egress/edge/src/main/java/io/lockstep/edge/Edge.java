@@ -149,8 +149,12 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new StateRoutes(replica, sections, dataDir).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
-        final CommandRoutes commands =
-                new CommandRoutes(Conventions.JSON.strict(cell.config().isStrict()), replica, history, cell.desk(), cell.config()::gatewayAddresses);
+        final CommandRoutes commands = new CommandRoutes(
+                Conventions.JSON.strict(cell.config().isStrict()),
+                replica,
+                history,
+                cell.desk(),
+                cell.config()::gatewayAddresses);
         final String fileSuffix = isOneOfSeveral ? "-" + name : "";
         routes.addAll(commands.routes());
         routes.addAll(remote.add(

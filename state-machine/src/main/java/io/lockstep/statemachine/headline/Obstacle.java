@@ -21,7 +21,9 @@ public enum Obstacle {
             "the daily loss limit has halted %s",
             "Raise it or wait until midnight UTC, then run ./lockstep command unkill%s"),
     DRAWDOWN("the drawdown limit has halted %s", "Raise it, then run ./lockstep command unkill%s"),
-    DIFFERENCE("a ledger difference has halted %s", "Review it with ./lockstep command ledger; if you can explain it, command accept-balances resumes"),
+    DIFFERENCE(
+            "a ledger difference has halted %s",
+            "Review it with ./lockstep command ledger; if you can explain it, command accept-balances resumes"),
     RECOVERY("%s is halted after a possible loss of records", "./lockstep command show prints how to resume"),
     RESTRICTED("the engine has restricted %s", "./lockstep command show prints the cause, and how to resume"),
     LOW_DISK_SPACE("the members' disks are nearly full", "Free disk space"),

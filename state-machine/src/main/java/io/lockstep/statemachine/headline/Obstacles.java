@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.headline;
 
-import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -18,6 +17,7 @@ import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.wire.Names;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +123,9 @@ public final class Obstacles {
             return Obstacle.NO_GATEWAY;
         } else if (account.hasKillFile(shard.shardId())) {
             return Obstacle.KILL_FILE;
-        } else if (account.isRefused()) { return Obstacle.GATEWAY_NOT_TRADING; }
+        } else if (account.isRefused()) {
+            return Obstacle.GATEWAY_NOT_TRADING;
+        }
         return state.scopes().budget().expiresNs(account.accountId())
                         > state.clock().nowNs()
                 ? Obstacle.NONE
@@ -154,9 +156,11 @@ public final class Obstacles {
         return isWarm ? Obstacle.NONE : Obstacle.WARMING_UP;
     }
 
-private boolean hasWrongLeverage(Shard shard, int strategyId) {
-final LeverageRequest request = shard.leverageRequest();
-final long max = RiskLimit.MAX_LEVERAGE.tightestOf(state.scopes().of(shard, strategyId));
-return request.isPending() ? state.clock().nowNs() >= request.deadlineNs() : (request.exists() && !request.isMetBy(shard)) || (max != RiskLimit.NONE && shard.leverage() > max);
-}
+    private boolean hasWrongLeverage(Shard shard, int strategyId) {
+        final LeverageRequest request = shard.leverageRequest();
+        final long max = RiskLimit.MAX_LEVERAGE.tightestOf(state.scopes().of(shard, strategyId));
+        return request.isPending()
+                ? state.clock().nowNs() >= request.deadlineNs()
+                : (request.exists() && !request.isMetBy(shard)) || (max != RiskLimit.NONE && shard.leverage() > max);
+    }
 }

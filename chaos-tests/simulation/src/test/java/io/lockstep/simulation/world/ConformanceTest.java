@@ -272,11 +272,16 @@ final class ConformanceTest {
         final Run run = new Run(market);
         deviation.plant(run.exchange);
         final Findings findings = run.certify();
-        // A stop has a deadline too.
+        // A stop has a deadline too, and a statement lists fills.
+        final Assumption related = switch (deviation) {
+            case IGNORES_DEADLINES -> Assumption.BACKSTOP;
+            case OMITS_FILLS_FROM_HISTORY -> Assumption.STATEMENT;
+            default -> violated;
+        };
         assertThat(findings.with(Verdict.VIOLATED))
                 .as("%s", findings)
                 .contains(violated)
-                .isSubsetOf(violated, deviation == Deviation.IGNORES_DEADLINES ? Assumption.BACKSTOP : violated);
+                .isSubsetOf(violated, related);
         run.assertClean(findings);
     }
 

@@ -31,7 +31,12 @@ public final class CommandRoutes {
     private final RunnerRoutes runners;
     private final ShadowRoutes shadows = new ShadowRoutes();
 
-    public CommandRoutes(Conventions conventions, Replica replica, CellHistory history, Desk desk, Supplier<List<HostPort>> gateways) {
+    public CommandRoutes(
+            Conventions conventions,
+            Replica replica,
+            CellHistory history,
+            Desk desk,
+            Supplier<List<HostPort>> gateways) {
         final CommandValidator validator =
                 new CommandValidator(new EngineQueries(replica::ask), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);

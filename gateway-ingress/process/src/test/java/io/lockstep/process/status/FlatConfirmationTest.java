@@ -1,8 +1,8 @@
 package io.lockstep.process.status;
 
-import io.lockstep.process.VenueExposure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.process.VenueExposure;
 import io.lockstep.process.VenueExposure.Item;
 import io.lockstep.process.VenueExposure.Kind;
 import java.util.List;

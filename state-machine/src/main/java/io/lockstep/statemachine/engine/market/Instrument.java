@@ -261,8 +261,10 @@ public final class Instrument {
         return terms.expiryNs();
     }
 
-/** Only a dated future has an expiry before its delisting is announced. */
-public boolean isDelisting() { return expiryNs() != 0 && !kind().isDated(); }
+    /** Only a dated future has an expiry before its delisting is announced. */
+    public boolean isDelisting() {
+        return expiryNs() != 0 && !kind().isDated();
+    }
 
     public String symbol() {
         return terms.symbol();

@@ -11,8 +11,7 @@ import io.lockstep.statemachine.engine.venue.LeverageRequest;
 record EntryChecks(EngineClock clock, RiskScopes scopes, Levels levels, Checks checks) {
     RejectReason check(CheckedOrder order) {
         final Shard shard = order.shard();
-        if (shard.instrument().isDelisting()
-                && levels.has(Behaviour.VENUE_EVENTS)) {
+        if (shard.instrument().isDelisting() && levels.has(Behaviour.VENUE_EVENTS)) {
             checks.flag(Check.LISTED, false);
             return RejectReason.DELISTING;
         }
