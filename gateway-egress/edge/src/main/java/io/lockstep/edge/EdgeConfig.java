@@ -3,6 +3,7 @@ package io.lockstep.edge;
 import com.typesafe.config.Config;
 import io.lockstep.edge.telegram.TelegramSettings;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
@@ -118,5 +119,9 @@ public record EdgeConfig(
     private static @Nullable Path path(Config config, String name) {
         final String text = config.getString(name);
         return text.isEmpty() ? null : Path.of(text);
+    }
+
+    List<HostPort> gatewayAddresses() {
+        return gateways.isEmpty() ? GatewayAnnouncement.statusAddresses(cluster.members()) : gateways;
     }
 }

@@ -69,6 +69,10 @@ public final class OutboxReader {
         default OrderHistory history() {
             return OrderHistory.NONE;
         }
+
+        default LeaseExtras extras() {
+            return LeaseExtras.NONE;
+        }
     }
 
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -189,6 +193,7 @@ public final class OutboxReader {
         for (int i = 0; i < killed.size(); i++) {
             files.next().shardId(killed.get(i));
         }
+        listener.extras().describe(leaseRenew);
         writer.commit(leaseRenew);
     }
 
@@ -229,7 +234,7 @@ public final class OutboxReader {
                 onRenewed(nowNs, renewed.wrapAndApplyHeader(buffer, offset, header));
             case LeaseRefusedDecoder.TEMPLATE_ID ->
                 onRefused(new LeaseRefusedDecoder().wrapAndApplyHeader(buffer, offset, header));
-            default -> false;
+            default -> listener.extras().onMessage(nowNs, header, buffer, offset);
         };
     }
 

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.hook.HookDesk;
 import io.lockstep.statemachine.engine.ledger.LedgerDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.session.Role;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 
 /**
  * Everything that may enter the engine, a method per message of the log, in families by who may say it. None of them
@@ -73,6 +74,8 @@ public interface Inputs {
     HookDesk hooks();
 
     BudgetDesk budgets();
+
+    VenueDesk venues();
 
     /** The responses of calculation workers. */
     CalculationDesk calculations();

@@ -66,7 +66,7 @@ final class StoryRisk {
                                 .scopeId(scopeId(w, 3)));
             case "margin", "brackets", "report-in" -> margin(w);
             default -> {
-                return false;
+                return new StoryVenue(world, log).execute(w);
             }
         }
         return true;

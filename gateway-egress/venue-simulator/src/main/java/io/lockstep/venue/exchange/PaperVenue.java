@@ -45,6 +45,7 @@ import io.lockstep.venue.exchange.service.RequestPipeline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The exchange: two markets with their books and accounts. The caller uses one thread, sets the time with {@link #advance}
@@ -85,7 +86,7 @@ public final class PaperVenue implements AutoCloseable {
         funding = new FundingPayments(time, ledger, table);
         market = new PaperMarket(time, listings, recorder, funding);
         listings.all().forEach(listing -> market.book(listing).setSlippage(fees.slippagePpm()));
-        margins = new MarginControl(table, funding, new Liquidation(table, recorder, market, funding));
+        margins = new MarginControl(table, funding, new Liquidation(table, recorder, market, funding), time, ledger);
         path = new RequestPipeline(time, latency, table, recorder);
         final GoodTillDateExpiry goodTill = new GoodTillDateExpiry(time, path, market, recorder);
         final StopOrders stops = new StopOrders(
@@ -181,6 +182,11 @@ public final class PaperVenue implements AutoCloseable {
     /** Requires spot orders to be covered by the account's balance. */
     public void checkFunds() {
         funds.check();
+    }
+
+    /** See {@link OrderRecorder#payFeesIn}. */
+    public void payFeesIn(@Nullable Listing coin) {
+        recorder.payFeesIn(coin == null ? null : book(coin));
     }
 
     public void listen(Execution.Listener listener) {

@@ -63,6 +63,12 @@ final class AccountModes {
             if (level(account) < FUTURES) {
                 throw new Refusal(OkxErrors.ACCOUNT_MODE);
             }
+            // OKX would open a second position in the other mode. The paper venue has only one, and rejects the order.
+            venue.margins()
+                    .ensureMode(
+                            venue.account(account),
+                            instrument.listing(),
+                            order.text("tdMode").equals("isolated"));
             return;
         }
         final String currency = order.text("tradeQuoteCcy");
@@ -80,6 +86,10 @@ final class AccountModes {
 
     String positionMode(String account) {
         return venue.account(account).settings().isHedged() ? "long_short_mode" : "net_mode";
+    }
+
+    String marginMode(String account, Listing listing) {
+        return venue.account(account).settings().isIsolated(listing) ? "isolated" : "cross";
     }
 
     String leverage(String account, Listing listing) {

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.OrderParameters;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -25,7 +26,6 @@ import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.margin.MarginBracket;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
@@ -54,13 +54,8 @@ final class PaperSession implements VenueSession {
     /** The gateway reads a booking five seconds after it is announced. */
     private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
 
-    private static final long UNITS_PER_USDT = 100_000_000;
-    private static final List<VenueMargin.Bracket> BRACKETS = MarginBracket.ALL.stream()
-            .map(each -> new VenueMargin.Bracket(
-                    each.floorUsdt() * UNITS_PER_USDT, each.ratePpm(), each.deductedUsdt() * UNITS_PER_USDT))
-            .toList();
-
     private final PaperVenue venue;
+    private final PaperMargins margins = new PaperMargins();
     private final Market market;
     private final int cell;
     private final String account;
@@ -334,8 +329,13 @@ final class PaperSession implements VenueSession {
     @Override
     public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
         final Listing listing = Objects.requireNonNull(venue.listings().find(market, shard.symbol()));
+        then.accept(margins.read(account(), listing));
+    }
+
+    @Override
+    public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
         then.accept(
-                new VenueAnswer.Ok<>(new VenueMargin(false, account().settings().leverage(listing), false, BRACKETS)));
+                margins.set(account(), Objects.requireNonNull(venue.listings().find(market, shard.symbol())), change));
     }
 
     private List<VenuePosition> positions() {

@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 
 /**
  * Works an open order by attempts: sends the first one when its time has come, and decides after every change of an
@@ -145,7 +146,11 @@ public final class OrderWorker {
     }
 
     public void firstAttempt(SyntheticOrder order) {
-        if (order.terms.algorithm == Algorithm.TWAP) {
+        final LeverageRequest leverage = order.shard().leverageRequest();
+        if (leverage.isPending() && !order.role().reduces() && clock.nowNs() < leverage.deadlineNs()) {
+            wakeAfter(order, leverage.deadlineNs() - clock.nowNs());
+            setWaiting(order, RejectReason.LEVERAGE_PENDING);
+        } else if (order.terms.algorithm == Algorithm.TWAP) {
             order.reserve(order.leavesLots());
             slice(order);
         } else {

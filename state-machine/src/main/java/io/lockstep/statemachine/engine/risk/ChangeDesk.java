@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.session.Sessions;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public final class ChangeDesk {
     private final Outputs out;
     private Slots<PendingChange> pending = new Slots<>();
     private long nextChangeId = 1;
+    private @Nullable VenueDesk venues;
 
     public ChangeDesk(
             EngineClock clock,
@@ -64,12 +66,22 @@ public final class ChangeDesk {
         this.out = out;
     }
 
+    /** Each of the two desks needs the other. */
+    public void attach(VenueDesk desk) {
+        venues = desk;
+    }
+
     public RejectReason setState(long sessionId, RiskScope scope, TradingState state) {
         if (state == TradingState.REDUCING) {
             supervision.keepHalted(scope);
         }
         if (scope.state().isNarrowerThan(state)) {
             return propose(sessionId, new PendingChange.NewState(scope.kind(), scope.id(), state));
+        }
+        if (state == TradingState.ACTIVE
+                && venues != null
+                && venues.resumptions().hasHaltedShards(scope)) {
+            return venues.resumptions().request(sessionId, scope);
         }
         if (levels.has(Behaviour.SUPERSEDED_REQUESTS)) {
             dropResumes(scope, state, sessions.person(sessionId));
@@ -276,6 +288,7 @@ public final class ChangeDesk {
             applyAll(scope, to.values());
         } else if (wanted instanceof TermsChange to) {
             terms.apply(to);
+            return venues == null ? RejectReason.NONE : venues.onApproved(to, change.changeId());
         }
         return RejectReason.NONE;
     }

@@ -1,4 +1,4 @@
-package io.lockstep.gatewayingress.command;
+package io.lockstep.process.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
