@@ -109,6 +109,23 @@ def test_leverage_liquidation_and_results_by_condition() -> None:
         assert np.allclose(pd.read_csv(f"report/{file}.csv")[["profit", "returnPart"]], expected)
 
 
+def test_setting_leverage_at_the_venue_changes_no_trade() -> None:
+    write("futures/A_USDT_USDT-5m-futures", fair_walk(0, 300))
+    body = """
+    can_short = True
+
+    def leverage(self, side, **kwargs):
+        return 2 if side == "long" else 3
+"""
+    unset, applied = (
+        backtest(body, trading_mode="futures", margin_mode="isolated", stake_amount=100, set_leverage=each).trades
+        for each in (False, True)
+    )
+
+    assert set(applied.leverage) == {2, 3}
+    pd.testing.assert_frame_equal(unset, applied)
+
+
 @pytest.mark.parametrize(
     "name", ["futures/{}_USDT_USDT-5m-futures", pytest.param("{}_USDT-5m", marks=pytest.mark.long)]
 )

@@ -132,7 +132,11 @@ class Trader:
                 f"limit {leverage}",
                 f"leverage must be from 1 to {_MAX_LEVERAGE:g}, but is {requested:g}: using {leverage:g}",
             )
-        if leverage > 1 and not self._bot._lockstep.is_backtest and self._strategy.config.get("set_leverage") is not True:
+        if (
+            leverage > 1
+            and not self._bot._lockstep.is_backtest
+            and self._strategy.config.get("set_leverage") is not True
+        ):
             self._report("live", f"trades are sized for leverage {leverage:g}: set at least that at the exchange")
         return leverage
 
