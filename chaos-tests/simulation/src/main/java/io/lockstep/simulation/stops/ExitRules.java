@@ -59,9 +59,11 @@ record ExitRules(CellRecord cell) {
             cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
             holding.toCloseLots = 0;
         }
-        if (holding.isClosingOnLoss && !cell.restrictions.isHalted(holding)) { holding.isClosingOnLoss = false; holding.toCloseLots = 0; // an operator has resumed trading
- }
- if (holding.shard.inSteps(holding.toCloseLots) > 0) {
+        if (holding.isClosingOnLoss && !cell.restrictions.isHalted(holding)) {
+            holding.isClosingOnLoss = false;
+            holding.toCloseLots = 0; // an operator has resumed trading
+        }
+        if (holding.shard.inSteps(holding.toCloseLots) > 0) {
             cell.verdicts.owe(
                     holding,
                     holding.isClosingOnLoss ? CLOSE_ON_LOSS : CLOSE,

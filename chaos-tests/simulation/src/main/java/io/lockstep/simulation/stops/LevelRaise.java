@@ -1,22 +1,13 @@
 package io.lockstep.simulation.stops;
 
-import java.util.stream.Stream;
-import io.lockstep.codecs.log.PositionAssignedDecoder;
-import io.lockstep.codecs.log.TransferReportDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.simulation.stops.Order.Role;
-import io.lockstep.simulation.world.Checker;
-import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.TradedWorld;
-import java.util.List;
 
 /** Sets the record from which the rules begin to hold. */
 final class LevelRaise {
     private static final long LOT = TradedWorld.UNITS_PER_LOT;
 
- private LevelRaise() {}
+    private LevelRaise() {}
 
     /** Before level 9 the operator and the tick strategies shared a position. The raise divides it, and must keep its stops. */
     static void apply(CellRecord cell, ShardRecord shard, UserView view) {
@@ -29,7 +20,9 @@ final class LevelRaise {
             }
             holding.toCloseLots = 0;
             // Level 8 can drop the stop of an entry in flight, and the raise cannot bring it back.
-            holding.isStopCancelled |= !holding.hadStop && holding.orders.stream().anyMatch(each -> each.liveLots > 0); holding.wantsStop &= holding.hadStop
+            holding.isStopCancelled |=
+                    !holding.hadStop && holding.orders.stream().anyMatch(each -> each.liveLots > 0);
+            holding.wantsStop &= holding.hadStop
                     || view.positions(shard.id).stream()
                             .noneMatch(each -> each.owner() == holding.owner
                                     && each.state().equals("NONE"));

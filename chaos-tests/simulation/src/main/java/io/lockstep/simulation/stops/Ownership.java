@@ -1,6 +1,5 @@
 package io.lockstep.simulation.stops;
 
-import java.util.stream.Stream;
 import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
@@ -11,6 +10,7 @@ import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.TradedWorld;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Books fills and transfers to their owners (rules 1 to 4). */
 record Ownership(CellRecord cell, Division division) {
@@ -52,7 +52,10 @@ record Ownership(CellRecord cell, Division division) {
         }
         overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
         shard.suspenseUnits = Division.within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
-        if ((order == null ? !shard.isSpot : lost != null ? lost.terms.isForShard() : order.isShardClose() && !order.exceedsShard) && isFlat(shard, view)) {
+        if ((order == null
+                        ? !shard.isSpot
+                        : lost != null ? lost.terms.isForShard() : order.isShardClose() && !order.exceedsShard)
+                && isFlat(shard, view)) {
             flatten(shard, view);
         }
         if (shard.dustUnits > 0) {
@@ -100,14 +103,21 @@ record Ownership(CellRecord cell, Division division) {
     private void onRecovered(Order lost, Holding holding, long units, UserView view) {
         if (lost.isExit()) {
             holding.spareLots += Math.abs(units) / LOT;
-  final Order kept = cell.orders.get(lost.id);
-  if (kept != null && lost.wasForWallet) { Stream.concat(Stream.of(kept), Stream.ofNullable(kept.partner)).forEach(each -> each.dueWalletLots = Math.clamp(each.walletLots + units / LOT, 0, Math.max(0, each.dueWalletLots + units / LOT))); } }
+            final Order kept = cell.orders.get(lost.id);
+            if (kept != null && lost.wasForWallet) {
+                Stream.concat(Stream.of(kept), Stream.ofNullable(kept.partner))
+                        .forEach(each -> each.dueWalletLots = Math.clamp(
+                                each.walletLots + units / LOT, 0, Math.max(0, each.dueWalletLots + units / LOT)));
+            }
+        }
         if (lost.terms.isForShard()) {
             Division.take(holding, division.reduce(holding.shard, units, view));
         } else if (lost.wasForWallet || (lost.wasReducing && Division.within(units, -holding.units) != units)) {
             cell.verdicts.exempt(Exemption.RECOVERED_EXCESS);
             division.bookExcess(holding, lost.wasForWallet ? 0 : Division.within(units, -holding.units), units, view);
-        } else { Division.take(holding, division.closeSuspense(holding, units, view)); }
+        } else {
+            Division.take(holding, division.closeSuspense(holding, units, view));
+        }
     }
 
     private void onPlain(Order order, long units, UserView view) {
@@ -116,7 +126,8 @@ record Ownership(CellRecord cell, Division division) {
         final long before = holding.against(-order.side);
         order.children.forEach(child -> child.entryLots = 0);
         final long rest = holding.isOperator() && (order.children.isEmpty() || holding.shard.isHedged)
-                ? division.closeUnreported(holding.shard, division.reduce(holding.shard, units, view), order.isSentReduceOnly, view)
+                ? division.closeUnreported(
+                        holding.shard, division.reduce(holding.shard, units, view), order.isSentReduceOnly, view)
                 : division.closeSuspense(order, units, view);
         Division.take(holding, holding.shard.isSpot && units < 0 && order.isShardClose() ? 0 : rest);
         final long added = holding.against(-order.side) - before;
@@ -154,7 +165,7 @@ record Ownership(CellRecord cell, Division division) {
         final boolean sellsUnowned =
                 holding.shard.isSpot && order.side < 0 && (holding.isOperator() || order.role == Role.BACKSTOP);
         order.isTriggered |= order.entryLots > 0; // its entry part goes on once it has filled in part
- order.deduct(ownLots, lots - ownLots);
+        order.deduct(ownLots, lots - ownLots);
         if (order.partner != null) {
             order.partner.onPartnerFill(ownLots, lots - ownLots);
         }
@@ -167,10 +178,6 @@ record Ownership(CellRecord cell, Division division) {
             holding.shard.poolRemainders();
         }
     }
-
-
-
-
 
     void onTransfer(TransferReportDecoder transfer, UserView view) {
         cell.ofAccount(transfer.accountId())
@@ -221,12 +228,4 @@ record Ownership(CellRecord cell, Division division) {
                                 _ -> 1)
                         == 0;
     }
-
-
-
-
-
-
-
-
 }

@@ -107,9 +107,11 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     }
 
     @Override
- public void onFailed(SyntheticOrder backstop) { backstop.shard().owners().get(backstop.ownerId()).onBackstopFailed(); }
+    public void onFailed(SyntheticOrder backstop) {
+        backstop.shard().owners().get(backstop.ownerId()).onBackstopFailed();
+    }
 
- /** The lost part of a log may have cancelled an older backstop. */
+    /** The lost part of a log may have cancelled an older backstop. */
     @Override
     public void onCancelledOutside(SyntheticOrder backstop) {
         if (backstop.orderId() >= orders.firstSafeId()

@@ -93,7 +93,8 @@ final class OwnerPlan extends BackstopPlan {
             followStops(shard, cover, owner.leg(), Holdings.toStep(shard, Math.min(lots, maxLots(shard.instrument()))));
             cover.lots = Holdings.toStep(shard, cover.lots);
             cover.placedNs = owner.backstopPlacedNs();
-            cover.backsOff = owner.hasBackstopFailed(); cover.isPaused = owner.isBackstopPaused(clock.nowNs());
+            cover.backsOff = owner.hasBackstopFailed();
+            cover.isPaused = owner.isBackstopPaused(clock.nowNs());
             final boolean isUsed = count(shard, cover) > 0
                     || (!cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover)));
             freeLots -= isUsed ? cover.lots : 0;

@@ -73,13 +73,18 @@ final class Room {
         final boolean isCounted = Holdings.isSpotSale(shard, side) || (leg != null && leg.isExitFailing());
         return isCounted
                 && terms.quantityLots()
-                        > poolLots(shard, side, terms.quantityLots()) - shard.exposure().workingLots(side);
+                        > poolLots(shard, side, terms.quantityLots())
+                                - shard.exposure().workingLots(side);
     }
 
     /** @param rejectedLots a quantity that the venue has rejected, and may accept only as a reduction of the net position; else 0 */
- private static long poolLots(Shard shard, Side side, long rejectedLots) {
-  final long netLots = Holdings.exactLots(shard, Owner.ANY, side);
-  if (rejectedLots > 0 && rejectedLots <= netLots && !shard.instrument().kind().isSpot()) { return netLots; }
+    private static long poolLots(Shard shard, Side side, long rejectedLots) {
+        final long netLots = Holdings.exactLots(shard, Owner.ANY, side);
+        if (rejectedLots > 0
+                && rejectedLots <= netLots
+                && !shard.instrument().kind().isSpot()) {
+            return netLots;
+        }
         return Holdings.grossLots(shard, side) + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
     }
 
@@ -100,8 +105,7 @@ final class Room {
 
     /** A venue may count any resting order against a reduce-only one, so after two rejections those give way too. */
     private static boolean isRejected(SyntheticOrder exit) {
-        return exit.purpose().failures() > 1
-                && exit.attempt().state() == OrderState.REJECTED;
+        return exit.purpose().failures() > 1 && exit.attempt().state() == OrderState.REJECTED;
     }
 
     /** What is left beside all other orders; negative if they exceed the position. */
@@ -111,7 +115,9 @@ final class Room {
         if (!inPool && !Holdings.sellsWallet(exit)) {
             return Claims.freeLots(shard, exit.ownerId(), side);
         }
-        long lots = inPool ? poolLots(shard, side, isRejected(exit) ? exit.attempt().quantityLots() : 0) : Holdings.unownedLots(shard);
+        long lots = inPool
+                ? poolLots(shard, side, isRejected(exit) ? exit.attempt().quantityLots() : 0)
+                : Holdings.unownedLots(shard);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             lots -= competes(order, exit, inPool) ? Math.max(0, order.reservedLots() - Holdings.openingLots(order)) : 0;
         }

@@ -103,7 +103,11 @@ public final class BackstopOrders {
         final ShardBackstops state = shard.backstops();
         if (backstop.filledLots > 0
                 || (backstop.goal == SyntheticOrder.Goal.CANCEL && backstop.state == OrderState.CANCELLED)) {
-            state.failures = 0; return; } desk.policy().backstops().onFailed(backstop); if (backstop.state == OrderState.NOT_SENT) {
+            state.failures = 0;
+            return;
+        }
+        desk.policy().backstops().onFailed(backstop);
+        if (backstop.state == OrderState.NOT_SENT) {
             state.failures = Math.max(1, state.failures); // the venue has not objected, so the pause does not grow
         } else {
             if (backstop.state == OrderState.CANCELLED) {

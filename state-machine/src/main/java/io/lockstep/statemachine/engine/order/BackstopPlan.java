@@ -30,8 +30,8 @@ public abstract class BackstopPlan {
         /** The placement from which the pause before a replacement counts. */
         public long placedNs;
 
- /** Whether it waits for the pause after the shard's failures. */
- public boolean backsOff = true;
+        /** Whether it waits for the pause after the shard's failures. */
+        public boolean backsOff = true;
     }
 
     protected final RiskScopes scopes;

@@ -69,8 +69,13 @@ public final class Backstops {
             }
         }
         final long pauseNs = state.failures == 0 ? 0 : SECOND_NS << (state.failures - 1);
-for (int i = 0; i < plan.coverCount() && !plan.isClosing(); i++) { final BackstopPlan.Cover cover = plan.cover(i); final long coverAgeNs = clock.nowNs() - cover.placedNs;
- if (!cover.backsOff || coverAgeNs >= pauseNs) { maintain(shard, plan, cover, coverAgeNs); } }
+        for (int i = 0; i < plan.coverCount() && !plan.isClosing(); i++) {
+            final BackstopPlan.Cover cover = plan.cover(i);
+            final long coverAgeNs = clock.nowNs() - cover.placedNs;
+            if (!cover.backsOff || coverAgeNs >= pauseNs) {
+                maintain(shard, plan, cover, coverAgeNs);
+            }
+        }
         if (state.timerId == Timers.NONE && plan.needsTimer(shard)) {
             state.timerId = timers.schedule(clock.nowNs() + SECOND_NS, TimerKind.BACKSTOP_REVIEW, shard.shardId());
         }

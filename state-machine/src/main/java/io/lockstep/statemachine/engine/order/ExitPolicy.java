@@ -163,7 +163,7 @@ public record ExitPolicy(
 
         default void onPlaced(SyntheticOrder backstop) {}
 
- default void onFailed(SyntheticOrder backstop) {}
+        default void onFailed(SyntheticOrder backstop) {}
 
         /** Whether a cancellation that has waited for the backstop's confirmation must be decided again. */
         default boolean reconsidersCancel(Shard shard) {

@@ -19,7 +19,7 @@ public final class Owner {
     private static final int FUNDING = FEES + 1;
     private static final int BACKSTOP_CANCELLED_NS = FEES + 2;
     private static final int BACKSTOP_PLACED_NS = FEES + 3;
- private static final int BACKSTOP_FAILED = FEES + 4;
+    private static final int BACKSTOP_FAILED = FEES + 4;
 
     private final int id;
     private final Shard shard;
@@ -127,12 +127,18 @@ public final class Owner {
     }
 
     public void setBackstopPlacedNs(long timeNs) {
-        state[BACKSTOP_PLACED_NS] = timeNs; state[BACKSTOP_FAILED] = 0; }
+        state[BACKSTOP_PLACED_NS] = timeNs;
+        state[BACKSTOP_FAILED] = 0;
+    }
 
- /** Whether its latest backstop was rejected, not sent or cancelled from outside. */
- public boolean hasBackstopFailed() { return state[BACKSTOP_FAILED] != 0; }
+    /** Whether its latest backstop was rejected, not sent or cancelled from outside. */
+    public boolean hasBackstopFailed() {
+        return state[BACKSTOP_FAILED] != 0;
+    }
 
- public void onBackstopFailed() { state[BACKSTOP_FAILED] = 1; }
+    public void onBackstopFailed() {
+        state[BACKSTOP_FAILED] = 1;
+    }
 
     public boolean isBackstopPaused(long nowNs) {
         return backstopCancelledNs() != 0
