@@ -8,6 +8,7 @@ import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.TradedWorld;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -42,6 +43,7 @@ record Attempts(CellRecord cell) {
         if (order.isExit()) {
             checkExit(order, place.flags().reduceOnly());
         }
+        order.entryLots = place.flags().reduceOnly() && order.terms.onlyReduces() ? 0 : order.entryLots;
         order.wasReducing = order.liveLots <= order.maxLots();
         order.isSentReduceOnly = place.flags().reduceOnly()
                 || (order.terms.onlyReduces()
@@ -86,7 +88,8 @@ record Attempts(CellRecord cell) {
     private void checkRestrictions(Order order) {
         final Holding holding = order.holding;
         final boolean reduces = order.liveLots <= order.maxLots();
-        final boolean reducesShard = order.liveLots <= holding.shard.against(order.side);
+        final boolean reducesShard = order.liveLots
+                <= holding.shard.against(order.side) + Math.ceilDiv(holding.shard.dustUnits, TradedWorld.UNITS_PER_LOT);
         final boolean isClose = order.isShardClose()
                 || (holding.isOperator() && order.terms.type() == OrderType.MARKET && reducesShard)
                 || (order.role == Role.CLOSE && reduces);

@@ -1,16 +1,10 @@
 package io.lockstep.simulation.stops;
 
-import java.util.Comparator;
-import java.util.stream.Stream;
-import io.lockstep.codecs.log.PositionAssignedDecoder;
-import io.lockstep.codecs.log.TransferReportDecoder;
-import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.FillOrigin;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.TradedWorld;
+import java.util.Comparator;
 import java.util.List;
 
 /** Divides a quantity among owners. Where the rules allow several divisions, it follows the listed positions. */
@@ -23,8 +17,14 @@ record Division(CellRecord cell) {
         take(holding, own);
         final int side = Long.signum(units);
         final List<Holding> affected = holding.shard.holdings.stream()
-            .filter(each -> each == holding || each.isOperator() || side * each.units < 0 || each.enteringLots(side) > 0).sorted(Comparator.comparing(each -> each != holding)).toList(); final long rest = takeAsListed(affected, units - own, view);
-        if (!holding.shard.isSpot) { holding.add(rest); }
+                .filter(each ->
+                        each == holding || each.isOperator() || side * each.units < 0 || each.enteringLots(side) > 0)
+                .sorted(Comparator.comparing(each -> each != holding))
+                .toList();
+        final long rest = takeAsListed(affected, units - own, view);
+        if (!holding.shard.isSpot) {
+            holding.add(rest);
+        }
     }
 
     /** Returns the rest. */
@@ -38,20 +38,29 @@ record Division(CellRecord cell) {
 
     /** What a reduction trades beyond all positions has closed an entry whose fill is not reported yet. Returns the rest. */
     long closeUnreported(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
-        if (!onlyReduces || shard.isSpot || shard.orders().noneMatch(each -> each.side * units < 0 && each.liveLots > 0)) {
+        if (!onlyReduces
+                || shard.isSpot
+                || shard.orders().noneMatch(each -> each.side * units < 0 && each.liveLots > 0)) {
             return units;
         }
         cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
-        return takeAsListed(shard.holdings.stream().filter(each -> !each.isOperator()).toList(), units, view);
+        return takeAsListed(
+                shard.holdings.stream().filter(each -> !each.isOperator()).toList(), units, view);
     }
 
-    long closeSuspense(Order order, long units, UserView view) { return order.fillsBefore == order.holding.shard.fills ? units : closeSuspense(order.holding, units, view); }
+    long closeSuspense(Order order, long units, UserView view) {
+        return order.fillsBefore == order.holding.shard.fills ? units : closeSuspense(order.holding, units, view);
+    }
 
     /** Returns what is left of a fill that may be older than the trade which opened the suspense account's position. */
     long closeSuspense(Holding holding, long units, UserView view) {
         final ShardRecord shard = holding.shard;
         final long ofSuspense = within(units, -shard.suspenseUnits);
-        if (ofSuspense == 0 || holding.isOperator()) { return units; }
+        if (ofSuspense == 0
+                || holding.isOperator()
+                || listedLots(holding, view) == shard.inSteps((holding.units + units) / LOT)) {
+            return units;
+        }
         cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
         shard.poolRemainders();
         final long taken = ofSuspense - takeAsListed(List.of(shard.holding(Holding.OPERATOR)), ofSuspense, view);
@@ -107,6 +116,10 @@ record Division(CellRecord cell) {
                 final long difference = Math.clamp(holding.units, least, most) - holding.units;
                 if (shard.dustUnits > 0 && Math.abs(difference) <= shard.dustUnits + LOT) {
                     cell.verdicts.exempt(Exemption.DUST);
+                    if (shard.inSteps(holding.lots()) == 0) {
+                        holding.orders.forEach(
+                                order -> order.isObsolete &= order.side * lots > 0); // it was not flat after all
+                    }
                     take(holding, difference);
                 } else {
                     cell.verdicts.fail(

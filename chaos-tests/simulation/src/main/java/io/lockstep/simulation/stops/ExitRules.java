@@ -116,6 +116,7 @@ record ExitRules(CellRecord cell) {
         if (holding.isPortfolio) {
             stop.promisedLots = stop.leavesLots;
         } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
+            stop.isReleased = true;
             stop.limitTo(stop.leavesLots);
         }
         takeSpare(stop);
@@ -127,7 +128,8 @@ record ExitRules(CellRecord cell) {
         if (!stop.isTriggered) {
             return !cell.obstacles(holding).isEmpty();
         }
-        final Set<Exemption> causes = causes(holding, stop.side, stop.owedLots());
+        final Set<Exemption> causes =
+                causes(holding, stop.side, Math.max(stop.owedPositionLots(), stop.owedWalletLots()));
         if (isLimitPassed(stop) && !isBeyondBackstop(stop)) {
             causes.add(Exemption.LIMIT_PASSED);
         }
@@ -137,9 +139,7 @@ record ExitRules(CellRecord cell) {
 
     private void takeSpare(Order stop) {
         final long shrunkLots = stop.promisedLots - Math.max(0, stop.leavesLots - stop.terms.extraLots());
-        final long lots = stop.isTriggered && stop.leavesLots >= stop.owedLots()
-                ? 0
-                : Math.clamp(shrunkLots, 0, stop.holding.spareLots);
+        final long lots = Math.clamp(shrunkLots, 0, stop.holding.spareLots);
         if (lots > 0) {
             cell.verdicts.exempt(Exemption.STOP_REPLACED);
             stop.holding.spareLots -= lots;

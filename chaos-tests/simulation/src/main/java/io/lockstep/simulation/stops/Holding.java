@@ -116,7 +116,8 @@ final class Holding {
             if (order.isCancelling && !order.wasReducing && order.liveLots > order.entryLots) {
                 order.entryLots = order.liveLots; // it was sent as an entry, and is leaving as one
             }
-            final boolean awaitsEntry = order.parent != null && !order.parent.isEnded;
+            final boolean awaitsEntry =
+                    order.parent == null ? isPortfolio && order.liveLots > 0 : !order.parent.isEnded;
             if (!wasDust
                     && !awaitsEntry
                     && (order.walletLots == 0 || shard.freeLots() == 0)

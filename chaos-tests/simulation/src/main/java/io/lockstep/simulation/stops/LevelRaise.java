@@ -36,8 +36,8 @@ final class LevelRaise {
             order.readOwner(view);
             order.terms = view.order(order.id);
             order.role = order.terms.isForShard() ? Role.PLAIN : order.role;
-            order.isReleased |=
-                    (order.isCancelling || order.hasReason) && order.liveLots > 0; // the earlier level is ending it
+            order.isReleased |= (order.awaitsVenue() || order.hasReason)
+                    && order.liveLots > 0; // the earlier level may be ending it
             order.isObsolete = false;
             order.isOvertaken = true;
             if (order.parent != null) {

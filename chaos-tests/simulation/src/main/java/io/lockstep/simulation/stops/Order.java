@@ -129,6 +129,7 @@ final class Order {
         dueWalletLots = ended.dueWalletLots;
         follow(ended.parent);
         isTriggered = ended.isTriggered;
+        hasSeenTrigger = ended.hasSeenTrigger;
         partner = ended.partner;
         if (partner != null) {
             partner.partner = this;
@@ -256,7 +257,7 @@ final class Order {
     }
 
     void onPrice(long ticks) {
-        if (isTriggered || (parent != null && promisedLots + entryLots + walletLots == 0)) {
+        if (isTriggered || (parent != null && promisedLots + (parent.isEnded ? entryLots : 0) + walletLots == 0)) {
             return;
         }
         if (trailingPpm > 0) {

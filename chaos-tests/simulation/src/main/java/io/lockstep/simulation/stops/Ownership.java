@@ -95,6 +95,11 @@ record Ownership(CellRecord cell, Division division) {
             division.reduce(shard, rest, view);
         } else {
             final long opened = division.closeUnreported(shard, division.reduce(shard, units, view), onlyReduces, view);
+            // It defeats the reduce-only rule, on which an exit in flight beside its backstop relies.
+            shard.orders()
+                    .forEach(each -> each.isOvertaken |= each.side * opened < 0
+                            && each.liveLots > 0
+                            && each.holding.sum(each.side, Order::isExit, exit -> exit.liveLots) > each.heldLots());
             shard.suspenseUnits += opened;
             Division.take(operator, opened);
         }
@@ -213,6 +218,7 @@ record Ownership(CellRecord cell, Division division) {
             List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             Division.take(from, -units);
             Division.take(to, units);
+            division.compare(shard, view.positions(shard.id));
         }
         shard.suspenseUnits -= from.isOperator() && from != to ? Division.within(units, shard.suspenseUnits) : 0;
     }

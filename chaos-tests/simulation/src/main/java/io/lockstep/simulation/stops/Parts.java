@@ -43,6 +43,8 @@ final class Parts {
         }
         if (order.holding.shard.isSpot && order.side < 0 && order.holding.isOperator() && order.isArmed()) {
             divide(order, lots, order.terms.isReduceOnly());
+        } else if (order.entryLots > 0 && order.promisedLots == 0) {
+            order.entryLots = lots;
         } else {
             order.walletLots = order.walletLots == 0 ? 0 : Math.clamp(order.walletLots + change, 0, lots);
             order.entryLots = order.entryLots == 0 ? 0 : Math.clamp(order.entryLots + change, 0, lots);

@@ -170,6 +170,11 @@ public final class StopChecker {
     private void onOrder(OrderChangedDecoder event, UserView view) {
         final Order order = Objects.requireNonNull(cell.orders.get(event.orderId()));
         order.terms = view.order(order.id);
+        // Only a stop that has triggered waits with a reason.
+        order.isTriggered |= order.role == Role.STOP
+                && event.state() == OrderState.WAITING
+                && event.reason() != RejectReason.NONE
+                && (order.hasSeenTrigger || order.trailingPpm > 0);
         Parts.divideIfNew(order);
         order.fixQuantityIfDue();
         order.notePrice();

@@ -19,7 +19,9 @@ public enum Exemption {
     BACKSTOP_OWNERS("other owners have all the backstops that the limit permits", 2),
     SOLE_HOLDER("a backstop exceeds a derivative position of one owner, to which the venue limits it", 2),
     SOLD_COINS("the stop buys back coins that were sold from the wallet, and has no backstop", 2),
-    OVERTAKEN("an exit was at the venue when its position or its quantity was reduced", 0),
+    OVERTAKEN(
+            "an exit was at the venue when its position or its quantity was reduced, or an outside trade added to it",
+            0),
     REDUCED_WHILE_CLOSING("a trade was divided among owners while one of them was closing", 0),
     STOP_REPLACED("a backstop, a signal exit or an assignment has taken the quantity by which a stop shrinks", 0),
     OUT_OF_ORDER("a trade may have closed a fill that was reported after it", 0),

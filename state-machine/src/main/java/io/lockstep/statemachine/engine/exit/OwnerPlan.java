@@ -95,10 +95,10 @@ final class OwnerPlan extends BackstopPlan {
             cover.placedNs = owner.backstopPlacedNs();
             cover.backsOff = owner.hasBackstopFailed();
             cover.isPaused = owner.isBackstopPaused(clock.nowNs());
-            final boolean isUsed = count(shard, cover) > 0
-                    || (!cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover)));
-            freeLots -= isUsed ? cover.lots : 0;
-            owners += isUsed && cover.lots > 0 ? 1 : 0;
+            final boolean mayGrow = !cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover));
+            final long usedLots = mayGrow ? cover.lots : Math.min(cover.lots, placedLots(shard, cover));
+            freeLots -= usedLots;
+            owners += usedLots > 0 ? 1 : 0;
         }
     }
 
@@ -166,5 +166,13 @@ final class OwnerPlan extends BackstopPlan {
             count += backstop.ownerId() == cover.ownerId ? 1 : 0;
         }
         return count;
+    }
+
+    private long placedLots(Shard shard, Cover cover) {
+        long lots = 0;
+        for (SyntheticOrder backstop = shard.backstops().first(); backstop != null; backstop = orders.after(backstop)) {
+            lots += backstop.ownerId() == cover.ownerId ? backstop.leavesLots() : 0;
+        }
+        return lots;
     }
 }
