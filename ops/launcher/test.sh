@@ -134,8 +134,9 @@ run_long_part() {
                 "$home/ops/package/check-restore" "$archive" && "$home/ops/package/check-bot-failover" "$archive"
             ;;
         month)
-            each=$home/target/lockstep-$version-image.tar
-            "$home/lockstep" package && "$home/lockstep" package --image && "$home/ops/package/check-month" "$each" &&
+            each=lockstep:$version
+            "$home/lockstep" package && "$home/lockstep" package --image && docker load -i "$home/target/lockstep-$version-image.tar" &&
+                "$home/ops/package/check-month" "$each" &&
                 "$home/ops/package/check-month" "$each" "$home"/target/lockstep_trading-*linux*.whl
             ;;
         upgrade) "$home/lockstep" check-upgrade --from c04bf2de ;;

@@ -4,6 +4,7 @@
 
 work=$(mktemp -d)
 ledger=''
+timeout_seconds=120
 children=()
 namespaces=()
 systemd_image=lockstep-systemd:bookworm
@@ -49,9 +50,9 @@ stop() {
 
 # await DESCRIPTION COMMAND…
 await() {
-    local deadline=$((SECONDS + 120))
+    local deadline=$((SECONDS + timeout_seconds))
     until "${@:2}"; do
-        [ "$SECONDS" -lt "$deadline" ] || fail "timed out after 120 s, waiting for $1"
+        [ "$SECONDS" -lt "$deadline" ] || fail "timed out after $timeout_seconds s, waiting for $1"
         sleep 0.5
     done
 }
