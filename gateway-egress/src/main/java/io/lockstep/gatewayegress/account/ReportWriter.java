@@ -10,6 +10,7 @@ import io.lockstep.codecs.log.FillIdsReportEncoder;
 import io.lockstep.codecs.log.FundingReportEncoder;
 import io.lockstep.codecs.log.GateClosedEncoder;
 import io.lockstep.codecs.log.HoldingsSampledEncoder;
+import io.lockstep.codecs.log.LeverageReportEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
@@ -56,6 +57,7 @@ final class ReportWriter {
     private boolean hasLease;
     private long epoch;
     private long executions;
+    private long comparedNs;
 
     ReportWriter(int accountId, LogWriter writer) {
         this.accountId = accountId;
@@ -65,6 +67,7 @@ final class ReportWriter {
     void onLease(long newEpoch) {
         hasLease = true;
         epoch = newEpoch;
+        comparedNs = 0;
     }
 
     void onLeaseLost() {
@@ -172,6 +175,27 @@ final class ReportWriter {
             }
             writer.commit(report);
         });
+    }
+
+    void leverage(int shardId, long requestId, int code) {
+        add(under -> writer.commit(writer.begin(new LeverageReportEncoder())
+                .shardId(shardId)
+                .epoch(under)
+                .requestId(requestId)
+                .venueCode(code)));
+    }
+
+    boolean holds(long leaseEpoch) {
+        return hasLease && epoch == leaseEpoch;
+    }
+
+    /** Holdings of this time were reported. It counts once all earlier reports have been written. */
+    void onCompared(long timeNs) {
+        add(under -> comparedNs = under == epoch ? timeNs : comparedNs);
+    }
+
+    long comparedNs() {
+        return comparedNs;
     }
 
     void spotFunds(int shardId, long takerFeePpm, long lockedUnits, boolean isSettled) {

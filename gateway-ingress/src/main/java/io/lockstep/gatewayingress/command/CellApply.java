@@ -6,6 +6,7 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
@@ -235,6 +236,12 @@ public final class CellApply {
             setLimits("limits of shard " + id, limitsOf(shard), requests);
             for (final SetLimit limit : optionalLimitsOf(shard)) {
                 setLimits("limits of shard " + id, limit, requests);
+            }
+            final SetLeverage leverage = shard.leverage();
+            if (leverage != null
+                    && !commands.query(queries -> CellChanges.leverage(queries, shard))
+                            .isEmpty()) {
+                setLimits("leverage of shard " + id, leverage, requests);
             }
         }
         setCellLimits(limit -> !limit.isPermission(), requests);

@@ -8,18 +8,15 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.session.Flatten;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
-import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.status.StatusClient;
-import io.lockstep.process.status.StatusJson;
+import io.lockstep.process.status.FlatConfirmation;
 import io.lockstep.statemachine.engine.risk.Scope;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -138,24 +135,18 @@ final class Kill {
         } catch (RuntimeException e) {
             err.println("WARNING: the cell's file could not be compared with the log: " + e.getMessage());
         }
-        final FlatConfirmation venues;
-        try (StatusClient http = new StatusClient(Duration.ofNanos(CONFIRMATION_TIMEOUT_NS))) {
-            venues = FlatConfirmation.await(
-                    () -> http.pages(addresses, VenueExposure.ROUTE).stream()
-                            .flatMap(page -> StatusJson.read(page, VenueExposure.class).stream())
-                            .toList(),
-                    directory.shardsOf(target).stream()
-                            .map(Directory.Shard::accountId)
-                            .distinct()
-                            .toList(),
-                    shardId -> target.scope() != Scope.SHARD || shardId == target.id(),
-                    config.timeoutNs());
-        }
+        final FlatConfirmation venues = FlatConfirmation.query(
+                addresses,
+                directory.shardsOf(target).stream()
+                        .map(Directory.Shard::accountId)
+                        .distinct()
+                        .toList(),
+                shardId -> target.scope() != Scope.SHARD || shardId == target.id(),
+                config.timeoutNs());
         failures.addAll(venues.failures());
         list(NOT_CLOSED, failures);
         if (!venues.unreached().isEmpty()) {
-            err.println("WARNING: NOT CONFIRMED by the venue: no gateway that trades the accounts " + venues.unreached()
-                    + " was reached from this machine. Check their positions at the venue.");
+            err.println("WARNING: " + venues.warning());
         }
         if (failures.isEmpty()) {
             out.println(target.name() + ": all positions are closed"

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.headline;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
@@ -16,6 +17,7 @@ import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.wire.Names;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +75,7 @@ public final class Obstacles {
             return new Found(ofAccount, "account " + shard.account().accountId());
         }
         final StrategyPortfolio portfolio = slot.portfolio();
-        final Obstacle ofShard = ofShard(shard, portfolio == null || portfolio.legs()[leg].isWarm());
+        final Obstacle ofShard = ofShard(shard, slot.strategyId(), portfolio == null || portfolio.legs()[leg].isWarm());
         return new Found(ofShard, ofShard == Obstacle.NONE ? "" : names.shard(shard.shardId()));
     }
 
@@ -121,6 +123,8 @@ public final class Obstacles {
             return Obstacle.NO_GATEWAY;
         } else if (account.hasKillFile(shard.shardId())) {
             return Obstacle.KILL_FILE;
+        } else if (account.isRefused()) {
+            return Obstacle.GATEWAY_NOT_TRADING;
         }
         return state.scopes().budget().expiresNs(account.accountId())
                         > state.clock().nowNs()
@@ -128,7 +132,7 @@ public final class Obstacles {
                 : Obstacle.NO_BUDGET;
     }
 
-    private Obstacle ofShard(Shard shard, boolean isWarm) {
+    private Obstacle ofShard(Shard shard, int strategyId, boolean isWarm) {
         final long nowNs = state.clock().nowNs();
         final Instrument instrument = shard.instrument();
         if (!shard.scope().limits().isComplete()) {
@@ -136,6 +140,10 @@ public final class Obstacles {
         } else if (instrument.status() != InstrumentStatus.TRADING
                 || (instrument.expiryNs() != 0 && nowNs >= instrument.expiryNs())) {
             return Obstacle.INSTRUMENT_CLOSED;
+        } else if (instrument.isDelisting() && state.levels().has(Behaviour.VENUE_EVENTS)) {
+            return Obstacle.DELISTING;
+        } else if (hasWrongLeverage(shard, strategyId)) {
+            return Obstacle.LEVERAGE;
         } else if (!shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS))) {
             return Obstacle.STALE_PRICES;
         } else if (shard.lacksLivePrices()) {
@@ -146,5 +154,13 @@ public final class Obstacles {
             return Obstacle.IN_DOUBT;
         }
         return isWarm ? Obstacle.NONE : Obstacle.WARMING_UP;
+    }
+
+    private boolean hasWrongLeverage(Shard shard, int strategyId) {
+        final LeverageRequest request = shard.leverageRequest();
+        final long max = RiskLimit.MAX_LEVERAGE.tightestOf(state.scopes().of(shard, strategyId));
+        return request.isPending()
+                ? state.clock().nowNs() >= request.deadlineNs()
+                : (request.exists() && !request.isMetBy(shard)) || (max != RiskLimit.NONE && shard.leverage() > max);
     }
 }

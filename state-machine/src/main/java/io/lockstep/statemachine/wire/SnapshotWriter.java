@@ -72,6 +72,7 @@ public final class SnapshotWriter {
         OwnerTables.write(writer.rows, state.shards());
         OwnerTables.writeAccounts(writer.rows, state.accounts());
         LostStopTable.write(writer.rows, state.shards());
+        VenueTables.write(writer.rows, state);
         writer.rows.end();
     }
 

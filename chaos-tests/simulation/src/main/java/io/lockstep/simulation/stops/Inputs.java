@@ -17,6 +17,7 @@ import io.lockstep.codecs.log.TradeStopSetDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
@@ -74,7 +75,7 @@ final class Inputs {
             case CancelOrderDecoder.TEMPLATE_ID ->
                 once(input, new CancelOrderDecoder(), m -> release(cell.orders.get(m.orderId())));
             case CancelAllDecoder.TEMPLATE_ID -> once(input, new CancelAllDecoder(), this::onCancelAll);
-            case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), this::onAmend);
+            case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), m -> onAmend(m, view));
             case TradeCloseRequestedDecoder.TEMPLATE_ID ->
                 once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
             case TradeStopSetDecoder.TEMPLATE_ID -> {
@@ -143,19 +144,28 @@ final class Inputs {
         holding.isStopCancelled = true;
     }
 
-    private void onAmend(AmendOrderDecoder request) {
+    private void onAmend(AmendOrderDecoder request, UserView view) {
         final Order order = cell.orders.get(request.orderId());
-        if (order == null || !order.isExit()) {
+        if (order == null) {
             return;
         }
+        order.terms = view.order(order.id);
+        if (order.isExit()) {
+            amendExit(order, request);
+        }
+        order.requestedLots = order.requestedLots == 0 ? 0 : Math.max(order.requestedLots, request.quantityLots());
+        order.amendedLots = request.quantityLots() > 0 ? request.quantityLots() : order.amendedLots;
+    }
+
+    private static void amendExit(Order order, AmendOrderDecoder request) {
         if (request.triggerTicks() > 0 && order.trailingPpm == 0) {
             order.triggerTicks = request.triggerTicks();
         }
         order.isOvertaken |= request.quantityLots() > 0 && order.liveLots > request.quantityLots() - order.filledLots;
-        if (request.quantityLots() > 0 && order.parent != null) {
+        if (request.quantityLots() > 0 && order.parent != null && (order.entryLots == 0 || !order.parent.isEnded)) {
             order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots);
         } else if (request.quantityLots() > 0) {
-            NewOrders.promise(order, request.quantityLots() - order.filledLots, order.terms.isReduceOnly());
+            Parts.amend(order, request.quantityLots() - order.filledLots);
             if (order.role == Role.CLOSE) {
                 order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots);
             }
@@ -187,6 +197,7 @@ final class Inputs {
                     && order.terms.triggerTicks() == request.stopTicks()) {
                 order.triggerTicks = request.stopTicks();
                 coveredLots += order.leavesLots;
+                order.requestedLots = order.requestedLots == 0 ? 0 : order.filledLots + order.leavesLots;
                 if (order.parent == null || order.promisedLots > 0) {
                     order.promisedLots =
                             Math.max(order.promisedLots, order.leavesLots - order.entryLots - order.walletLots);
@@ -194,6 +205,15 @@ final class Inputs {
             }
         }
         holding.wantsStop = holding.isPortfolio;
+        if (holding.isPortfolio
+                && coveredLots == 0
+                && holding.sum(
+                                holding.exitSide(),
+                                each -> each.terms.type() == OrderType.STOP_MARKET && each.role == Role.STOP,
+                                each -> each.leavesLots)
+                        > 0) {
+            cell.verdicts.fail(Checker.PROTECTED, "set-stop has not moved the stop of " + holding);
+        }
         if (!holding.isPortfolio
                 && coveredLots + holding.dueLots(holding.exitSide())
                         < holding.shard.inSteps(Math.abs(holding.lots()))) {

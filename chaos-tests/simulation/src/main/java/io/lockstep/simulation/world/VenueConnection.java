@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -136,7 +137,10 @@ public final class VenueConnection {
     private void read(Object message) {
         switch (message) {
             case FullHttpResponse response -> {
-                if (handshaker != null) {
+                if (handshaker != null && !response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
+                    close();
+                    listener.onClosed();
+                } else if (handshaker != null) {
                     handshaker.finishHandshake(client, response);
                     listener.onOpened();
                 } else {

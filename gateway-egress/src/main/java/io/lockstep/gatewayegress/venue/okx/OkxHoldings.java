@@ -5,6 +5,8 @@ import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 
 /** What the account has, as REST answers tell it. */
@@ -20,7 +22,7 @@ final class OkxHoldings {
                 "data.0.details",
                 (json, p) -> new VenueBalance(
                         json.text(p + "ccy"),
-                        VenueBalance.exactUnits(json.text(p + "cashBal")),
+                        VenueBalance.exactUnits(wallet(json, p)),
                         VenueBalance.units(json.text(p + "availBal")),
                         json.timeNs(p + "uTime")));
         return isSpot ? balances.stream().map(VenueBalance::withAllAvailable).toList() : balances;
@@ -48,5 +50,21 @@ final class OkxHoldings {
             case "short" -> VenuePosition.Side.SHORT;
             default -> throw new IOException("unknown position side " + side);
         };
+    }
+
+    /** The cash balance lacks the margin of isolated positions, which is their equity less their unrealised PnL. */
+    private static String wallet(FlatJson json, String p) throws IOException {
+        final BigDecimal margin = amount(json, p + "isoEq").subtract(amount(json, p + "isoUpl"));
+        return margin.signum() == 0
+                ? json.text(p + "cashBal")
+                : VenueNumbers.decimal(json.text(p + "cashBal"))
+                        .add(margin)
+                        .setScale(8, RoundingMode.HALF_EVEN)
+                        .toPlainString();
+    }
+
+    /** An empty field is 0. */
+    static BigDecimal amount(FlatJson json, String path) throws IOException {
+        return json.optional(path).isEmpty() ? BigDecimal.ZERO : VenueNumbers.decimal(json.text(path));
     }
 }

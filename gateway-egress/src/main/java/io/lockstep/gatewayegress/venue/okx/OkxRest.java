@@ -26,6 +26,8 @@ final class OkxRest {
     /** Endpoints that are not listed allow more than the session's budget does. */
     private final Map<String, EndpointLimit> limits = Map.ofEntries(
             Map.entry("/api/v5/account/bills", limit(5, 1)),
+            Map.entry("/api/v5/account/bills-archive", limit(5, 2)),
+            Map.entry("/api/v5/account/set-leverage", limit(20, 2)),
             Map.entry("/api/v5/account/config", limit(5, 2)),
             Map.entry("/api/v5/account/trade-fee", limit(5, 2)),
             Map.entry("/api/v5/account/balance", limit(10, 2)),
@@ -84,6 +86,17 @@ final class OkxRest {
     /** Sends a POST at once, and never repeats it. The venue rejects it after the deadline, which may be {@link Long#MAX_VALUE}. */
     void post(long requestId, long deadlineNs, String path, String body) {
         wire.post(requestId, path, headers.ofPost(nowNs(), deadlineNs, path, body), body);
+    }
+
+    /** Changes a setting of the account, once the rate limit allows it. */
+    void set(String path, String body, Consumer<VenueAnswer<Boolean>> then) {
+        session.ask(
+                nowNs(),
+                Use.QUERY,
+                1,
+                limits.get(path),
+                then,
+                atNs -> post(requests.addRest(atNs, then, _ -> true), Long.MAX_VALUE, path, body));
     }
 
     private record Request<T>(

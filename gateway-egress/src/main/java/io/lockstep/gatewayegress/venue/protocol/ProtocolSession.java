@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -374,5 +375,15 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     @Override
     public final void transferHistory(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
         queries().transferHistory(atNs, fromNs, failures.logging(atNs, "transfer history", then));
+    }
+
+    @Override
+    public void statement(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        queries().statement(atNs, fromNs, failures.logging(atNs, "account statement", then));
+    }
+
+    @Override
+    public void setMargin(long atNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
+        queries().setMargin(atNs, shard, change, then);
     }
 }

@@ -16,6 +16,7 @@ import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -180,6 +181,10 @@ final class BotFollower implements Observer.Listener {
                 && attached != null
                 && !attached.bot().portfolio().rules().areAvailable()) {
             throw new BotException(TradeRules.UNAVAILABLE);
+        } else if (collector.setsLeverage()
+                && attached != null
+                && !attached.bot().portfolio().rules().canSetLeverage()) {
+            throw new BotException(LeverageDesk.UNAVAILABLE);
         }
         if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
             throw new BotException(definition.name() + " made " + collector.intentCount()

@@ -1,8 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.InstrumentStatus;
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -92,7 +90,7 @@ public final class Backstops {
     private void maintain(Shard shard, BackstopPlan plan, BackstopPlan.Cover cover, long ageNs) {
         final Side side = plan.side();
         final long ticks = plan.triggerTicks(shard, cover);
-        if (cover.isPaused || !isPlaceable(shard, side, cover.lots, ticks)) {
+        if (cover.isPaused || !BackstopPlan.isPlaceable(shard, side, cover.lots, ticks)) {
             return;
         }
         final SyntheticOrder current = find(shard.backstops().first(), cover.ownerId, side);
@@ -119,17 +117,6 @@ public final class Backstops {
         return current.leavesLots() != cover.lots
                 || lagTicks < -toleranceTicks
                 || (lagTicks > toleranceTicks && ageNs >= TRAIL_NS);
-    }
-
-    /** Venues reject a stop whose price has passed; the engine's own stop is then due. */
-    private static boolean isPlaceable(Shard shard, Side side, long lots, long ticks) {
-        final long quoteTicks = TriggerList.price(shard.book(), TriggerBy.QUOTE, side);
-        return lots > 0
-                && ticks > 0
-                && (quoteTicks <= 0 || side.sign() * (ticks - quoteTicks) > 0)
-                && shard.account().isLeased()
-                && shard.instrument().status() == InstrumentStatus.TRADING
-                && !Protection.isBelowMinimum(shard, -side.sign() * lots, ticks);
     }
 
     /** Another owner's backstop may still hold the quantity. */

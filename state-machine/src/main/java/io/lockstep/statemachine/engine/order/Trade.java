@@ -4,6 +4,8 @@ package io.lockstep.statemachine.engine.order;
 public final class Trade {
     long priceTicks;
     long unitsBefore;
+    long costBefore;
+    long realisedUnits;
     long feeUnits;
     int feeAssetId;
     boolean isLate;
@@ -29,5 +31,14 @@ public final class Trade {
     /** Whether it was reported after a trade that follows it at the venue. */
     public boolean isLate() {
         return isLate;
+    }
+
+    public long costBefore() {
+        return costBefore;
+    }
+
+    /** Before fees. */
+    public long realisedUnits() {
+        return realisedUnits;
     }
 }

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class Leases {
     private final Levels levels;
     private final Outputs out;
     private final Listener listener;
+    private @Nullable VenueDesk venues;
 
     public Leases(
             EngineClock clock,
@@ -61,6 +63,10 @@ public final class Leases {
         this.budget = budget;
         this.out = out;
         this.listener = listener;
+    }
+
+    public void attach(VenueDesk desk) {
+        venues = desk;
     }
 
     public RejectReason request(long sessionId, int accountId, int gatewayId, VenueEnvironment environment) {
@@ -87,10 +93,16 @@ public final class Leases {
         account.acknowledgedSequence = 0;
         recordEnvironment(account, environment);
         out.leaseChanged(account);
+        if (venues != null) {
+            venues.sendBookmark(account);
+        }
         out.leaseGranted(account, onBook(account, false));
         sendBudget(account);
         tellShards(account);
         onBook(account, true);
+        if (venues != null) {
+            venues.leverage().resend(account, true);
+        }
         outbox.resume(account, 0);
         return RejectReason.NONE;
     }
@@ -230,6 +242,7 @@ public final class Leases {
         account.holderSessionId = Account.NO_SESSION;
         account.holderGatewayId = Account.NO_GATEWAY;
         account.killFiles().clear();
+        account.setRefused(false);
         out.leaseChanged(account);
         listener.onLeaseEnded(account);
     }

@@ -29,6 +29,7 @@ public final class RiskEngine {
     private final Levels levels;
     private final Checks checks;
     private final VenueFilters venueFilters;
+    private final EntryChecks entryChecks;
     private final BudgetChecks budgetChecks;
     private final ExitRules exitRules;
     private final RecoveryState recovery;
@@ -51,6 +52,7 @@ public final class RiskEngine {
         exitRules = new ExitRules(scopes, levels, recovery, policies);
         spotFunds = portfolio.newSpotFunds();
         venueFilters = new VenueFilters(levels, checks);
+        entryChecks = new EntryChecks(clock, scopes, levels, checks);
         budgetChecks = new BudgetChecks(clock, scopes.budget(), portfolio.useOf(scopes.budget()), checks);
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, exitRules, checks);
     }
@@ -260,6 +262,10 @@ public final class RiskEngine {
         }
         if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
             return RejectReason.PRICES_NOT_LIVE;
+        }
+        final RejectReason refusal = reduces ? RejectReason.NONE : entryChecks.check(order);
+        if (refusal != RejectReason.NONE) {
+            return refusal;
         }
         final boolean isUnowned = shard.owners().unowned().exists();
         final boolean mayLackFills =
