@@ -28,9 +28,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class LockstepMain implements Runnable {
     private static final List<Map.Entry<String, List<String>>> EVERYDAY = List.of(
             Map.entry("Develop a strategy", List.of("demo", "data", "strategy", "backtest", "bot")),
-            Map.entry("Run a cell", List.of("init", "up", "apply", "go-live", "status", "doctor", "upgrade")),
+            Map.entry("Run a cell", List.of("init", "up", "apply", "go-live", "status", "doctor")),
             Map.entry("Control trading", List.of("kill", "close", "command")),
-            Map.entry("Review results", List.of("pnl", "report")));
+            Map.entry("Review results", List.of("report")));
 
     @Option(names = "--all", description = "List all commands.")
     private boolean listsAll;

@@ -32,7 +32,7 @@ final class CrashLoopRunbookTest {
             cell.run("lockstep command submit --shard 1 BUY 0.01 --bracket-stop 58000 --bracket-take-profit 62000");
             cell.awaitOutput("lockstep command show", "stop 58000.* ARMED");
 
-            assertThat(cell.attempt("lockstep command --set timeout=10s cancel-all")
+            assertThat(cell.attempt("lockstep command --set timeout=10s cancel-all --with-exits")
                             .exitCode())
                     .isNotZero();
             cell.awaitOutput("grep -h previous data/logs/member-0.log", "the previous run ended in the engine");
