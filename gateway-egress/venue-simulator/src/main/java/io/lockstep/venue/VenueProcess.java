@@ -85,11 +85,11 @@ public final class VenueProcess implements WorkLoop.Worker {
         if (config.checksFunds()) {
             venue.checkFunds();
         }
-        server = new VenueServer(config.host(), config.port(), venue, config.server(), mailbox);
-        final VenueHandlers handlers = server.handlers();
+        final VenueHandlers handlers = new VenueHandlers(venue, config.server(), mailbox);
         config.frontEnds()
                 .forEach(frontEnd ->
                         handlers.add(frontEnd.open(venue, config.server(), handlers.marketStreams()::onListener)));
+        server = new VenueServer(config.host(), config.port(), handlers);
         if (feed == null) {
             player = played(config);
         } else {

@@ -112,10 +112,20 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 throw new IOException(
                         "source " + config.source() + " does not serve " + more + " from the same origin, " + origin);
             }
-            return FeedFactory.open(config, more, filter, this, bell);
+            return requireListed(FeedFactory.open(config, more, filter, this, bell), more);
         });
         final var _ = watcherThread.scheduleWithFixedDelay(
                 () -> Optional.ofNullable(watcher.check()).ifPresent(added::add), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** The watcher then retries: a paper venue lists a new instrument only once it has reopened. */
+    private static FeedFactory.Opened requireListed(FeedFactory.Opened group, List<InstrumentKey> keys)
+            throws IOException {
+        if (group.instruments().isEmpty()) {
+            group.close();
+            throw new IOException("the source lists none of " + keys);
+        }
+        return group;
     }
 
     private void add(FeedFactory.Opened group) {

@@ -39,7 +39,12 @@ public final class VenueServer implements AutoCloseable {
      */
     public VenueServer(String host, int port, PaperVenue venue, ServerSettings settings, Mailbox mailbox)
             throws IOException {
-        handlers = new VenueHandlers(venue, settings, mailbox);
+        this(host, port, new VenueHandlers(venue, settings, mailbox));
+    }
+
+    /** @param handlers with all front ends, because a feed treats a 404 as a wrong setting */
+    public VenueServer(String host, int port, VenueHandlers handlers) throws IOException {
+        this.handlers = handlers;
         final ChannelFuture bound = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
