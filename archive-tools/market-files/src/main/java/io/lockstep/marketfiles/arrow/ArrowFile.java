@@ -18,6 +18,7 @@ import org.apache.arrow.flatbuf.Field;
 import org.apache.arrow.flatbuf.Footer;
 import org.apache.arrow.flatbuf.Message;
 import org.apache.arrow.flatbuf.RecordBatch;
+import org.apache.arrow.flatbuf.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,23 @@ public final class ArrowFile implements Closeable {
             readBatch(footer.recordBatches(nextBatch++));
         }
         return true;
+    }
+
+    public boolean hasOnlyFloatsAndTimes() {
+        return fields.stream()
+                .allMatch(field -> field.typeType() == Type.FloatingPoint || field.typeType() == Type.Timestamp);
+    }
+
+    public int batches() {
+        return footer.recordBatchesLength();
+    }
+
+    /** Moves to before the first row of a record batch, and returns its number of rows. */
+    public int seek(int batch) throws IOException {
+        readBatch(footer.recordBatches(batch));
+        nextBatch = batch + 1;
+        row = -1;
+        return rows;
     }
 
     /** A number, string, boolean or {@code java.time} value of the current row; null if it is missing. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * the column names and is empty if there are none; record N is on line N + 1.
  */
 abstract class RecordStream extends ChunkedStream {
-    private static final int CHUNK_CHARS = 1 << 15;
+    private static final int CHUNK_CHARS = 1 << 12;
     private static final long SECOND_NS = 1_000_000_000;
 
     /** From 1973 on, a count of nanoseconds is recognised as such, and is faster to parse than a date. */

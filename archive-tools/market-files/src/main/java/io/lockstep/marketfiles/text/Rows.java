@@ -14,6 +14,9 @@ final class Rows implements Closeable {
     static final int ROW_BYTES_MAX = 1 << 20;
 
     private static final int BUFFER_BYTES = 1 << 16;
+    /** Enough for a sample. More would convert records of JSON, Parquet and Feather files in vain. */
+    private static final int FIRST_READ_BYTES = 12_000;
+
     private static final int FIELDS_AT_FIRST = 32;
 
     private final TextFile file;
@@ -183,7 +186,8 @@ final class Rows implements Closeable {
 
     private int read() throws IOException {
         try {
-            return content.bytes().readNBytes(buffer, limit, buffer.length - limit);
+            return content.bytes()
+                    .readNBytes(buffer, limit, nextLine == 1 && limit == 0 ? FIRST_READ_BYTES : buffer.length - limit);
         } catch (IOException e) {
             throw file.named(e);
         }

@@ -1,5 +1,6 @@
 package io.lockstep.marketfiles.text;
 
+import io.lockstep.marketfiles.arrow.ArrowFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +39,19 @@ final class SpellingFinder {
     static Spelling find(TextFile file, char separator, long firstLine, Columns columns, TextOptions options)
             throws IOException {
         final SpellingFinder finder = new SpellingFinder(file, separator, columns, options);
-        finder.read(firstLine);
+        if (!hasOnlyNumbers(file)) {
+            finder.read(firstLine);
+        }
         return new Spelling(finder.dateOrder(), finder.hasDecimalComma());
+    }
+
+    private static boolean hasOnlyNumbers(TextFile file) throws IOException {
+        if (file.format() != Format.FEATHER) {
+            return false;
+        }
+        try (ArrowFile table = ArrowFile.open(file.path())) {
+            return table.hasOnlyFloatsAndTimes();
+        }
     }
 
     private void read(long firstLine) throws IOException {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ public final class TextTable implements MarketFile {
     private final int symbolPlace;
 
     private final @Nullable String ownSymbol;
-    /** Whether {@link FeatherCandles} can read the file in these units. */
-    private final Map<SourceInstrument, Boolean> isRegular = new ConcurrentHashMap<>();
+    /** Empty if {@link FeatherCandles} cannot read the file in these units. */
+    private final Map<SourceInstrument, Optional<FeatherBatches>> batches = new ConcurrentHashMap<>();
 
     private TextTable(
             TextFile file,
@@ -217,21 +218,23 @@ public final class TextTable implements MarketFile {
 
     @Override
     public EventSource open(List<SourceInstrument> all, List<Integer> numbers) throws IOException {
-        if (isRegularFeather(all.get(numbers.getFirst()))) {
-            return new FeatherCandles(file.path(), layout.intervalNs(), all, numbers.getFirst());
+        final Optional<FeatherBatches> regular = regularBatches(all.get(numbers.getFirst()));
+        if (regular.isPresent()) {
+            return new FeatherCandles(regular.get(), layout.intervalNs(), all, numbers.getFirst());
         }
         final SymbolColumn symbols = new SymbolColumn(symbolPlace, symbol -> number(symbol, numbers));
         final TextSource source = new TextSource(file, layout, options, all, symbols);
         return new OrderedSource(source, source::place, options.isSorted());
     }
 
-    private boolean isRegularFeather(SourceInstrument terms) {
-        return file.format() == Format.FEATHER
+    private Optional<FeatherBatches> regularBatches(SourceInstrument terms) {
+        final boolean mayBeRegular = file.format() == Format.FEATHER
                 && layout.kind() == TableKind.CANDLES
                 && layout.months() == null
-                && options.columns().isEmpty()
-                && isRegular.computeIfAbsent(
-                        terms, _ -> FeatherCandles.isRegular(file.path(), layout.intervalNs(), terms));
+                && options.columns().isEmpty();
+        return mayBeRegular
+                ? batches.computeIfAbsent(terms, _ -> FeatherBatches.read(file.path(), terms))
+                : Optional.empty();
     }
 
     /** Negative for a symbol that nobody asked for. */
