@@ -30,13 +30,14 @@ Rule = tuple[str, int, tuple[float, ...]]
 def trade(rules: list[Rule], candles: pd.DataFrame, length: str, sigma: float) -> lockstep.BacktestResult:
     """Each rule has its own copy of the candles. It enters at every third close, and gives up two candles later."""
     by_symbol = {f"R{number}XUSDT": rule for number, rule in enumerate(rules)}
+    seconds = pd.Timedelta(length).total_seconds()
 
     class Rules(lockstep.Bot):
         timeframe = length
 
         def on_bar(self, bar: lockstep.Bar) -> None:
             entry, side, (stop, target, distance, activation) = by_symbol[bar.symbol]
-            phase, close = bar.time.timestamp() // pd.Timedelta(length).total_seconds() % 3, float(bar.close)
+            phase, close = bar.time.timestamp() // seconds % 3, float(bar.close)
 
             def price(sigmas: float) -> float | None:
                 return close * (1 + side * sigmas * sigma) if sigmas else None

@@ -84,6 +84,13 @@ final class PricePath {
     }
 
     void toClose(TickCandle candle) {
+        for (int direction = -1; direction <= 1; direction += 2) {
+            for (final TrailingStop stop : levels.trailingStops(direction)) {
+                if (stop.isPassedBeforeClose(candle)) {
+                    walkStraightTo(candle, stop.triggerTicks(stop.bestTicks()));
+                }
+            }
+        }
         walkTo(candle, candle.close());
     }
 

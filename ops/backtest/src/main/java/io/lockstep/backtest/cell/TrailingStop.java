@@ -8,6 +8,9 @@ package io.lockstep.backtest.cell;
  * @param distance a fraction of the price
  */
 record TrailingStop(int direction, long bestTicks, double distance, boolean isActive) {
+    /** As a fraction of the range. On a random walk, most paths have passed a stop that ends this near to the close. */
+    private static final double NEAR_CLOSE = 0.1;
+
     /** Where it triggers once the price has reached a peak. */
     long triggerTicks(long peakTicks) {
         return peakTicks - direction * Math.max(1, (long) Math.ceil(peakTicks * distance));
@@ -23,5 +26,17 @@ record TrailingStop(int direction, long bestTicks, double distance, boolean isAc
         final double scale = isActive ? range / 2 : range;
         return bestTicks
                 + direction * (long) Math.min(range + 1, scale * StrictMath.expm1(bestTicks * distance / scale));
+    }
+
+    /** Whether it has followed the price to the candle's extreme, and the close is only just short of it. */
+    boolean isPassedBeforeClose(TickCandle candle) {
+        final long triggerTicks = triggerTicks(bestTicks);
+        final long gapTicks = direction * (candle.close() - triggerTicks);
+        return isActive
+                && bestTicks == candle.extreme(direction)
+                && triggerTicks >= candle.low()
+                && triggerTicks <= candle.high()
+                && gapTicks > 0
+                && gapTicks < NEAR_CLOSE * (double) (candle.high() - candle.low());
     }
 }

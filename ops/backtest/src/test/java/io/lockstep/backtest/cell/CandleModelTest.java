@@ -128,6 +128,9 @@ final class CandleModelTest {
     @CsvSource({
         "BUY, 100 107 99 100, SELL 101.6",
         "BUY, 100 110 94 110, SELL 95.0",
+        "BUY, 100 107 99 102, SELL 101.6",
+        "BUY, 100 107 99 103, BUY 100.0",
+        "SELL, 100 101 94 98.5, BUY 98.7",
         "SELL, 100 101 94 100, BUY 98.7",
         "SELL, 100 106 90 90, BUY 105.0"
     })
