@@ -17,6 +17,7 @@ from lockstep.freqtrade.api.helpers import merge_informative_pair
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book
 from lockstep.freqtrade.definition import Definition
+from lockstep.freqtrade.overflow import Overflow
 from lockstep.signals import chart
 from lockstep.signals.calculation import nanoseconds
 from lockstep.timers import NEVER
@@ -50,7 +51,8 @@ class Analysis:
             frame = merge_informative_pair(
                 frame, added, strategy.timeframe, each.timeframe, each.ffill, False, rename("date")
             )
-        frame = self._checked("populate_indicators", strategy.populate_indicators(frame, {"pair": pair})).copy()
+        frame = self._checked("populate_indicators", strategy.populate_indicators(frame, {"pair": pair}))
+        frame = frame.copy(deep=False)
         unread = {name for name in frame.columns if not definition.source.is_decisive(name)} | _STANDARD
         for tag in _TAGS:
             frame[tag] = pd.Series("", frame.index, object)
@@ -66,11 +68,13 @@ class Analysis:
         long, short, exit_long, exit_short = self.flags.values()
         self.entries = (long & ~(short | exit_long)).astype(np.int8) - (short & ~(long | exit_short))
         """For each row, 1 to buy, -1 to sell short, or 0. Conflicting signals cancel an entry."""
-        # A view of one column would keep all of them in memory.
-        copies = not definition.has_callbacks
-        self._frame = pd.DataFrame() if copies else frame
+        self._frame = frame if definition.has_callbacks else pd.DataFrame()
+        self._is_consolidated = False
         names = frame.columns.drop_duplicates(keep=False)
-        self._inputs = {name: frame[name].to_numpy(copy=copies) for name in names if name not in unread}
+        self._inputs = {name: frame[name].to_numpy() for name in names if name not in unread}
+        # A view of one column would keep all of them in memory.
+        floats = ((name, each.copy()) for name, each in self._inputs.items() if each.dtype == float)
+        self._reasons = dict(islice(floats, _MAX_REASONS))
         self._signal_rows = np.flatnonzero(long | short | exit_long | exit_short)
         self._tags = {name: frame[name].to_numpy()[self._signal_rows] for name in _TAGS if name in frame}
         self._plotted = [
@@ -109,10 +113,21 @@ class Analysis:
     def reasons(self) -> dict[str, float]:
         """The latest values of the first indicators that decisions read, for `archive why`."""
         row = self.row
-        return {name: value for name, each in self._inputs.items() if math.isfinite(value := each.item(row))}
+        return {name: value for name, each in self._reasons.items() if math.isfinite(value := each.item(row))}
+
+    def limit_memory(self, overflow: Overflow) -> None:
+        if overflow.is_needed(self.close.nbytes * (self._frame.shape[1] + len(self._reasons) + len(self._plotted))):
+            columns = self._consolidated(), self._reasons, self._plotted, self.high, self.low, self.close
+            self._frame, self._reasons, self._plotted, self.high, self.low, self.close = overflow.store(columns)
+
+    def _consolidated(self) -> pd.DataFrame:
+        """A copy has one array for each type, which makes reading a row several times faster."""
+        if not self._is_consolidated:
+            self._frame, self._is_consolidated = self._frame.copy(), True
+        return self._frame
 
     def closed_rows(self) -> pd.DataFrame:
-        return self._frame.iloc[max(0, self.row + 1 - WINDOW) : self.row + 1]
+        return self._consolidated().iloc[max(0, self.row + 1 - WINDOW) : self.row + 1]
 
     def take_columns(self, *, has_inputs: bool) -> dict[str, NDArray[Any]]:
         """The columns for the look-ahead check, with a prefix that keeps them from trading directly.
@@ -120,11 +135,11 @@ class Analysis:
         Afterwards, only the inputs that `reasons` shows stay in memory.
         """
         columns = self._inputs | self.flags if has_inputs else self.flags
-        self._inputs = dict(islice((each for each in self._inputs.items() if each[1].dtype == float), _MAX_REASONS))
+        self._inputs = {}
         return {f"dataframe.{name}": values for name, values in columns.items()}
 
     def lines(self) -> list[chart.Line]:
-        return self._plotted or chart.automatic(self._inputs, self.close)
+        return self._plotted or chart.automatic(self._reasons, self.close)
 
 
 def _flag(frame: pd.DataFrame, name: str, can_short: bool) -> NDArray[np.bool_]:

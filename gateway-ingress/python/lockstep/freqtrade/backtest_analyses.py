@@ -11,6 +11,7 @@ from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book
 from lockstep.freqtrade.callbacks import Callbacks
 from lockstep.freqtrade.definition import Definition
+from lockstep.freqtrade.overflow import Overflow
 from lockstep.freqtrade.snapshot import Snapshot
 from lockstep.signals.columns import SignalColumns
 from lockstep.signals.look_ahead import silence
@@ -27,6 +28,7 @@ class BacktestAnalyses:
         self._before: dict[str, Snapshot] = {}
         self._after: dict[str, Snapshot] = {}
         self._stores_values = False
+        self._overflow = Overflow()
 
     def analyse(self, pair: str) -> Analysis:
         """The first analysis of a pair is the one that trades."""
@@ -36,6 +38,7 @@ class BacktestAnalyses:
             return self._repeated
         self._before[pair] = before = next(reversed(self._after.values()), None) or Snapshot(self._strategy)
         self._analyses[pair] = Analysis(self._definition, self._strategy, pair)
+        self._analyses[pair].limit_memory(self._overflow)
         self._stores_values = self._stores_values or before.has_changed()
         self._after[pair] = Snapshot(self._strategy) if self._stores_values else before
         return self._analyses[pair]

@@ -105,9 +105,10 @@ def merge_informative_pair(
     if suffix and append_timeframe:
         raise ValueError("suffix needs append_timeframe=False")
     rows = pd.Series(pd.Index(informative[date_column] + delay).get_indexer(pd.Index(dataframe["date"])))
-    added = informative.reset_index(drop=True).reindex(rows.cummax() if ffill else rows).reset_index(drop=True)
+    added = informative.reset_index(drop=True).reindex(rows.cummax() if ffill else rows)
+    added.index = rows.index
     if suffix or append_timeframe:
-        added = added.add_suffix(f"_{suffix or timeframe_inf}")
+        added.columns = pd.Index([f"{name}_{suffix or timeframe_inf}" for name in added.columns])
     return dataframe.reset_index(drop=True).join(added, lsuffix="_x", rsuffix="_y")
 
 
