@@ -7,7 +7,6 @@ import io.lockstep.archivetools.page.HtmlView;
 import io.lockstep.backtest.result.Result;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param command the command line that reproduces the result
  */
 public record ReportPage(Result result, @Nullable CandleChart candles, String command) implements HtmlView {
+    private static final int MAX_NAMED_SYMBOLS = 5;
+
     private static final String CREDITS =
             "The candle chart uses TradingView Lightweight Charts™, © TradingView, Inc., under the Apache License 2.0.";
 
@@ -37,11 +38,12 @@ public record ReportPage(Result result, @Nullable CandleChart candles, String co
                 .distinct()
                 .toList();
         final String strategies = names.size() > 2 ? names.size() + " strategies" : String.join(" and ", names);
-        final String symbols = result.markets().stream()
+        final List<String> symbols = result.markets().stream()
                 .map(each -> each.instrument().symbol())
                 .distinct()
-                .collect(Collectors.joining(", "));
-        return (names.isEmpty() ? "Backtest" : strategies) + " on " + symbols;
+                .toList();
+        return (names.isEmpty() ? "Backtest" : strategies) + " on "
+                + (symbols.size() > MAX_NAMED_SYMBOLS ? symbols.size() + " symbols" : String.join(", ", symbols));
     }
 
     public HtmlTable parameters() {
