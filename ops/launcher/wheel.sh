@@ -33,8 +33,8 @@ train_backtest_cache() (
     trap 'exit 130' INT TERM
     echo "lockstep: creating an AOT cache, so that later backtests start faster (once, about 15 s) …" >&2
     find "$caches" -name 'lockstep-*.aot*' -atime +30 -exec rm -f {} + # left by removed environments and old versions
-    if ! "$jdk/bin/java" "${access[@]}" -Xmx1g -Dlockstep.log=WARN "-XX:AOTCacheOutput=$directory/cache" -cp "$class_path" \
-        io.lockstep.cell.training.TrainingMain "$directory" 0 </dev/null >"$1.log" 2>&1 || [ ! -s "$directory/cache" ]; then
+    if ! "$jdk/bin/java" "${access[@]}" -Xmx1g -Dlockstep.log=WARN -Dlockstep.home="$home" "-XX:AOTCacheOutput=$directory/cache" \
+        -cp "$class_path" io.lockstep.cell.training.TrainingMain "$directory" 0 </dev/null >"$1.log" 2>&1 || [ ! -s "$directory/cache" ]; then
         echo "lockstep: the training run failed, so backtests start without an AOT cache. See $1.log" >&2
         rm -f "$directory/cache" && : >"$directory/cache"
     fi

@@ -4,16 +4,20 @@ import io.lockstep.backtest.bot.BotBacktest;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.run.CellFile;
 import io.lockstep.backtest.run.PlainCell;
+import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotSpec;
 import io.lockstep.python.FreqtradeConfig;
+import io.lockstep.statemachine.engine.strategy.Strategy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -43,9 +47,26 @@ final class BotArguments {
     @Nullable
     BotBacktest backtest() throws BotException {
         if (file != null && loaded == null) {
-            loaded = new BotBacktest(file, freqtradeConfig);
+            loaded = load(file);
         }
         return loaded;
+    }
+
+    /** While Python imports its libraries, the JVM initialises the engine's classes, which takes about as long. */
+    private BotBacktest load(Path bot) throws BotException {
+        final FutureTask<BotBacktest> loading = new FutureTask<>(() -> new BotBacktest(bot, freqtradeConfig));
+        Thread.ofPlatform().daemon().name("bot-loader").start(loading);
+        try {
+            TrialCell.construct(List.of(TrialCell.instrument(0, "BTCUSDT")), 1, (_, _) -> new Strategy() {});
+            return loading.get();
+        } catch (ExecutionException | IOException e) {
+            throw e.getCause() instanceof BotException cause
+                    ? cause
+                    : new BotException("cannot load " + bot + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BotException("interrupted while loading " + bot, e);
+        }
     }
 
     BotSpec.Freqtrade freqtrade() throws BotException {

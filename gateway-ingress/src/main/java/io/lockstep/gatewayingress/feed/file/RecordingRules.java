@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of the instruments in recordings. The first place that lists an instrument counts: a recording of
@@ -63,11 +62,12 @@ public final class RecordingRules {
         return all;
     }
 
-    /** @return null if the instrument is listed nowhere */
-    public static @Nullable Found find(List<Path> files, InstrumentKey wanted) throws IOException {
-        final RecordingRules rules = new RecordingRules(List.of(wanted));
+    /** Leaves out the instruments that are listed nowhere. */
+    public static Map<InstrumentKey, Found> findListed(List<Path> files, List<InstrumentKey> wanted)
+            throws IOException {
+        final RecordingRules rules = new RecordingRules(wanted);
         rules.search(files);
-        return rules.found.get(wanted);
+        return rules.found;
     }
 
     private void search(List<Path> recordings) throws IOException {

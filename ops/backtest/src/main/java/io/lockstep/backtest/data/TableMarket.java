@@ -70,13 +70,11 @@ final class TableMarket implements PastMarket {
         final List<SourceInstrument> all = instrumentsOf(files);
         final TableMarket market = new TableMarket(all, find(markPaths, options.withInterval(null)));
         final Map<Integer, Sample> samples = new HashMap<>();
-        for (final MarketFile file : files) {
-            market.files.add(new SampledFile(file, Sample.of(file, all)));
-            market.files.getLast().samples().forEach((place, sample) -> samples.merge(place, sample, Sample::and));
+        market.files.addAll(ParallelFiles.read(files, file -> new SampledFile(file, Sample.of(file, all))));
+        for (final SampledFile file : market.files) {
+            file.samples().forEach((place, sample) -> samples.merge(place, sample, Sample::and));
         }
-        for (int place = 0; place < all.size(); place++) {
-            market.add(all.get(place), samples.get(place), paths, symbols);
-        }
+        market.addAll(samples, paths, symbols);
         if (market.instruments.isEmpty()) {
             throw new IOException(nothingToTrade(all, symbols));
         }
@@ -174,11 +172,9 @@ final class TableMarket implements PastMarket {
     }
 
     private static List<MarketFile> find(List<Path> paths, TextOptions options) throws IOException {
-        final List<MarketFile> files = new ArrayList<>();
-        for (final Path path : paths) {
-            files.addAll(MarketFiles.find(path, options));
-        }
-        return files;
+        return ParallelFiles.read(paths, path -> MarketFiles.find(path, options)).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<SourceInstrument> instrumentsOf(List<MarketFile> files) throws IOException {
@@ -219,21 +215,35 @@ final class TableMarket implements PastMarket {
                 .collect(Collectors.joining(", "));
     }
 
-    /** @param sample null where the files have nothing of it */
-    private void add(SourceInstrument source, @Nullable Sample sample, List<Path> paths, List<String> symbols)
+    private void addAll(Map<Integer, Sample> samples, List<Path> paths, List<String> symbols) throws IOException {
+        final Map<Integer, InstrumentKey> traded = new TreeMap<>();
+        for (int place = 0; place < all.size(); place++) {
+            final SourceInstrument source = all.get(place);
+            final Sample sample = samples.get(place);
+            final boolean isSpot = source.market() == Market.SPOT;
+            if (sample != null
+                    && sample.price() != 0
+                    && source.market() != Market.INVERSE
+                    && Sources.isWanted(source.symbol(), isSpot, symbols)) {
+                final Venue venue = isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual();
+                traded.put(place, new InstrumentKey(traded.size(), venue, source.symbol()));
+            }
+        }
+        final var rules = RecordingRules.findListed(paths, List.copyOf(traded.values()));
+        for (int place = 0; place < all.size(); place++) {
+            final InstrumentKey key = traded.get(place);
+            if (key == null) {
+                makers.add(_ -> null);
+            } else {
+                add(all.get(place), Objects.requireNonNull(samples.get(place)), key.venue(), rules.get(key));
+            }
+        }
+    }
+
+    private void add(SourceInstrument source, Sample sample, Venue venue, RecordingRules.@Nullable Found listed)
             throws IOException {
         final boolean isSpot = source.market() == Market.SPOT;
-        if (sample == null
-                || sample.price() == 0
-                || source.market() == Market.INVERSE
-                || !Sources.isWanted(source.symbol(), isSpot, symbols)) {
-            makers.add(_ -> null);
-            return;
-        }
-        final Venue venue = isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual();
         final int number = instruments.size();
-        final RecordingRules.Found listed =
-                RecordingRules.find(paths, new InstrumentKey(number, venue, source.symbol()));
         // Today's price bounds and market order sizes say nothing about the time of the table.
         final FeedInstrument instrument = listed == null
                 ? TableRules.of(number, source, sample, venue)

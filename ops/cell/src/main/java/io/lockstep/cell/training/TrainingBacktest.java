@@ -19,6 +19,22 @@ final class TrainingBacktest {
     /** The strategy loses on these candles. Without funds, it would train the rejections and log each one. */
     private static final int CAPITAL = 1_000_000;
 
+    private static final String BOT = """
+            from freqtrade.strategy import IStrategy
+
+            class Training(IStrategy):
+                timeframe = "1h"
+                stoploss = -0.02
+                minimal_roi = {"0": 0.03, "300": 0.01}
+                trailing_stop = True
+
+                def populate_entry_trend(self, frame, metadata):
+                    return frame.assign(enter_long=frame.date.dt.hour == 0, enter_tag="midnight")
+
+                def populate_exit_trend(self, frame, metadata):
+                    return frame.assign(exit_long=frame.date.dt.hour == 6)
+            """;
+
     private TrainingBacktest() {}
 
     static void run(Path directory) throws IOException {
@@ -31,13 +47,28 @@ final class TrainingBacktest {
             candles.add(candle.toString());
         }
         final Path file = Files.writeString(directory.resolve("BTC_USDT_USDT-1h-futures.json"), candles.toString());
-        final int exitCode = new CommandLine(new BacktestMain())
-                .setOut(new PrintWriter(Writer.nullWriter()))
-                .execute("--strategy=momentum", "--source=" + file, "--capital=" + CAPITAL, "--no-progress");
-        Files.delete(file);
+        final int exitCode =
+                backtest("--strategy=momentum", "--source=" + file, "--capital=" + CAPITAL, "--no-progress");
+        runBot(Files.move(file, directory.resolve("BTC_USDT-1h.json")));
         if (exitCode != 0) {
             throw new IOException("its backtest ended with exit code " + exitCode);
         }
+    }
+
+    /** Needs Python with pandas. Without it, the cache only lacks the classes that bots use. */
+    private static void runBot(Path candles) throws IOException {
+        final Path bot = Files.writeString(candles.resolveSibling("Training.py"), BOT);
+        if (backtest("--bot=" + bot, "--source=" + candles, "--json") != 0) {
+            System.err.println("the training run continues without a Python bot");
+        }
+        Files.delete(bot);
+        Files.delete(candles);
+    }
+
+    private static int backtest(String... arguments) {
+        return new CommandLine(new BacktestMain())
+                .setOut(new PrintWriter(Writer.nullWriter()))
+                .execute(arguments);
     }
 
     private static double price(int hour) {
