@@ -52,6 +52,7 @@ class Bot:
     # For the bot that runs a Freqtrade strategy.
     _backtest_capital = _backtest_fees = ""
     _freqtrade_settings: Sequence[str] = ()
+    _freqtrade_dry_run = False
     _lockstep_adapter: Any = None
     _first_sampled_row = 0
     _warmup_name = "warmup"
@@ -165,6 +166,10 @@ class Bot:
     def close(self, symbol: str, *, fraction: Number = 1, because: Reasons = None) -> None:
         """Cancels the limit orders, and closes the position, or a fraction of it, at market. Exits follow its size."""
         self._lockstep.intents.close(symbol, fraction, because)
+
+    def set_leverage(self, symbol: str, leverage: int, *, isolated: bool) -> None:
+        """Sets a derivative's leverage and margin mode at the exchange. Entries wait for its confirmation."""
+        self._lockstep.intents.set_leverage(symbol, leverage, isolated)
 
     def pause_entries(self, symbol: str | None, duration: Duration) -> None:
         """Skips the orders that would open a position in one instrument, or in all. Replaces an earlier pause."""

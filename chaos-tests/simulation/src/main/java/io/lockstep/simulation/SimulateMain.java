@@ -4,6 +4,7 @@ import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.simulation.month.Months;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +104,12 @@ public final class SimulateMain implements Callable<Integer> {
                     "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
     private @Nullable Integer level;
 
+    @Option(
+            names = "--months",
+            description =
+                    "Run only worlds of 30 days with an exchange's ordinary events, each seed on every exchange, on one thread.")
+    private boolean hasMonths;
+
     @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
@@ -154,6 +162,9 @@ public final class SimulateMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--venue must be one of " + VenueRegistry.names() + ", but is " + venue);
         }
+        if (hasMonths) {
+            return months();
+        }
         if (isOfMutants) {
             return mutants();
         }
@@ -185,6 +196,34 @@ public final class SimulateMain implements Callable<Integer> {
         } catch (IOException e) {
             throw new ParameterException(spec.commandLine(), "--record: cannot write " + e.getMessage(), e);
         }
+    }
+
+    private int months() throws IOException {
+        final Months months = new Months();
+        final long startNs = System.nanoTime();
+        for (long i = 0;
+                i < seedCount()
+                        && !isOver(startNs)
+                        && (isToGoOn || months.failures().isEmpty());
+                i++) {
+            for (final String name : venue == null ? VenueRegistry.names() : List.of(venue)) {
+                months.run(VenueRegistry.named(name), firstSeed() + i, isStoryWanted ? System.err::println : null);
+            }
+        }
+        spec.commandLine().getOut().println(json ? months.json() : months.text());
+        spec.commandLine().getOut().flush();
+        return months.failures().isEmpty() ? 0 : WRONG;
+    }
+
+    private long seedCount() {
+        if (seeds > 0) {
+            return seeds;
+        }
+        return minutes > 0 ? Long.MAX_VALUE / 2 : seed == Long.MIN_VALUE ? 100 : 1;
+    }
+
+    private boolean isOver(long startNs) {
+        return minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes);
     }
 
     private int mutants() throws IOException {
@@ -232,14 +271,7 @@ public final class SimulateMain implements Callable<Integer> {
 
     private void campaign(Totals totals, @Nullable ResultTable table) throws IOException {
         final long startNs = System.nanoTime();
-        final long most;
-        if (seeds > 0) {
-            most = seeds;
-        } else if (minutes > 0) {
-            most = Long.MAX_VALUE / 2;
-        } else {
-            most = seed == Long.MIN_VALUE ? 100 : 1;
-        }
+        final long most = seedCount();
         final long first = selectedSeeds().findFirst().orElseThrow();
         final Campaign campaign = new Campaign(threads, each -> knobs(each, hasPositions));
         if (!hasPositions && most > 1 && (level == null || level == Levels.NEWEST)) {
@@ -250,8 +282,7 @@ public final class SimulateMain implements Callable<Integer> {
         }
         campaign.run(
                 selectedSeeds().limit(most).iterator(),
-                () -> (!totals.failed().isEmpty() && !isToGoOn)
-                        || (minutes > 0 && System.nanoTime() - startNs > TimeUnit.MINUTES.toNanos(minutes)),
+                () -> (!totals.failed().isEmpty() && !isToGoOn) || isOver(startNs),
                 outcome -> {
                     totals.add(outcome);
                     printFailure(totals, outcome);

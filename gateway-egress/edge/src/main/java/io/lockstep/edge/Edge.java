@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
 import io.lockstep.edge.api.CellRouter;
@@ -109,7 +110,8 @@ public final class Edge implements AutoCloseable {
         final SequencedMap<String, Api> apis = new LinkedHashMap<>();
         final Map<EdgeCell, Sections> sections = new LinkedHashMap<>();
         for (final EdgeCell cell : cells) {
-            final Members members = new Members(cell.config().cluster());
+            final Members members =
+                    new Members(cell.config().cluster(), cell.config().gateways());
             resources.addAll(List.of(cell.desk(), members));
             final Sections own =
                     new Sections(cell.history(), members, cell.config().mode());
@@ -147,7 +149,12 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new StateRoutes(replica, sections, dataDir).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
-        final CommandRoutes commands = new CommandRoutes(replica, history, cell.desk());
+        final CommandRoutes commands = new CommandRoutes(
+                Conventions.JSON.strict(cell.config().isStrict()),
+                replica,
+                history,
+                cell.desk(),
+                cell.config()::gatewayAddresses);
         final String fileSuffix = isOneOfSeveral ? "-" + name : "";
         routes.addAll(commands.routes());
         routes.addAll(remote.add(

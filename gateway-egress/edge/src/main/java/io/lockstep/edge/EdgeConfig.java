@@ -3,6 +3,8 @@ package io.lockstep.edge;
 import com.typesafe.config.Config;
 import io.lockstep.edge.telegram.TelegramSettings;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.process.GatewayAnnouncement;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
@@ -29,6 +31,7 @@ public record EdgeConfig(
         @Nullable Path certificate,
         @Nullable Secret certificateKey,
         String mode,
+        boolean isStrict,
         PrincipalsSource principals,
         @Nullable Path people,
         int sourceId,
@@ -36,7 +39,8 @@ public record EdgeConfig(
         @Nullable Path dataDir,
         Path history,
         IdentitySettings identity,
-        @Nullable TelegramSettings telegram) {
+        @Nullable TelegramSettings telegram,
+        List<HostPort> gateways) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -66,6 +70,7 @@ public record EdgeConfig(
                 null,
                 null,
                 "PAPER",
+                false,
                 PrincipalsSource.inFile(principals),
                 null,
                 sourceId,
@@ -73,7 +78,8 @@ public record EdgeConfig(
                 dataDir,
                 HistorySettings.cache(null).root(),
                 IdentitySettings.DEFAULT,
-                null);
+                null,
+                List.of());
     }
 
     private static boolean isLoopback(String host) {
@@ -96,6 +102,7 @@ public record EdgeConfig(
                 path(config, "certificate"),
                 key.isEmpty() ? null : secrets.value(key),
                 config.getString("mode"),
+                config.getBoolean("strict"),
                 PrincipalsSource.of(config, secrets),
                 Path.of(config.getString("people")),
                 config.getInt("source-id"),
@@ -103,11 +110,18 @@ public record EdgeConfig(
                 path(config, "data-dir"),
                 Path.of(config.getString("history")),
                 IdentitySettings.of(config, secrets),
-                TelegramSettings.of(config.getConfig("telegram"), secrets));
+                TelegramSettings.of(config.getConfig("telegram"), secrets),
+                config.getStringList("gateways").stream()
+                        .map(text -> HostPort.parse("gateways", text))
+                        .toList());
     }
 
     private static @Nullable Path path(Config config, String name) {
         final String text = config.getString(name);
         return text.isEmpty() ? null : Path.of(text);
+    }
+
+    List<HostPort> gatewayAddresses() {
+        return gateways.isEmpty() ? GatewayAnnouncement.statusAddresses(cluster.members()) : gateways;
     }
 }

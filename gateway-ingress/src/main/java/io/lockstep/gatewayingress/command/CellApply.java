@@ -6,10 +6,12 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -21,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code cell.conf}: defines shards, limits and strategies, sets parameters, and starts the strategies that are to run. */
@@ -45,10 +47,14 @@ public final class CellApply {
 
     /** @param history supplies the bars that portfolio strategies lack, before they are started */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
-        this.desk = desk;
+        this(new Commands(desk, instrumentTimeoutNs), cell, instrumentTimeoutNs, history);
+    }
+
+    CellApply(Commands commands, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
+        this.commands = commands;
         this.cell = cell;
+        desk = commands.desk();
         this.instrumentTimeoutNs = instrumentTimeoutNs;
-        commands = new Commands(desk, instrumentTimeoutNs);
         warmUp = new WarmUp(commands, history);
     }
 
@@ -216,6 +222,8 @@ public final class CellApply {
 
     private void applyShardsAndLimits() throws IOException {
         final LimitRequests requests = new LimitRequests(commands);
+        setCellLimits(RiskLimit::isPermission, requests); // they need approval once the cell has a shard
+
         for (CellConfig.Shard shard : known()) {
             final String id = Integer.toString(shard.id());
             execute(
@@ -226,11 +234,26 @@ public final class CellApply {
                             Integer.toString(shard.instrumentId()),
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
+            for (final SetLimit limit : optionalLimitsOf(shard)) {
+                setLimits("limits of shard " + id, limit, requests);
+            }
+            final SetLeverage leverage = shard.leverage();
+            if (leverage != null
+                    && !commands.query(queries -> CellChanges.leverage(queries, shard))
+                            .isEmpty()) {
+                setLimits("leverage of shard " + id, leverage, requests);
+            }
         }
-        for (final Map.Entry<String, SetLimit> limit : cellLimitsOf(cell).entrySet()) {
-            setLimits(limit.getKey(), limit.getValue(), requests);
-        }
+        setCellLimits(limit -> !limit.isPermission(), requests);
         requests.requireNone();
+    }
+
+    private void setCellLimits(Predicate<RiskLimit> selected, LimitRequests requests) throws IOException {
+        for (final Map.Entry<String, SetLimit> limit : cell.limits().entrySet()) {
+            if (selected.test(limit.getValue().limit())) {
+                setLimits(limit.getKey(), limit.getValue(), requests);
+            }
+        }
     }
 
     private void setLimits(String place, OperatorCommand command, LimitRequests requests) throws IOException {
@@ -241,15 +264,12 @@ public final class CellApply {
         }
     }
 
-    /** The limits of the whole cell that its file sets, by setting. */
-    static Map<String, SetLimit> cellLimitsOf(CellConfig cell) {
-        final Map<String, SetLimit> limits = new TreeMap<>();
-        limits.put("backstop", new SetLimit(RiskLimit.BACKSTOP_PPM, cell.backstop(), false, null, null, null));
-        limits.put(
-                "backstop-owners",
-                new SetLimit(RiskLimit.BACKSTOP_OWNERS, cell.backstopOwners(), false, null, null, null));
-        limits.values().removeIf(limit -> "".equals(limit.value()));
-        return limits;
+    static List<SetLimit> optionalLimitsOf(CellConfig.Shard shard) {
+        final String value = shard.limits().maxPositionNotional();
+        return value.isEmpty()
+                ? List.of()
+                : List.of(new SetLimit(
+                        RiskLimit.GROSS_EXPOSURE_UNITS, value, false, Integer.toString(shard.id()), null, null));
     }
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {
@@ -268,23 +288,34 @@ public final class CellApply {
 
     private void define(CellConfig.Strategy strategy, String kind) throws IOException {
         final String place = "strategy " + strategy.name();
-        execute(
-                place,
-                new DefineStrategy(
-                        Integer.toString(strategy.id()),
-                        strategy.name(),
-                        kind,
-                        strategy.isPair()
-                                ? Integer.toString(strategy.shardId())
-                                : strategy.shardIds().stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(",")),
-                        strategy.isPair() ? Integer.toString(strategy.otherShardId()) : null));
+        try {
+            execute(place, definition(strategy, kind, strategy.shardIds()));
+        } catch (RejectedCommandException e) {
+            final RemovedShards removed = new RemovedShards(commands, strategy);
+            if (e.reason() != RejectReason.WRONG_STATE || removed.plan().isEmpty()) {
+                throw e;
+            }
+            final List<Directory.Shard> kept = removed.keep(shards -> commands.execute(definition(
+                    strategy, kind, shards.stream().map(Directory.Shard::id).toList())));
+            kept.forEach(shard ->
+                    notes.add("\n" + strategy.name() + " keeps " + shard.name() + ", which is reduce-only now"));
+        }
         final String reference = commands.directory().strategyReference(strategy.id());
         for (Map.Entry<String, String> parameter : strategy.parameters().entrySet()) {
             execute(place, new SetParameter(reference, parameter.getKey(), parameter.getValue()));
         }
         notes.addAll(warmUp.supply(strategy));
+    }
+
+    private static DefineStrategy definition(CellConfig.Strategy strategy, String kind, List<Integer> shardIds) {
+        final List<String> ids = shardIds.stream().map(String::valueOf).toList();
+        final boolean isPair = ids.size() == 2;
+        return new DefineStrategy(
+                Integer.toString(strategy.id()),
+                strategy.name(),
+                kind,
+                isPair ? ids.getFirst() : String.join(",", ids),
+                isPair ? ids.getLast() : null);
     }
 
     /** An operator's stop, pause or exit lasts until an explicit start. */

@@ -1,9 +1,11 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.commands.InvalidCommandException;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.validation.ValidCommand;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +27,9 @@ public final class CellChanges {
             final List<String> lines = new ArrayList<>();
             for (final CellConfig.Shard shard : cell.shards()) {
                 lines.addAll(orError("shard " + shard.id(), () -> compare(shard, queries.directory())));
+                lines.addAll(leverage(queries, shard));
             }
-            CellApply.cellLimitsOf(cell)
+            cell.limits()
                     .forEach((setting, limit) -> lines.addAll(
                             orError(setting, () -> commands.validator().changes(limit))));
             for (final CellConfig.Strategy strategy : cell.strategies()) {
@@ -43,6 +46,9 @@ public final class CellChanges {
         cell.strategies().stream()
                 .filter(each -> each.start() && CellApply.mayStart(directory.findStrategy(each.id()), startsStopped))
                 .forEach(each -> lines.add(each.name() + ": start"));
+        for (final CellConfig.Strategy strategy : cell.strategies()) {
+            lines.addAll(new RemovedShards(commands, strategy).plan());
+        }
         if (prune) {
             new RemovedStrategies(directory, cell).names().forEach(name -> lines.add(name + ": stop"));
         }
@@ -68,7 +74,10 @@ public final class CellChanges {
                             shard.instrumentId(),
                             shard.accountId()));
         }
-        return commands.validator().changes(CellApply.limitsOf(shard));
+        final List<String> lines = new ArrayList<>(commands.validator().changes(CellApply.limitsOf(shard)));
+        CellApply.optionalLimitsOf(shard)
+                .forEach(limit -> lines.addAll(commands.validator().changes(limit)));
+        return lines;
     }
 
     private List<String> compare(CellConfig.Strategy strategy, Directory directory) {
@@ -92,5 +101,24 @@ public final class CellChanges {
                 .filter(change -> !change.summary().endsWith(" " + change.value() + " → " + change.value()))
                 .map(ValidCommand::summary)
                 .toList();
+    }
+
+    /** One line if the file's leverage has not been requested, or the venue has another. */
+    static List<String> leverage(ClusterQueries queries, CellConfig.Shard shard) {
+        final SetLeverage wanted = shard.leverage();
+        if (wanted == null) {
+            return List.of();
+        }
+        final Directory.Shard known = queries.directory().findShard(shard.id());
+        final MarginStatus status = known != null && queries.hasMargins() ? queries.margin(known) : null;
+        final boolean isSet = status != null
+                && !status.differs()
+                && status.wantedMode() == wanted.mode()
+                && Integer.toString(status.wantedLeverage()).equals(wanted.leverage());
+        return isSet
+                ? List.of()
+                : List.of("shard %d: %s → %s margin, leverage %s"
+                        .formatted(
+                                shard.id(), status == null ? "none" : status.text(), wanted.mode(), wanted.leverage()));
     }
 }

@@ -11,6 +11,7 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.gatewayingress.command.RiskStatus.Change;
 import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.wire.TermsText;
 import java.io.IOException;
@@ -131,8 +132,14 @@ final class RiskReport {
             if (change.state() == TradingState.ACTIVE
                     && change.scope() == scope.kind()
                     && change.scopeId() == scope.id()) {
-                return Commands.approvalCommand(change.id());
+                return approval(change);
             }
+        }
+        final Directory.Shard shard = scope.kind() == Scope.SHARD ? directory.findShard(scope.id()) : null;
+        if (shard != null
+                && (scope.cause() == StateCause.DIFFERENCE || scope.cause() == StateCause.GATE_CLOSED)
+                && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
+            return COMMAND + "unkill --account " + shard.accountId();
         }
         return switch (scope.kind()) {
             case ACCOUNT -> COMMAND + "unkill --account " + scope.id();
@@ -140,6 +147,10 @@ final class RiskReport {
             case STRATEGY -> COMMAND + "unkill --strategy " + scope.id();
             default -> COMMAND + "unkill";
         };
+    }
+
+    private String approval(Change change) {
+        return status.hasSingleOperator() ? COMMAND + "approve " + change.id() : Commands.approvalCommand(change.id());
     }
 
     private List<String> limits() {
@@ -160,7 +171,7 @@ final class RiskReport {
         for (Change change : status.changes()) {
             lines.add("change " + change.id() + ", requested by " + change.person() + ": "
                     + name(change.scope(), change.scopeId()) + ": " + describe(change));
-            lines.add("  to approve: " + Commands.approvalCommand(change.id()));
+            lines.add("  to approve: " + approval(change));
         }
         return lines;
     }

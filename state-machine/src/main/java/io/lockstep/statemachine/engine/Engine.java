@@ -57,6 +57,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 
 /**
  * The deterministic state machine: what it says is a function of its inputs and of nothing else.
@@ -92,6 +93,7 @@ public final class Engine implements Inputs {
     private final OrderDesk desk;
     private final RiskEngine risk;
     private final LossReview lossReview;
+    private final Supervision supervision;
     private final ChangeDesk changes;
     private final ProposalDesk proposalDesk;
     private final Rebalancer rebalancer;
@@ -104,6 +106,7 @@ public final class Engine implements Inputs {
     private final LedgerDesk ledgerDesk;
     private final BotDesk bots;
     private final BudgetDesk budgets;
+    private final VenueDesk venues;
 
     public Engine(
             Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
@@ -115,7 +118,7 @@ public final class Engine implements Inputs {
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
         rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk);
-        final Supervision supervision = new Supervision(clock, scopes, shards, desk, levels, out);
+        supervision = new Supervision(clock, timers, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, policies, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
         final Corrections corrections = new Corrections(assets, ledger, shards, bookkeeper, tolerances, desk, out);
@@ -135,7 +138,8 @@ public final class Engine implements Inputs {
         final Flattening flattening = new Flattening(shards, portfolio, policies);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
         final ValuationTerms terms = new ValuationTerms(books, shards, valuation);
-        changes = new ChangeDesk(limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
+        changes = new ChangeDesk(
+                clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
 
         market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
         recovery = new Recovery(
@@ -148,10 +152,9 @@ public final class Engine implements Inputs {
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
-        policies.install(
-                new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out),
-                legacy,
-                today);
+        final var parts = new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out);
+        policies.install(parts, legacy, today);
+        venues = new VenueDesk(parts, leases, supervision, corrections);
     }
 
     /** What a snapshot holds. */
@@ -200,6 +203,8 @@ public final class Engine implements Inputs {
                 case ORDER_EXPIRY -> desk.onExpiryTimer(subject);
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
                 case BACKSTOP_REVIEW -> backstops.onTimer(shards.get((int) subject));
+                case CHANGE_EXPIRY -> changes.onExpiry(subject);
+                case HALT_END -> supervision.onHaltEnd(subject);
                 case RISK_REVIEW -> {
                     lossReview.onTimer();
                     budgets.reportExpiry();
@@ -325,6 +330,11 @@ public final class Engine implements Inputs {
     @Override
     public BudgetDesk budgets() {
         return budgets;
+    }
+
+    @Override
+    public VenueDesk venues() {
+        return venues;
     }
 
     @Override

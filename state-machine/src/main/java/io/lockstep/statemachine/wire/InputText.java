@@ -26,6 +26,7 @@ public final class InputText {
     private final Family configuration;
     private final Family commands;
     private final LedgerText ledger;
+    private final VenueText venues;
     private final PortfolioText portfolios;
     private final ExternalText external;
 
@@ -35,6 +36,7 @@ public final class InputText {
         configuration = new ConfigurationText(names);
         commands = new CommandText(names);
         ledger = new LedgerText(names);
+        venues = new VenueText(names);
         portfolios = new PortfolioText(names);
         external = new ExternalText(names);
     }
@@ -92,6 +94,9 @@ public final class InputText {
         final LogLine ofPortfolio = portfolios.input(buffer, offset, header);
         if (ofPortfolio != null) {
             return ofPortfolio;
+        }
+        if (VenueDispatcher.handles(header.templateId())) {
+            return venues.input(buffer, offset, header);
         }
         if (LedgerDispatcher.handles(header.templateId())) {
             return ledger.input(buffer, offset, header);

@@ -135,6 +135,7 @@ public final class Model {
                     worker.alarm(order);
                 }
             }
+            case CHANGE_EXPIRES -> changes.expire(alarm.subject());
             case REVIEW -> changes.review();
         }
     }

@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +43,18 @@ final class ModelChanges {
 
     private RejectReason propose(Pending change) {
         if (pending.size() >= MOST_PENDING) {
-            return RejectReason.CAPACITY;
+            if (!(change.request instanceof Input.SetState resume)) {
+                return RejectReason.CAPACITY;
+            }
+            dropResumes(Objects.requireNonNull(world.scope(resume.scope(), resume.id())), TradingState.HALTED);
         }
         pending.put(++lastChange, change);
+        world.schedule(world.nowNs + DAY_NS, Alarm.Kind.CHANGE_EXPIRES, lastChange);
         return RejectReason.SECOND_PERSON;
+    }
+
+    void expire(long change) {
+        pending.remove(change);
     }
 
     ModelMarginInputs.Approval approvalFor(String person) {
@@ -88,8 +97,27 @@ final class ModelChanges {
         if (set.state().compareTo(scope.state) < 0) {
             return propose(new Pending(person, set, () -> enter(scope, set.state())));
         }
+        if (set.state() == TradingState.ACTIVE && !haltedShards(scope).isEmpty()) {
+            return propose(person, () -> {
+                haltedShards(scope).forEach(each -> enter(each, TradingState.ACTIVE));
+                return RejectReason.NONE;
+            });
+        }
         dropResumes(scope, set.state());
         return enter(scope, set.state());
+    }
+
+    private List<ModelScope> haltedShards(ModelScope within) {
+        return world.shards.values().stream()
+                .filter(shard -> shard.scope.resumesWithAccount
+                        && (within == world.total || within == world.accountScopes.get(shard.account.id)))
+                .map(shard -> shard.scope)
+                .toList();
+    }
+
+    void haltWithAccount(ModelShard shard) {
+        shard.scope.resumesWithAccount |= shard.scope.state != TradingState.HALTED;
+        halt(shard);
     }
 
     private void dropResumes(ModelScope scope, TradingState state) {
@@ -116,6 +144,7 @@ final class ModelChanges {
     /** Halting cancels, also where it is halted already. */
     RejectReason enter(ModelScope scope, TradingState state) {
         scope.state = state;
+        scope.resumesWithAccount = false;
         scope.isKilled = state == TradingState.HALTED;
         scope.unconfirmedAccounts.clear();
         if (scope.isKilled) {

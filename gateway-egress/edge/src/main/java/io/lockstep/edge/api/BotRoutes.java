@@ -20,6 +20,7 @@ import io.lockstep.edge.model.Result;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Strategies;
+import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
@@ -217,7 +218,7 @@ final class BotRoutes {
                         .orElseThrow(() -> conflict("no runner is connected", "Start one with ./lockstep bot runner."))
                         .name();
         final List<String> names = connected.stream().map(RunnerInfo::name).toList();
-        final List<String> warnings = names.contains(runner)
+        final List<String> warnings = names.contains(runner) || runner.equals(DeployedBots.ALL_RUNNERS)
                 ? List.of()
                 : List.of("The runner " + runner + " is not connected; the bot starts when it is. Connected runners: "
                         + (names.isEmpty() ? "none" : String.join(", ", names)) + ".");

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** Reads events from the committed log of a running cell. It moves to another member when one fails, and ends only when closed. */
@@ -53,7 +54,12 @@ public final class LiveEventStream implements EventStream {
     }
 
     /** Like {@link #run}, but returns at once. A failure is logged, and ends the delivery of events. */
-    public synchronized void start(EventListener listener) {
+    public void start(EventListener listener) {
+        start(listener, Observer.polling());
+    }
+
+    /** @param idle how it waits for the next entry */
+    public synchronized void start(EventListener listener, IdleStrategy idle) {
         if (observer != null) {
             throw new IllegalStateException("the stream was already started");
         }
@@ -78,7 +84,8 @@ public final class LiveEventStream implements EventStream {
                 strategies,
                 follower,
                 (_, _, _) -> {},
-                follower);
+                follower,
+                idle);
     }
 
     /** The listener is called on the observer's thread. */

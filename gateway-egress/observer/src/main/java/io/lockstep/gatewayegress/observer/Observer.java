@@ -143,14 +143,7 @@ public final class Observer implements AutoCloseable {
             OutputSink sink,
             EngineHost.CheckpointListener checkpoints,
             Listener listener) {
-        this(
-                source,
-                aeronDirectory,
-                strategies,
-                sink,
-                checkpoints,
-                listener,
-                new BackoffIdleStrategy(0, 0, SLEEP_NS, 2 * SLEEP_NS));
+        this(source, aeronDirectory, strategies, sink, checkpoints, listener, polling());
     }
 
     /** @param idle how the observer waits for the next entry */
@@ -177,6 +170,10 @@ public final class Observer implements AutoCloseable {
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((_, failure) -> listener.onFailure(failure));
         thread.start();
+    }
+
+    static IdleStrategy polling() {
+        return new BackoffIdleStrategy(0, 0, SLEEP_NS, 2 * SLEEP_NS);
     }
 
     /** A member that is starting does not know its cell's identity yet, and is tried again. */

@@ -7,6 +7,7 @@ import io.lockstep.venue.exchange.account.PaperMark;
 import io.lockstep.venue.exchange.account.Position;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.margin.IsolatedMargin;
 import io.lockstep.venue.exchange.margin.Margin;
 import io.lockstep.venue.face.Args;
 import io.lockstep.venue.face.Row;
@@ -49,6 +50,13 @@ final class AccountRows {
 
     private Row balance(PaperAccount account, String asset, BigInteger units) {
         final Margin margin = venue.margins().margin(account, asset);
+        final List<IsolatedMargin> isolated = IsolatedMargin.all(account, asset);
+        final long isolatedUnits =
+                isolated.stream().mapToLong(IsolatedMargin::units).sum();
+        final long isolatedEquityUnits = isolated.stream()
+                .mapToLong(each ->
+                        each.equityUnits(venue.funding().mark(each.position().listing())))
+                .sum();
         final long frozenUnits = account.lockedUnits(asset) + margin.positionUnits() + margin.orderUnits();
         final BigInteger equityUnits = units.add(BigInteger.valueOf(margin.unrealisedUnits()));
         final String available = exact(
@@ -57,7 +65,7 @@ final class AccountRows {
                 equityUnits.subtract(BigInteger.valueOf(frozenUnits)).max(BigInteger.ZERO));
         return new Row()
                 .put("ccy", asset)
-                .put("cashBal", exact(account, asset, units))
+                .put("cashBal", exact(account, asset, units.subtract(BigInteger.valueOf(isolatedUnits))))
                 .put("availBal", available)
                 .put("availEq", available)
                 .put("eq", exact(account, asset, equityUnits))
@@ -69,8 +77,8 @@ final class AccountRows {
                 .put("uTime", updatedMs(account))
                 .flag("collateralEnabled", false)
                 .put("fixedBal", "0")
-                .put("isoEq", "0")
-                .put("isoUpl", "0")
+                .put("isoEq", OrderRows.money(isolatedEquityUnits))
+                .put("isoUpl", OrderRows.money(isolatedEquityUnits - isolatedUnits))
                 .put("stgyEq", "0")
                 .put("twap", "0")
                 .empty(
@@ -121,7 +129,7 @@ final class AccountRows {
         return new Row()
                 .put("instType", instrument.instType())
                 .put("instId", instrument.instId())
-                .put("mgnMode", "cross")
+                .put("mgnMode", modes.marginMode(account.name(), instrument.listing()))
                 .put("posId", instrument.code() + "0" + position.side().ordinal())
                 .put("posSide", side)
                 .put("pos", instrument.size(side.equals("net") ? position.lots() : Math.abs(position.lots())))

@@ -169,6 +169,7 @@ public final class ConfigFiles {
                 unknown.add(name);
             } else if (entry.getValue() instanceof ConfigObject object
                     && standard instanceof ConfigObject standards
+                    && !name.equals("venue.balances") // any asset
                     && !standards.isEmpty()) { // an empty default is a map with keys of the user's choice
                 findUnknown(name, object, standards, unknown);
             }

@@ -24,6 +24,7 @@ final class DecisionCollector implements BotIntents {
     private final List<Decision.Reason> reasons = new ArrayList<>();
     private boolean isNewResponse;
     private boolean managesTrades;
+    private boolean setsLeverage;
     private byte @Nullable [] checkpoint;
     private long wakeNs = Long.MAX_VALUE;
 
@@ -39,6 +40,14 @@ final class DecisionCollector implements BotIntents {
     /** Of the responses without intents, only the latest reasons reach the log, with the next heartbeat. */
     void beginResponse() {
         isNewResponse = true;
+    }
+
+    void filter(EntryGuard guard) {
+        if (!intents.isEmpty()) {
+            final List<Decision.Intent> allowed = guard.filter(intents);
+            intents.clear();
+            intents.addAll(allowed);
+        }
     }
 
     int intentCount() {
@@ -97,6 +106,7 @@ final class DecisionCollector implements BotIntents {
     @Override
     public void manage(int leg, TradeRequest request, long value, long key) {
         managesTrades = true;
+        setsLeverage |= request == TradeRequest.LEVERAGE;
         intents.add(new Decision.Intent(IntentKind.valueOf(request.name()), shardIds.get(leg), value, 0, key));
     }
 
@@ -139,5 +149,9 @@ final class DecisionCollector implements BotIntents {
     @Override
     public void checkpoint(byte[] state) {
         checkpoint = state;
+    }
+
+    boolean setsLeverage() {
+        return setsLeverage;
     }
 }

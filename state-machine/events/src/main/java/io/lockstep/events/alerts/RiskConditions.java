@@ -17,6 +17,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -77,6 +78,7 @@ final class RiskConditions {
                 alerts.add(backstops.incomplete(position));
             }
         }
+        new MarginAlerts(state, names, labels).addTo(alerts);
         final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
     }
@@ -112,7 +114,9 @@ final class RiskConditions {
                                         + (stopsWork ? " Their exits still work." : " Their stops are suspended.")
                                         + positions(scope, stopsWork)
                                 : "Only orders that reduce a position are accepted.")
-                        + " \"lockstep command show\" prints the command that resumes trading.");
+                        + (Supervision.resumesAtMidnight(state, scope)
+                                ? " Trading resumes at midnight UTC."
+                                : " \"lockstep command show\" prints the command that resumes trading."));
     }
 
     /** A space and a sentence that lists a scope's open positions; empty without any. */
@@ -232,6 +236,9 @@ final class RiskConditions {
             case PendingChange.NewLimit to -> "loosen the limit " + to.limit() + " of";
             case PendingChange.NewShardLimits _ -> "loosen the limits of";
             case TermsChange.ReportingAsset _ -> "change the reporting asset of";
+            case TermsChange.Resumption to ->
+                (to.wallets() == 0 ? "" : "accept the balances and ") + "resume trading on";
+            case TermsChange.Adoption _ -> "adopt a holding on";
             case TermsChange _ -> "change the margin terms of";
             case PendingChange.NewTolerance _ -> "raise a ledger tolerance of";
             case PendingChange.Correction _, PendingChange.Adjustment _ -> "correct the ledger of";
@@ -244,7 +251,8 @@ final class RiskConditions {
                 "Change " + change.changeId() + " needs approval: " + request + " "
                         + labels.name(wanted.scope(), wanted.scopeId()),
                 "Requested by " + change.person()
-                        + ". A second person can review it on the dashboard's Risk page, or with \"lockstep command show\".");
+                        + (state.scopes().allows(RiskLimit.SINGLE_OPERATOR) ? ". You" : ". A second person")
+                        + " can review it on the dashboard's Risk page, or with \"lockstep command show\".");
     }
 
     private String name(RiskScope scope) {

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
@@ -12,6 +13,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -20,7 +22,7 @@ import org.agrona.collections.Long2LongHashMap;
  * the venue checks: the wallet for a spot sale, and otherwise the positions of all owners.
  */
 final class Room {
-    static final int TOP_RANK = 3;
+    static final int TOP_RANK = 4;
 
     private static final long WALLET_KEY = Integer.MAX_VALUE;
 
@@ -33,13 +35,16 @@ final class Room {
         this.worker = worker;
     }
 
-    /** A resting order gives way to an exit of a higher rank: market orders, then stop-limits, then take-profit limits. */
+    /** A resting order gives way to an exit of a higher rank: market orders, stop-limits that can trade, other stop-limits, and take-profit limits. */
     static int rank(SyntheticOrder order) {
         final OrderType type = order.terms().type();
         if (!order.role().isExit() || type == OrderType.LIMIT) {
             return 0;
         }
-        return type.isAtMarket() ? TOP_RANK : type.isStop() ? 2 : 1;
+        if (type == OrderType.STOP_LIMIT) {
+            return TriggerList.isMarketable(order) ? 3 : 2;
+        }
+        return type.isAtMarket() ? TOP_RANK : 1;
     }
 
     /** Whether an exit of a higher rank is waiting for resting orders to leave, so that no other may take their place. */
@@ -54,6 +59,33 @@ final class Room {
             }
         }
         return false;
+    }
+
+    /** Whether the venue would reject a market order within its owner's position, because other orders offer that quantity. */
+    static boolean mustDisplace(Shard shard, int ownerId, OrderTerms terms) {
+        final Side side = terms.side();
+        if (terms.type() != OrderType.MARKET
+                || shard.exposure().workingLots(side) == 0
+                || Claims.restingLots(shard, Owner.ANY, side) == 0) {
+            return false;
+        }
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        final boolean isCounted = Holdings.isSpotSale(shard, side) || (leg != null && leg.isExitFailing());
+        return isCounted
+                && terms.quantityLots()
+                        > poolLots(shard, side, terms.quantityLots())
+                                - shard.exposure().workingLots(side);
+    }
+
+    /** @param rejectedLots a quantity that the venue has rejected, and may accept only as a reduction of the net position; else 0 */
+    private static long poolLots(Shard shard, Side side, long rejectedLots) {
+        final long netLots = Holdings.exactLots(shard, Owner.ANY, side);
+        if (rejectedLots > 0
+                && rejectedLots <= netLots
+                && !shard.instrument().kind().isSpot()) {
+            return netLots;
+        }
+        return Holdings.grossLots(shard, side) + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
     }
 
     private static boolean yields(SyntheticOrder order, SyntheticOrder exit) {
@@ -73,9 +105,7 @@ final class Room {
 
     /** A venue may count any resting order against a reduce-only one, so after two rejections those give way too. */
     private static boolean isRejected(SyntheticOrder exit) {
-        return exit.purpose().failures() > 1
-                && exit.attempt().state() == OrderState.REJECTED
-                && exit.attempt().isReduceOnly();
+        return exit.purpose().failures() > 1 && exit.attempt().state() == OrderState.REJECTED;
     }
 
     /** What is left beside all other orders; negative if they exceed the position. */
@@ -85,8 +115,9 @@ final class Room {
         if (!inPool && !Holdings.sellsWallet(exit)) {
             return Claims.freeLots(shard, exit.ownerId(), side);
         }
-        long lots = (inPool ? Holdings.grossLots(shard, side) : 0)
-                + (Holdings.isSpotSale(shard, side) ? Holdings.unownedLots(shard) : 0);
+        long lots = inPool
+                ? poolLots(shard, side, isRejected(exit) ? exit.attempt().quantityLots() : 0)
+                : Holdings.unownedLots(shard);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             lots -= competes(order, exit, inPool) ? Math.max(0, order.reservedLots() - Holdings.openingLots(order)) : 0;
         }
@@ -189,7 +220,7 @@ final class Room {
         }
     }
 
-    /** Whether an exit that has not been sent yet needs a quantity that an operator's orders in flight will take. */
+    /** Whether an exit that has not been sent yet needs a quantity that orders in flight will take. */
     private static boolean isOverbooked(SyntheticOrder exit) {
         if (!exit.role().isExit() || !exit.attempt().isDeferred() || Claims.rests(exit)) {
             return false;
@@ -198,6 +229,10 @@ final class Room {
         final Side side = exit.side();
         if (exit.ownerId() == Owner.ANY) {
             return Claims.inFlightLots(shard, Owner.ANY, side) > Holdings.exactLots(shard, Owner.ANY, side);
+        }
+        if (Claims.ownInFlightLots(shard, exit.ownerId(), side) - Holdings.openingLots(exit)
+                > Holdings.exactLots(shard, exit.ownerId(), side)) {
+            return true;
         }
         long lots = Claims.ownInFlightLots(shard, Owner.ANY, side);
         for (Owner owner = shard.owners().operator(); owner != null && lots > 0; owner = owner.next()) {

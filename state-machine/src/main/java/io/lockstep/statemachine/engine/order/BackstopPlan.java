@@ -4,8 +4,10 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ public abstract class BackstopPlan {
 
         /** The placement from which the pause before a replacement counts. */
         public long placedNs;
+
+        /** Whether it waits for the pause after the shard's failures. */
+        public boolean backsOff = true;
     }
 
     protected final RiskScopes scopes;
@@ -220,5 +225,16 @@ public abstract class BackstopPlan {
     /** One of the shard's ordinary open orders. */
     SyntheticOrder order(int index) {
         return ofShard.get(index);
+    }
+
+    /** Venues reject a stop whose price has passed; the engine's own stop is then due. */
+    protected static boolean isPlaceable(Shard shard, Side side, long lots, long ticks) {
+        final long quoteTicks = TriggerList.price(shard.book(), TriggerBy.QUOTE, side);
+        return lots > 0
+                && ticks > 0
+                && (quoteTicks <= 0 || side.sign() * (ticks - quoteTicks) > 0)
+                && shard.account().isLeased()
+                && shard.instrument().status() == InstrumentStatus.TRADING
+                && !Protection.isBelowMinimum(shard, -side.sign() * lots, ticks);
     }
 }

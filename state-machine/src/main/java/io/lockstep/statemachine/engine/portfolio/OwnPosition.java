@@ -43,6 +43,10 @@ public final class OwnPosition {
         state[UNITS] += units;
         state[COST] += instrument.valueUnits(priceTicks, units) + realised;
         state[REALISED] += realised - feeUnits;
+        countFees(feeUnits);
+    }
+
+    void countFees(long feeUnits) {
         bookedFeesUnits += feeUnits;
     }
 

@@ -50,6 +50,15 @@ public final class PortfolioLeg {
                 && ((kind == Target.Kind.WEIGHT && value != 0) || Math.abs(value) >= Math.abs(target.value()))) {
             return; // a strategy that repeats its target must not undo an operator's close
         }
+        if (target.isManual() && shard.owners().areSeparate()) {
+            // A halt drops a strategy's target, and the operator's close must not go with it.
+            if (Long.signum(value) * lots() >= 0) {
+                reduceManually(value);
+                return;
+            } else if (!target.isClosingOut()) {
+                target.setCloseOut(Target.CloseOut.OPERATOR);
+            }
+        }
         if (!target.isPending() && !target.isClosingOut()) {
             target.setFailures(0);
         }
@@ -80,6 +89,15 @@ public final class PortfolioLeg {
                 && Protection.isNearer(
                         side, ticks, Protection.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
             requestExit(ExitKind.STOP_LOSS, ticks);
+        }
+    }
+
+    /** The levels of a pending reversal belong to the next position, so this one is then closed as persistently as by the stop. */
+    public void takeOverStop(Side side, long ticks) {
+        tightenStop(side, ticks);
+        if (Long.signum(target.value()) == side.sign() && !reliesOnStop()) {
+            target.setCloseOut(Target.CloseOut.EXIT_TRIGGERED);
+            markChanged();
         }
     }
 

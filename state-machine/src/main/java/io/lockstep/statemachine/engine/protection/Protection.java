@@ -182,7 +182,7 @@ public final class Protection {
             state = unlessBlocked(
                     stateOf(stop, lots),
                     shard,
-                    stop.strategyId(),
+                    ExitRules.governingId(stop),
                     Long.signum(lots) * Math.min(Math.abs(lots), stop.leavesLots()),
                     ticks);
         } else if (leg != null && leg.reliesOnStop()) {
@@ -233,7 +233,8 @@ public final class Protection {
         final boolean awaitsOthers = stop.state() == OrderState.WAITING
                 && stop.terms().algorithm() == Algorithm.NONE
                 && (stop.sliceTimerId() == Timers.NONE || stop.reason() == RejectReason.REDUCE_ONLY);
-        if (awaitsOthers || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
+        final boolean isWithdrawn = stop.role() == OrderRole.STOP && stop.goal() == SyntheticOrder.Goal.REPLACE;
+        if (awaitsOthers || isWithdrawn || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
             return StopState.BLOCKED;
         }
         final boolean isRetried =
@@ -283,7 +284,10 @@ public final class Protection {
                         : shard.book().bidTicks())) {
             return StopState.BELOW_MINIMUM;
         }
-        return instrument.status() == InstrumentStatus.TRADING ? state : StopState.REFUSED;
+        return instrument.status() == InstrumentStatus.TRADING
+                        && !shard.account().isRefused()
+                ? state
+                : StopState.REFUSED;
     }
 
     public static boolean hasStalePrices(Shard shard, long nowNs) {

@@ -1,16 +1,12 @@
 package io.lockstep.venue.exchange.ledger;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -48,6 +44,7 @@ final class FactJson {
             case Fact.Expired _ -> "expired";
             case Fact.Insured _ -> "insured";
             case Fact.Funded _ -> "funding";
+            case Fact.Margined _ -> "margin";
             case Fact.Transferred _ -> "transfer";
         };
     }
@@ -99,6 +96,7 @@ final class FactJson {
             case Fact.Expired expired -> json.writeStringField("reason", expired.reason());
             case Fact.Insured insured -> writeInsured(json, insured);
             case Fact.Funded funded -> writeFunding(json, funded);
+            case Fact.Margined margin -> writeMargin(json, margin);
             case Fact.Transferred transfer -> writeTransfer(json, transfer);
         }
     }
@@ -122,6 +120,19 @@ final class FactJson {
         json.writeStringField("rate", funded.rate());
         json.writeStringField("amount", funded.amount());
         json.writeStringField("asset", funded.asset());
+    }
+
+    private static void writeMargin(JsonGenerator json, Fact.Margined margin) throws IOException {
+        json.writeStringField("account", margin.account());
+        json.writeStringField("symbol", margin.symbol());
+        json.writeBooleanField("isolated", margin.isIsolated());
+        json.writeNumberField("leverage", margin.leverage());
+    }
+
+    private static Fact readMargin(long timeNs, FactFields fields) throws IOException {
+        final boolean isIsolated = fields.text("isolated").equals("true");
+        return new Fact.Margined(
+                timeNs, fields.text("account"), fields.text("symbol"), isIsolated, fields.number("leverage"));
     }
 
     private static void writeTransfer(JsonGenerator json, Fact.Transferred transfer) throws IOException {
@@ -181,7 +192,7 @@ final class FactJson {
      * @throws IOException where it is not that line
      */
     static Fact read(byte[] line, long number) throws IOException {
-        final Fields fields = new Fields(line);
+        final FactFields fields = new FactFields(line);
         if (fields.number("n") != number) {
             throw new IOException("not line " + number);
         }
@@ -211,12 +222,13 @@ final class FactJson {
             case "expired" -> new Fact.Expired(timeNs, orderId, fields.text("reason"));
             case "insured" -> readInsured(timeNs, orderId, fields);
             case "funding" -> readFunding(timeNs, fields);
+            case "margin" -> readMargin(timeNs, fields);
             case "transfer" -> readTransfer(timeNs, fields);
             default -> throw new IOException("unknown fact " + fields.text("fact"));
         };
     }
 
-    private static Fact readOrder(long timeNs, long orderId, Fields fields) throws IOException {
+    private static Fact readOrder(long timeNs, long orderId, FactFields fields) throws IOException {
         return new Fact.Received(
                 timeNs,
                 orderId,
@@ -238,7 +250,7 @@ final class FactJson {
                 fields.those(Fact.Received.MORE));
     }
 
-    private static Fact readList(long timeNs, Fields fields) throws IOException {
+    private static Fact readList(long timeNs, FactFields fields) throws IOException {
         final List<Long> orderIds = new ArrayList<>();
         for (final String id : fields.text("orderIds").split(",")) {
             if (!id.matches("[0-9]{1,18}")) {
@@ -256,7 +268,7 @@ final class FactJson {
                 orderIds);
     }
 
-    private static Fact readFill(long timeNs, long orderId, Fields fields) throws IOException {
+    private static Fact readFill(long timeNs, long orderId, FactFields fields) throws IOException {
         return new Fact.Filled(
                 timeNs,
                 orderId,
@@ -269,7 +281,7 @@ final class FactJson {
                 fields.textOrEmpty("pnl").equals("truncated"));
     }
 
-    private static Fact readInsured(long timeNs, long orderId, Fields fields) throws IOException {
+    private static Fact readInsured(long timeNs, long orderId, FactFields fields) throws IOException {
         return new Fact.Insured(
                 timeNs,
                 orderId,
@@ -282,7 +294,7 @@ final class FactJson {
                 fields.text("asset"));
     }
 
-    private static Fact readFunding(long timeNs, Fields fields) throws IOException {
+    private static Fact readFunding(long timeNs, FactFields fields) throws IOException {
         return new Fact.Funded(
                 timeNs,
                 fields.number("transactionId"),
@@ -295,7 +307,7 @@ final class FactJson {
                 fields.text("asset"));
     }
 
-    private static Fact readTransfer(long timeNs, Fields fields) throws IOException {
+    private static Fact readTransfer(long timeNs, FactFields fields) throws IOException {
         if (!Decimals.isAmount(fields.text("amount").replaceFirst("^-", ""))) {
             throw new IOException("field amount is not an amount");
         }
@@ -307,70 +319,5 @@ final class FactJson {
                 fields.text("asset"),
                 new BigDecimal(fields.text("amount")),
                 fields.text("reported").equals("true"));
-    }
-
-    /** The fields of a flat object, as text. */
-    private static final class Fields {
-        private final Map<String, String> values = new HashMap<>();
-
-        Fields(byte[] line) throws IOException {
-            try (JsonParser json = Json.FACTORY.createParser(line)) {
-                if (json.nextToken() != JsonToken.START_OBJECT) {
-                    throw new IOException("not an object");
-                }
-                while (json.nextToken() == JsonToken.FIELD_NAME) {
-                    final String name = json.currentName();
-                    if (!json.nextToken().isScalarValue()) {
-                        throw new IOException("field " + name + " is not a plain value");
-                    }
-                    values.put(name, json.getText());
-                }
-                if (json.nextToken() != null) {
-                    throw new IOException("more than one object");
-                }
-            }
-        }
-
-        String text(String name) throws IOException {
-            final String value = values.get(name);
-            if (value == null) {
-                throw new IOException("no field " + name);
-            }
-            return value;
-        }
-
-        /** What a ledger of an earlier release, or of the other market, does not have. */
-        String textOrEmpty(String name) {
-            return values.getOrDefault(name, "");
-        }
-
-        /** Of these, by name, what it has. */
-        Map<String, String> those(List<String> names) {
-            final Map<String, String> found = new LinkedHashMap<>();
-            for (final String name : names) {
-                if (values.containsKey(name)) {
-                    found.put(name, textOrEmpty(name));
-                }
-            }
-            return found;
-        }
-
-        long number(String name) throws IOException {
-            try {
-                return Long.parseLong(text(name));
-            } catch (NumberFormatException _) {
-                throw new IOException("field " + name + " is not a number");
-            }
-        }
-
-        Market market() throws IOException {
-            final String name = text("market");
-            for (final Market market : Market.values()) {
-                if (market.name().equals(name)) {
-                    return market;
-                }
-            }
-            throw new IOException("unknown market " + name);
-        }
     }
 }
