@@ -15,6 +15,8 @@ public final class DataLoss {
     public DataLoss(World world, SplittableRandom random) {
         this.world = world;
         this.random = random;
+        // Without a journal, only the bookmark distinguishes outside trades from those before the cell existed.
+        world.processes().forEach(ModelledProcess::useBookmarks);
     }
 
     /** Restarts every process, with at most so many entries of the log. */

@@ -147,6 +147,11 @@ public final class ModelledGateway implements ClusterLink.Listener {
         return wire;
     }
 
+    /** Keeps the read position in the log, as a gateway process does. */
+    void useBookmarks() {
+        accounts.forEach(account -> account.gateway.watch());
+    }
+
     LogWriter writer() {
         return writer;
     }

@@ -25,6 +25,7 @@ final class ModelledProcess {
     private @Nullable ModelledSession session;
     private long bornNs;
     private boolean outsleepsLease;
+    private boolean usesBookmarks;
     private long asleepUntilNs;
     private long clockOffsetNs;
     private long resumes;
@@ -59,6 +60,10 @@ final class ModelledProcess {
 
     long resumes() {
         return resumes + (gateway == null ? 0 : gateway.resumes());
+    }
+
+    void useBookmarks() {
+        usesBookmarks = true;
     }
 
     void setClock(long offsetNs) {
@@ -131,6 +136,9 @@ final class ModelledProcess {
                         account -> zooKeeper.election(node(), account, isPreferred)),
                 random.split(),
                 session);
+        if (usesBookmarks) {
+            gateway.useBookmarks();
+        }
     }
 
     /** Its process ends; some time later there is another. */
