@@ -56,7 +56,6 @@ final class Leverages {
             settings.setLeverage(
                     listing,
                     Math.max((long) Math.ceil(leverage), terms.leverage() > 0 ? 1 : settings.lowestLeverage()));
-
         } catch (Refusal refusal) {
             throw new IllegalStateException("the paper venue rejected the leverage " + leverage, refusal);
         }

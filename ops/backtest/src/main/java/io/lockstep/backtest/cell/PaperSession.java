@@ -172,7 +172,7 @@ final class PaperSession implements VenueSession {
     private VenueTrade trade(VenueShard shard, PaperOrder order, PaperTrade trade) {
         // The engine halts a shard after a liquidation, but the loss of one isolated margin must not end a test.
         final FillOrigin forced =
-                account().settings().isIsolated(order.listing()) ? FillOrigin.SETTLEMENT : FillOrigin.LIQUIDATION;
+                venue.margins().liquidation().isIsolated(order) ? FillOrigin.SETTLEMENT : FillOrigin.LIQUIDATION;
         return new VenueTrade(
                 order.clientOrderId(),
                 order.orderId(),

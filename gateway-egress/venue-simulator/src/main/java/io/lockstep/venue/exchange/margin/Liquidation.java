@@ -17,7 +17,9 @@ import io.lockstep.venue.exchange.order.ClientOrderIds;
 import io.lockstep.venue.exchange.request.Parameters;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What happens to an account whose margin is used up: its orders expire, and its positions are closed, the largest first,
@@ -30,6 +32,7 @@ public final class Liquidation {
     private final OrderRecorder recorder;
     private final PaperMarket market;
     private final FundingPayments funding;
+    private final Set<Long> isolatedOrderIds = new HashSet<>();
 
     public Liquidation(OrderTable table, OrderRecorder recorder, PaperMarket market, FundingPayments funding) {
         this.table = table;
@@ -62,8 +65,15 @@ public final class Liquidation {
     public void closeIsolated(PaperAccount account, Position position, long priceTicks, long bankruptcyTicks) {
         final long lots = Math.abs(position.lots());
         expireOrders(account.holding(position.listing()));
-        recorder.onFill(place(account, position, bankruptcyTicks, lots), priceTicks, lots, false);
+        final PaperOrder order = place(account, position, bankruptcyTicks, lots);
+        isolatedOrderIds.add(order.orderId());
+        recorder.onFill(order, priceTicks, lots, false);
         recorder.commit();
+    }
+
+    /** Whether {@link #closeIsolated} has placed this order since the venue started. */
+    public boolean isIsolated(PaperOrder order) {
+        return isolatedOrderIds.contains(order.orderId());
     }
 
     private long notionalUnits(Position position) {
