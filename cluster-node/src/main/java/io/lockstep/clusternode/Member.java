@@ -1,5 +1,7 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.process.log.LogReaders;
+import io.lockstep.process.status.StatusJson;
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
@@ -105,7 +107,7 @@ public final class Member implements AutoCloseable {
                 .endpoints(node.principals()::current, state::cellIdentity)
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
-        statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
+        statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader()))); statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());

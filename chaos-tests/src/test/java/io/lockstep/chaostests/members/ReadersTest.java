@@ -1,5 +1,7 @@
 package io.lockstep.chaostests.members;
 
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.process.log.LogReaders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -81,7 +83,8 @@ final class ReadersTest {
             final List<MemberUnderTest> followers = cluster.followersOf(leader);
             try (LiveEventStream observer = reader.observe(StreamStart.BEGINNING, new Delivered())) {
                 cluster.await("a replay", () -> observer.position() > 0);
-                assertThat(leader.replays()).isZero();
+                assertThat(leader.replays()).isZero(); assertThat(LogReaders.below(cluster.address(), Levels.NEWEST)).isEmpty();
+assertThat(LogReaders.below(cluster.address(), Levels.NEWEST + 1)).singleElement().asString().startsWith("process " + ProcessHandle.current().pid());
                 final MemberUnderTest source =
                         followers.get(followers.getFirst().replays() > 0 ? 0 : 1);
                 try (AeronArchive second = reader.connect(source.id(), new Login(reader.principal("reader")));

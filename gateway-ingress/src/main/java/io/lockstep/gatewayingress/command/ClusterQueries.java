@@ -283,4 +283,6 @@ final class ClusterQueries implements CellQueries {
         }
         return false;
     }
+
+@Override public List<String> readersBelow(int level) { return desk.readersBelow(level); }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
+import java.util.List;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.input.MessageWriter;
 import java.io.IOException;
@@ -38,4 +40,7 @@ public interface Desk extends MessageWriter {
 
     /** Ends the session. */
     default void close() {}
+
+/** See {@link LogReaders#below}. */
+default List<String> readersBelow(int level) { return List.of(); }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.process.log.LogReaders;
+import java.util.List;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.outbox.RejectReason;
@@ -224,4 +226,6 @@ public final class OperatorDesk implements Desk, AutoCloseable {
     public void close() {
         CloseHelper.quietCloseAll(link, driver, runtime);
     }
+
+@Override public List<String> readersBelow(int level) { return LogReaders.below(config.cluster(), level); }
 }

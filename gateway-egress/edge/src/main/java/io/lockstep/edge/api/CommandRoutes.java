@@ -31,7 +31,7 @@ public final class CommandRoutes {
 
     public CommandRoutes(Replica replica, CellHistory history, Desk desk) {
         final CommandValidator validator =
-                new CommandValidator(new EngineQueries(replica::ask), Conventions.JSON, ProcessClock::epochNs);
+                new CommandValidator(new EngineQueries(replica::ask, desk::readersBelow), Conventions.JSON, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
         orders = new OrderRoutes(replica, new OrderPreview(replica, history.feeRates()), validator, this.desk);
         halts = new HaltRoutes(replica, validator, this.desk);

@@ -1,5 +1,6 @@
 package io.lockstep.edge.desk;
 
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.input.LogInput;
@@ -97,4 +98,6 @@ public final class ClusterDesk implements Desk {
     public synchronized void close() {
         desks.values().forEach(OperatorQueue::close);
     }
+
+@Override public List<String> readersBelow(int level) { return LogReaders.below(cluster, level); }
 }

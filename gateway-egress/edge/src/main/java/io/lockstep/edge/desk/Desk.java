@@ -1,5 +1,6 @@
 package io.lockstep.edge.desk;
 
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.commands.input.LogInput;
 import java.io.IOException;
 import java.util.List;
@@ -31,4 +32,7 @@ public interface Desk extends AutoCloseable {
 
     @Override
     void close();
+
+/** See {@link LogReaders#below}. */
+default List<String> readersBelow(int level) { return List.of(); }
 }

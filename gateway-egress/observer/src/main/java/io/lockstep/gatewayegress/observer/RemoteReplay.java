@@ -1,5 +1,7 @@
 package io.lockstep.gatewayegress.observer;
 
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.process.log.LogReaders;
 import io.aeron.Aeron;
 import io.aeron.Image;
 import io.aeron.Subscription;
@@ -13,7 +15,7 @@ import org.agrona.CloseHelper;
 
 /** A recording that a member's archive sends to this process. */
 final class RemoteReplay implements AutoCloseable {
-    private static final int STREAM = 900;
+    
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long timeoutNs;
@@ -24,9 +26,9 @@ final class RemoteReplay implements AutoCloseable {
     RemoteReplay(Aeron aeron, AeronArchive archive, ClusterAddress cluster, long recordingId, ReplayParams params)
             throws IOException {
         timeoutNs = archive.context().messageTimeoutNs();
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", STREAM);
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", LogReaders.STREAM);
         try {
-            archive.startReplay(recordingId, awaitChannel(), STREAM, params);
+            archive.startReplay(recordingId, LogReaders.withLevel(awaitChannel(), Levels.NEWEST), LogReaders.STREAM, params);
             image = awaitImage();
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietClose(subscription);

@@ -53,6 +53,9 @@ public interface CellQueries {
 
     Directory directory();
 
+/** Describes the connected processes that cannot read a log at this behaviour level. */
+default List<String> readersBelow(int level) { return List.of(); }
+
     Optional<Instrument> instrument(int id);
 
     List<Parameter> parameters(Directory.Strategy strategy);

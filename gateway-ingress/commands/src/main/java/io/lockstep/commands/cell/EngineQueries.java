@@ -1,5 +1,6 @@
 package io.lockstep.commands.cell;
 
+import java.util.function.IntFunction;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.PositionSide;
@@ -37,9 +38,12 @@ public final class EngineQueries implements CellQueries {
         <T extends @Nullable Object> T ask(Function<EngineHost, T> query);
     }
 
-    private final EngineReader engine;
+    private final EngineReader engine; private final IntFunction<List<String>> readers;
 
-    public EngineQueries(EngineReader engine) {
+    public EngineQueries(EngineReader engine) { this(engine, _ -> List.of()); }
+
+/** @param readers implements {@link #readersBelow} */
+public EngineQueries(EngineReader engine, IntFunction<List<String>> readers) { this.readers = readers;
         this.engine = engine;
     }
 
@@ -188,4 +192,6 @@ public final class EngineQueries implements CellQueries {
         return read(
                 state -> List.of(new Protection(state).positions(state.shards().get(shard.id()))));
     }
+
+@Override public List<String> readersBelow(int level) { return readers.apply(level); }
 }
