@@ -6,6 +6,7 @@ import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Two files in a member's directory, from which its next start learns whether the log may have lost its end. */
@@ -66,6 +67,17 @@ public final class LogEndMarkers {
     public void clear() throws IOException {
         delete(UNSYNCED);
         delete(INCOMPLETE);
+    }
+
+    /** For the copy of a stopped member, which is exactly as complete as its source. */
+    public void copyFrom(Path source) throws IOException {
+        clear();
+        for (final String name : List.of(UNSYNCED, INCOMPLETE)) {
+            final Optional<String> line = new LogEndMarkers(source).read(name);
+            if (line.isPresent()) {
+                write(name, line.get());
+            }
+        }
     }
 
     private Optional<String> read(String name) throws IOException {

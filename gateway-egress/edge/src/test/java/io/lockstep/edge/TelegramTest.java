@@ -2,6 +2,7 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.CommandRoutes;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.people.Audit;
@@ -187,7 +188,7 @@ final class TelegramTest {
                     "",
                     cell,
                     new Sections(cell.history(), members, "PAPER"),
-                    new CommandRoutes(cell, cell.history(), cell).desk());
+                    new CommandRoutes(Conventions.JSON, cell, cell.history(), cell).desk());
             final Conversations chat =
                     new Conversations(List.of(control), people, new LinkCodes(now::get), new Audit(null), now::get);
             final Function<Map<String, Object>, ChatReply> send =

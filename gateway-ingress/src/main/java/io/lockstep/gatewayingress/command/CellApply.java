@@ -46,14 +46,14 @@ public final class CellApply {
 
     /** @param history supplies the bars that portfolio strategies lack, before they are started */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
-        this(new Commands(desk, instrumentTimeoutNs), cell, history);
+        this(new Commands(desk, instrumentTimeoutNs), cell, instrumentTimeoutNs, history);
     }
 
-    CellApply(Commands commands, CellConfig cell, HistorySource history) {
+    CellApply(Commands commands, CellConfig cell, long instrumentTimeoutNs, HistorySource history) {
         this.commands = commands;
         this.cell = cell;
         desk = commands.desk();
-        instrumentTimeoutNs = commands.timeoutNs();
+        this.instrumentTimeoutNs = instrumentTimeoutNs;
         warmUp = new WarmUp(commands, history);
     }
 
@@ -233,6 +233,9 @@ public final class CellApply {
                             Integer.toString(shard.instrumentId()),
                             shard.positionSide()));
             setLimits("limits of shard " + id, limitsOf(shard), requests);
+            for (final SetLimit limit : optionalLimitsOf(shard)) {
+                setLimits("limits of shard " + id, limit, requests);
+            }
         }
         setCellLimits(limit -> !limit.isPermission(), requests);
         requests.requireNone();
@@ -252,6 +255,14 @@ public final class CellApply {
         } catch (RejectedCommandException e) {
             requests.add(e);
         }
+    }
+
+    static List<SetLimit> optionalLimitsOf(CellConfig.Shard shard) {
+        final String value = shard.limits().maxPositionNotional();
+        return value.isEmpty()
+                ? List.of()
+                : List.of(new SetLimit(
+                        RiskLimit.GROSS_EXPOSURE_UNITS, value, false, Integer.toString(shard.id()), null, null));
     }
 
     static SetShardLimits limitsOf(CellConfig.Shard shard) {

@@ -29,11 +29,12 @@ public final class CommandRoutes {
     private final RunnerRoutes runners;
     private final ShadowRoutes shadows = new ShadowRoutes();
 
-    public CommandRoutes(Replica replica, CellHistory history, Desk desk) {
+    public CommandRoutes(Conventions conventions, Replica replica, CellHistory history, Desk desk) {
         final CommandValidator validator =
-                new CommandValidator(new EngineQueries(replica::ask, desk::readersBelow), Conventions.JSON, ProcessClock::epochNs);
+                new CommandValidator(new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
-        orders = new OrderRoutes(replica, new OrderPreview(replica, history.feeRates()), validator, this.desk);
+        orders = new OrderRoutes(
+                replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());
         halts = new HaltRoutes(replica, validator, this.desk);
         final Runners connected = new Runners(System::nanoTime);
         bots = new BotRoutes(replica, desk, this.desk, connected);

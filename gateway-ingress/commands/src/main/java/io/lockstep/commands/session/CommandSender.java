@@ -37,6 +37,7 @@ public final class CommandSender implements AutoCloseable {
     private RejectReason reason = RejectReason.NONE;
     private long changeId;
     private long firstOrderId;
+    private Runnable wakeDriver = () -> {};
 
     /** Connects when the first input is sent. */
     public CommandSender(ClusterAddress cluster, Principals.Principal principal, String aeronDirectory, int sourceId) {
@@ -74,11 +75,18 @@ public final class CommandSender implements AutoCloseable {
                 commit(own, input);
             }
             own.poll(nowNs, open);
+            wakeDriver.run();
             LockSupport.parkNanos(PAUSE_NS);
         }
         return reason == RejectReason.NUMBER_FORGOTTEN
                 ? new SendResult.Unknown()
                 : new SendResult.Answered(reason, changeId, firstOrderId);
+    }
+
+    /** For a media driver that sleeps until it is woken. */
+    public CommandSender waking(Runnable wake) {
+        wakeDriver = wake;
+        return this;
     }
 
     private void commit(LogWriter own, LogInput input) {

@@ -1,16 +1,12 @@
 package io.lockstep.bots.supervisor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lockstep.bots.run.BotSettings;
 import io.lockstep.edge.bots.BotPackage;
-import io.lockstep.python.BotProcess;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -71,22 +67,11 @@ public final class PushCommand extends ChangeCommand {
         return bot;
     }
 
-    /** Imports the unpacked package, not the sources, so that a file missing from it is found now. */
-    private void check(BotPackage content) throws IOException {
-        final Path directory = Files.createTempDirectory("bot-");
+    private static void check(BotPackage content) throws IOException {
         try {
-            content.unpack(directory);
-            try (BotProcess bot =
-                    BotProcess.start(directory.resolve(content.manifest().entry()))) {
-                BotSettings.of(bot.spec(), params, Map.of());
-            }
-        } catch (IOException | IllegalArgumentException e) {
-            throw new IOException(
-                    String.valueOf(e.getMessage()).replace(directory + "/", "")
-                            + "\nNothing was pushed. --no-check skips this check.",
-                    e);
-        } finally {
-            IoUtil.delete(directory.toFile(), true);
+            CheckedBot.of(content);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "\nNothing was pushed. --no-check skips this check.", e);
         }
     }
 }
