@@ -1,6 +1,5 @@
 package io.lockstep.clusternode;
 
-import io.lockstep.process.log.LogReaders;
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
@@ -22,6 +21,7 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
@@ -109,7 +109,8 @@ public final class Member implements AutoCloseable {
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
         statusServer.show(DeployedBots.ROUTE, _ -> StatusJson.write(state.deployedBots()));
-        statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader()))); statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
+        statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader())));
+        statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());

@@ -1,7 +1,5 @@
 package io.lockstep.chaostests.members;
 
-import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.process.log.LogReaders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +11,9 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.log.Login;
+import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -83,8 +83,12 @@ final class ReadersTest {
             final List<MemberUnderTest> followers = cluster.followersOf(leader);
             try (LiveEventStream observer = reader.observe(StreamStart.BEGINNING, new Delivered())) {
                 cluster.await("a replay", () -> observer.position() > 0);
-                assertThat(leader.replays()).isZero(); assertThat(LogReaders.below(cluster.address(), Levels.NEWEST)).isEmpty();
-assertThat(LogReaders.below(cluster.address(), Levels.NEWEST + 1)).singleElement().asString().startsWith("process " + ProcessHandle.current().pid());
+                assertThat(leader.replays()).isZero();
+                assertThat(LogReaders.below(cluster.address(), Levels.NEWEST)).isEmpty();
+                assertThat(LogReaders.below(cluster.address(), Levels.NEWEST + 1))
+                        .singleElement()
+                        .asString()
+                        .startsWith("process " + ProcessHandle.current().pid());
                 final MemberUnderTest source =
                         followers.get(followers.getFirst().replays() > 0 ? 0 : 1);
                 try (AeronArchive second = reader.connect(source.id(), new Login(reader.principal("reader")));

@@ -99,6 +99,10 @@ public final class BotRegistry {
         return OpenLegs.keep(commands, id, listed, shards -> define(name, kind, shards));
     }
 
+    public boolean hasPosition(Directory.Strategy bot) throws IOException {
+        return commands.query(cell -> cell.legs(bot.id(), 1)).stream().anyMatch(leg -> leg.positionLots() != 0);
+    }
+
     public void set(CellConfig.Strategy bot, String parameter, String value) throws IOException {
         commands.set(commands.directory().strategyReference(bot.id()), parameter, value);
     }

@@ -148,7 +148,7 @@ final class CellCommands {
                 return "dry run: " + plan.size() + " change(s), nothing was applied";
             } else if (!ifNew
                     && !plan.isEmpty()
-                    && commands.hasSingleOperator()
+                    && (!(listed instanceof ListedStrategies.OnlyCell) || commands.hasSingleOperator())
                     && commands.ask("Apply these changes?") == Confirmation.Answer.NO) {
                 throw new IOException("the changes were not confirmed: nothing was applied");
             }

@@ -284,5 +284,8 @@ final class ClusterQueries implements CellQueries {
         return false;
     }
 
-@Override public List<String> readersBelow(int level) { return desk.readersBelow(level); }
+    @Override
+    public List<String> readersBelow(int level) {
+        return desk.readersBelow(level);
+    }
 }

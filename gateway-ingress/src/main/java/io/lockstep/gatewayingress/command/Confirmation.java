@@ -3,13 +3,11 @@ package io.lockstep.gatewayingress.command;
 import java.io.Console;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /** An operator's consent to what one command line does. It is requested at most once. */
 public final class Confirmation {
     private static final long TIMEOUT_MINUTES = 10;
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     public enum Answer {
         YES,
@@ -34,23 +32,18 @@ public final class Confirmation {
         return new Confirmation(_ -> Answer.UNAVAILABLE);
     }
 
-    /** @param desk is polled meanwhile, because its session would time out while the operator reads */
     Answer ask(String question, Desk desk) {
         if (answer == Answer.UNAVAILABLE) {
             final CompletableFuture<Answer> reply = CompletableFuture.supplyAsync(
                             () -> prompt.apply(question), Thread::startVirtualThread)
                     .completeOnTimeout(Answer.NO, TIMEOUT_MINUTES, TimeUnit.MINUTES);
-            while (!reply.isDone()) {
-                desk.poll();
-                LockSupport.parkNanos(POLL_NS);
-            }
-            answer = reply.join();
+            answer = desk.keepAliveUntil(reply);
         }
         return answer;
     }
 
     @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again without a terminal
-private static Answer read(String question) {
+    private static Answer read(String question) {
         final Console console = System.console();
         if (console == null || !console.isTerminal()) {
             return Answer.UNAVAILABLE;

@@ -1,10 +1,13 @@
 package io.lockstep.gatewayingress.command;
 
-import java.util.List;
-import io.lockstep.process.log.LogReaders;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.input.MessageWriter;
+import io.lockstep.process.log.LogReaders;
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,17 @@ public interface Desk extends MessageWriter {
     /** Ends the session. */
     default void close() {}
 
-/** See {@link LogReaders#below}. */
-default List<String> readersBelow(int level) { return List.of(); }
+    /** See {@link LogReaders#below}. */
+    default List<String> readersBelow(int level) {
+        return List.of();
+    }
+
+    /** Waits for work on another thread, during which the session would time out. The work must have its own time limit. */
+    default <T> T keepAliveUntil(CompletableFuture<T> work) {
+        while (!work.isDone()) {
+            poll();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        return work.join();
+    }
 }

@@ -1,7 +1,5 @@
 package io.lockstep.gatewayingress.command;
 
-import io.lockstep.process.log.LogReaders;
-import java.util.List;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.outbox.RejectReason;
@@ -11,11 +9,13 @@ import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.WriterId;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.session.Sources;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -227,5 +227,8 @@ public final class OperatorDesk implements Desk, AutoCloseable {
         CloseHelper.quietCloseAll(link, driver, runtime);
     }
 
-@Override public List<String> readersBelow(int level) { return LogReaders.below(config.cluster(), level); }
+    @Override
+    public List<String> readersBelow(int level) {
+        return LogReaders.below(config.cluster(), level);
+    }
 }

@@ -30,8 +30,8 @@ public final class CommandRoutes {
     private final ShadowRoutes shadows = new ShadowRoutes();
 
     public CommandRoutes(Conventions conventions, Replica replica, CellHistory history, Desk desk) {
-        final CommandValidator validator =
-                new CommandValidator(new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
+        final CommandValidator validator = new CommandValidator(
+                new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
         orders = new OrderRoutes(
                 replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());

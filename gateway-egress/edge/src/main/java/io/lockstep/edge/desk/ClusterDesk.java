@@ -1,6 +1,5 @@
 package io.lockstep.edge.desk;
 
-import io.lockstep.process.log.LogReaders;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.commands.input.LogInput;
@@ -8,6 +7,7 @@ import io.lockstep.commands.session.CommandSender;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.secrets.PrincipalsSource;
 import java.io.IOException;
 import java.util.HashMap;
@@ -107,5 +107,8 @@ public final class ClusterDesk implements Desk {
         desks.values().forEach(OperatorQueue::close);
     }
 
-@Override public List<String> readersBelow(int level) { return LogReaders.below(cluster, level); }
+    @Override
+    public List<String> readersBelow(int level) {
+        return LogReaders.below(cluster, level);
+    }
 }

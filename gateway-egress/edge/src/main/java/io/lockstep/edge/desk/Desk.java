@@ -1,7 +1,7 @@
 package io.lockstep.edge.desk;
 
-import io.lockstep.process.log.LogReaders;
 import io.lockstep.commands.input.LogInput;
+import io.lockstep.process.log.LogReaders;
 import java.io.IOException;
 import java.util.List;
 
@@ -33,6 +33,8 @@ public interface Desk extends AutoCloseable {
     @Override
     void close();
 
-/** See {@link LogReaders#below}. */
-default List<String> readersBelow(int level) { return List.of(); }
+    /** See {@link LogReaders#below}. */
+    default List<String> readersBelow(int level) {
+        return List.of();
+    }
 }

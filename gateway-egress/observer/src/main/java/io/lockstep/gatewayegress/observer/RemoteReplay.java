@@ -1,13 +1,13 @@
 package io.lockstep.gatewayegress.observer;
 
-import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.process.log.LogReaders;
 import io.aeron.Aeron;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplayParams;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.LogReaders;
+import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
 
 /** A recording that a member's archive sends to this process. */
 final class RemoteReplay implements AutoCloseable {
-    
+
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long timeoutNs;
@@ -28,7 +28,8 @@ final class RemoteReplay implements AutoCloseable {
         timeoutNs = archive.context().messageTimeoutNs();
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", LogReaders.STREAM);
         try {
-            archive.startReplay(recordingId, LogReaders.withLevel(awaitChannel(), Levels.NEWEST), LogReaders.STREAM, params);
+            archive.startReplay(
+                    recordingId, LogReaders.withLevel(awaitChannel(), Levels.NEWEST), LogReaders.STREAM, params);
             image = awaitImage();
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietClose(subscription);

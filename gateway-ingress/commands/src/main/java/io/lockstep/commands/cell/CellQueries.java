@@ -53,8 +53,10 @@ public interface CellQueries {
 
     Directory directory();
 
-/** Describes the connected processes that cannot read a log at this behaviour level. */
-default List<String> readersBelow(int level) { return List.of(); }
+    /** Describes the connected processes that cannot read a log at this behaviour level. */
+    default List<String> readersBelow(int level) {
+        return List.of();
+    }
 
     Optional<Instrument> instrument(int id);
 

@@ -1,6 +1,5 @@
 package io.lockstep.commands.cell;
 
-import java.util.function.IntFunction;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.PositionSide;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +38,16 @@ public final class EngineQueries implements CellQueries {
         <T extends @Nullable Object> T ask(Function<EngineHost, T> query);
     }
 
-    private final EngineReader engine; private final IntFunction<List<String>> readers;
+    private final EngineReader engine;
+    private final IntFunction<List<String>> readers;
 
-    public EngineQueries(EngineReader engine) { this(engine, _ -> List.of()); }
+    public EngineQueries(EngineReader engine) {
+        this(engine, _ -> List.of());
+    }
 
-/** @param readers implements {@link #readersBelow} */
-public EngineQueries(EngineReader engine, IntFunction<List<String>> readers) { this.readers = readers;
+    /** @param readers implements {@link #readersBelow} */
+    public EngineQueries(EngineReader engine, IntFunction<List<String>> readers) {
+        this.readers = readers;
         this.engine = engine;
     }
 
@@ -193,5 +197,8 @@ public EngineQueries(EngineReader engine, IntFunction<List<String>> readers) { t
                 state -> List.of(new Protection(state).positions(state.shards().get(shard.id()))));
     }
 
-@Override public List<String> readersBelow(int level) { return readers.apply(level); }
+    @Override
+    public List<String> readersBelow(int level) {
+        return readers.apply(level);
+    }
 }

@@ -167,10 +167,16 @@ final class SetupValidator {
         final String wanted = raise.level();
         final int level =
                 wanted == null ? Math.max(directory.level(), directory.knownLevel()) : arguments.id("level", wanted);
-        final List<String> outdated = level > directory.level() && level <= directory.knownLevel() ? cell.readersBelow(level) : List.of();
-if (!outdated.isEmpty()) { throw InvalidCommandException.rejected(RejectReason.LEVEL_UNKNOWN, "behaviour level " + level + " would stop these readers of an older release: " + String.join("; ", outdated),
-"Restart each with the new release, and for a supervised bot its runner. A stopped reader counts for up to 30 s."); }
-return ValidCommand.of(
+        final List<String> outdated =
+                level > directory.level() && level <= directory.knownLevel() ? cell.readersBelow(level) : List.of();
+        if (!outdated.isEmpty()) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.LEVEL_UNKNOWN,
+                    "behaviour level " + level + " would stop these readers of an older release: "
+                            + String.join("; ", outdated),
+                    "Restart each with the new release, and for a supervised bot its runner. A stopped reader counts for up to 30 s.");
+        }
+        return ValidCommand.of(
                         encodeRaiseLevel(level),
                         "behaviour level " + level,
                         level == directory.level()

@@ -2,14 +2,18 @@ package io.lockstep.bots.supervisor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.bots.link.StateReader;
 import io.lockstep.bots.run.BotSettings;
+import io.lockstep.bots.run.TradeEffects;
 import io.lockstep.edge.bots.BotPackage;
+import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +31,39 @@ public record CheckedBot(BotPackage content, BotSpec spec) {
 
     /** Imports the unpacked package, not the sources, so that a file missing from it is found now. */
     static CheckedBot of(BotPackage content) throws IOException {
+        return withProcess(content, bot -> {
+            BotSettings.of(bot.spec(), content.manifest().params(), Map.of());
+            return new CheckedBot(content, bot.spec());
+        });
+    }
+
+    /** A line for each open trade of the bot that this package replaces. A failed preview must not prevent a repair, so it becomes a line too. */
+    public List<String> effects(String name, OperatorConfig operator, String jars) {
+        try {
+            return withProcess(
+                    content,
+                    bot -> StateReader.read(
+                            operator,
+                            jars,
+                            state -> TradeEffects.of(
+                                    state, name, bot, content.manifest().params())));
+        } catch (IOException e) {
+            return List.of(name + ": the effect on its open trades cannot be previewed: " + e.getMessage());
+        }
+    }
+
+    @FunctionalInterface
+    private interface Use<T> {
+        T apply(BotProcess bot) throws IOException;
+    }
+
+    private static <T> T withProcess(BotPackage content, Use<T> use) throws IOException {
         final Path directory = Files.createTempDirectory("bot-");
         try {
             content.unpack(directory);
             try (BotProcess bot =
                     BotProcess.startIn(directory, content.manifest().entry(), null)) {
-                BotSettings.of(bot.spec(), content.manifest().params(), Map.of());
-                return new CheckedBot(content, bot.spec());
+                return use.apply(bot);
             }
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(

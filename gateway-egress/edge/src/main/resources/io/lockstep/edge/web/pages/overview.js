@@ -31,9 +31,15 @@ function Alerts() {
   return titles.length > 0 && html`<div class="banner" role="status"><b>${titles.slice(0, 3).join('. ')}.</b><a href="#inbox">All active alerts</a></div>`;
 }
 
+const MAX_FLAT_MARKETS = 8;
+
+/** In a long list, markets without a trade would hide the others. @param {Api<'Position'>[]} all */
+const shown = (all) => (all.length > MAX_FLAT_MARKETS ? all.filter((each) => each.owners.length > 0) : all);
+
 export function Page() {
   const summary = cell.figures.summary?.data;
   const strategies = cell.figures.strategies?.data;
+  const positions = shown(summary?.positions ?? []);
   const asset = summary?.profit[0]?.asset ?? 'USDT';
   return html`
     <${Alerts} />
@@ -44,8 +50,8 @@ export function Page() {
       <${Figure} label="Orders in doubt" hint="sent, status unknown" class=${summary?.inDoubt ? 'bad' : ''}>${summary?.inDoubt ?? '–'}<//>
     </dl>
     <div class="grid">
-      <${Panel} title="Positions" value=${summary} isEmpty=${summary?.positions.length === 0} why="No market is configured. Run ./lockstep command apply.">
-        <${Positions} positions=${summary?.positions} limits=${cell.figures.limits?.data ?? []} />
+      <${Panel} title="Positions" value=${summary} isEmpty=${positions.length === 0} why=${summary?.positions.length ? 'No position is open.' : 'No market is configured. Run ./lockstep command apply.'}>
+        <${Positions} positions=${positions} limits=${cell.figures.limits?.data ?? []} />
       <//>
       <${PnlChart} asset=${asset} />
       <${Panel} title="Cluster" value=${summary} class="w4">

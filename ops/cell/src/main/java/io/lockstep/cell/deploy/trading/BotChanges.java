@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The log inputs that make the runners run the bots of the deployment file. A bot that an operator has stopped stays stopped. */
@@ -21,6 +22,8 @@ final class BotChanges {
     private record Change(DeploymentAction action, String bot, String digest) {}
 
     private final Commands commands;
+    private final OperatorConfig operator;
+    private final String jars;
     private final List<Change> changes = new ArrayList<>();
     private final List<byte[]> packages = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
@@ -29,10 +32,13 @@ final class BotChanges {
             List<ListedStrategy.Bot> listed,
             Commands commands,
             OperatorConfig operator,
+            String jars,
             boolean prunes,
             boolean startsStopped)
             throws IOException {
         this.commands = commands;
+        this.operator = operator;
+        this.jars = jars;
         final DeployedBots deployed;
         try (StatusClient http = new StatusClient(Duration.ofNanos(operator.timeoutNs()))) {
             deployed = DeployedBots.query(operator.cluster(), http);
@@ -64,6 +70,11 @@ final class BotChanges {
             changes.add(new Change(DeploymentAction.PUSH, bot.name(), digest));
             lines.add(bot.name()
                     + (known == null ? ": deploy" : ": replace version " + known.version() + ", and restart the bot"));
+            if (strategy != null && new BotRegistry(commands).hasPosition(strategy)) {
+                lines.addAll(commands.desk()
+                        .keepAliveUntil(
+                                CompletableFuture.supplyAsync(() -> bot.code().effects(bot.name(), operator, jars))));
+            }
         }
         if (known == null || (startsStopped && (!known.isStarted() || (strategy != null && strategy.isStopped())))) {
             changes.add(new Change(DeploymentAction.START, bot.name(), ""));

@@ -162,7 +162,13 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
                 this,
                 commands.directory(),
                 operator,
-                new BotChanges(all(ListedStrategy.Bot.class), commands, operator, prunes, startsStopped),
+                new BotChanges(
+                        all(ListedStrategy.Bot.class),
+                        commands,
+                        operator,
+                        deployment().strategies(),
+                        prunes,
+                        startsStopped),
                 output);
     }
 
