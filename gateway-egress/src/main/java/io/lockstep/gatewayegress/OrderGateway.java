@@ -5,7 +5,6 @@ import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayegress.account.AccountWatch;
-import io.lockstep.gatewayegress.account.CoverageFile;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.gatewayegress.discovery.Elections;
@@ -43,8 +42,6 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,8 +89,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<Account> accounts = new ArrayList<>();
-    private final ExecutorService fileWriter = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("file-writer").factory());
+
     private final KeyRotation keys;
     private final SendJournal journal;
     private final GatewayDisk disk;
@@ -186,8 +182,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         gateway),
                 gateway,
                 gate,
-                gateway.watch(
-                        new CoverageFile(config.dataDir().resolve("transfers-" + account.id() + ".json"), fileWriter)));
+                gateway.watch());
     }
 
     @Override
@@ -308,7 +303,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             CloseHelper.quietClose(recording);
             return true;
         });
-        CloseHelper.quietCloseAll(driver, runtime, journal, fileWriter);
+        CloseHelper.quietCloseAll(driver, runtime, journal);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 }

@@ -8,6 +8,7 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class TradeReader {
     private static final int ONE_BY_ONE = 4;
 
     private final int cell;
-    private final long sinceNs;
+    private long sinceNs;
     private final VenueSession session;
     private final Sink sink;
     private final TriggeredStops stops;
@@ -93,6 +94,14 @@ final class TradeReader {
             fromTheBeginning.add(shardId);
         } else {
             fromTheBeginning.remove(shardId);
+        }
+    }
+
+    /** Skips the time for which the log has all fills. What others have traded since then belongs to the cell's positions. */
+    void resumeAt(Collection<VenueShard> shards, HistoryMark mark) {
+        if (mark.fillsNs() > 0) {
+            shards.forEach(shard -> cursor(shard.shardId()).onRead(mark.fillsNs(), shard, List.of()));
+            sinceNs = Math.min(sinceNs, mark.fillsNs());
         }
     }
 

@@ -181,6 +181,7 @@ final class CellCommands {
                     commands -> commands.query(cell -> CellText.of(cell, strategy))
                             + (strategy == null
                                     ? commands.query(PositionReport::section)
+                                            + commands.query(MarginReport::section)
                                             + RiskReport.query(commands, RiskReport::all)
                                     : ""));
         }

@@ -6,12 +6,15 @@ import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.DefineShard;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +57,18 @@ public record CellConfig(
     }
 
     /** Which account may trade which instrument, and within which limits. */
-    public record Shard(int id, int accountId, int instrumentId, Limits limits, PositionSide positionSide) {
+    public record Shard(
+            int id,
+            int accountId,
+            int instrumentId,
+            Limits limits,
+            PositionSide positionSide,
+            @Nullable SetLeverage leverage) {
+        /** A shard that leaves the venue's leverage as it is. */
+        public Shard(int id, int accountId, int instrumentId, Limits limits, PositionSide positionSide) {
+            this(id, accountId, instrumentId, limits, positionSide, null);
+        }
+
         /** A shard of an account in one-way mode. */
         public Shard(int id, int accountId, int instrumentId, Limits limits) {
             this(id, accountId, instrumentId, limits, PositionSide.NET);
@@ -204,7 +218,23 @@ public record CellConfig(
                         limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : ""),
                 config.hasPath("position-side")
                         ? config.getEnum(PositionSide.class, "position-side")
-                        : PositionSide.NET);
+                        : PositionSide.NET,
+                leverage(config));
+    }
+
+    private static @Nullable SetLeverage leverage(Config shard) {
+        if (!shard.hasPath("leverage") && !shard.hasPath("margin")) {
+            return null;
+        }
+        final String mode = shard.hasPath("margin") ? shard.getString("margin") : "";
+        final String leverage = shard.hasPath("leverage") ? shard.getString("leverage") : "";
+        if (!mode.matches("(?i)cross|isolated") || !leverage.matches("[1-9][0-9]{0,2}|1000")) {
+            throw new IllegalArgumentException("shard " + shard.getInt("id")
+                    + " needs both margin (cross or isolated) and leverage (1 to 1000), but has \"" + mode + "\" and \""
+                    + leverage + "\"");
+        }
+        return new SetLeverage(
+                shard.getString("id"), MarginMode.valueOf(mode.toUpperCase(Locale.ROOT)), leverage, false);
     }
 
     private static long ppm(Config config, String path) {

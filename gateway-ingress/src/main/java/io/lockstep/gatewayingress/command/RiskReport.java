@@ -11,6 +11,7 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.gatewayingress.command.RiskStatus.Change;
 import io.lockstep.gatewayingress.command.RiskStatus.ScopeStatus;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.wire.TermsText;
 import java.io.IOException;
@@ -133,6 +134,12 @@ final class RiskReport {
                     && change.scopeId() == scope.id()) {
                 return approval(change);
             }
+        }
+        final Directory.Shard shard = scope.kind() == Scope.SHARD ? directory.findShard(scope.id()) : null;
+        if (shard != null
+                && (scope.cause() == StateCause.DIFFERENCE || scope.cause() == StateCause.GATE_CLOSED)
+                && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
+            return COMMAND + "unkill --account " + shard.accountId();
         }
         return switch (scope.kind()) {
             case ACCOUNT -> COMMAND + "unkill --account " + scope.id();

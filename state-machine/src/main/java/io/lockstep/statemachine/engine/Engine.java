@@ -57,6 +57,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.VenueDesk;
 
 /**
  * The deterministic state machine: what it says is a function of its inputs and of nothing else.
@@ -105,6 +106,7 @@ public final class Engine implements Inputs {
     private final LedgerDesk ledgerDesk;
     private final BotDesk bots;
     private final BudgetDesk budgets;
+    private final VenueDesk venues;
 
     public Engine(
             Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
@@ -150,10 +152,9 @@ public final class Engine implements Inputs {
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
-        policies.install(
-                new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out),
-                legacy,
-                today);
+        final var parts = new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out);
+        policies.install(parts, legacy, today);
+        venues = new VenueDesk(parts, leases, supervision, corrections);
     }
 
     /** What a snapshot holds. */
@@ -329,6 +330,11 @@ public final class Engine implements Inputs {
     @Override
     public BudgetDesk budgets() {
         return budgets;
+    }
+
+    @Override
+    public VenueDesk venues() {
+        return venues;
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.strategy.StrategyCalls;
 import io.lockstep.statemachine.engine.sum.Dependents;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 
 /** One account on one instrument: its position, its exposure and its risk state. */
 public final class Shard {
@@ -42,6 +43,7 @@ public final class Shard {
     private final RiskScope scope;
     private MarginMode marginMode = MarginMode.CROSS;
     private int leverage;
+    private final LeverageRequest leverageRequest = new LeverageRequest();
     private final MarginBrackets reportedBrackets = new MarginBrackets();
     private final SeenIds tradeIds = new SeenIds();
     private final ShardOwners owners;
@@ -159,6 +161,10 @@ public final class Shard {
     /** 0 until an operator or a gateway has reported it. */
     public int leverage() {
         return leverage;
+    }
+
+    public LeverageRequest leverageRequest() {
+        return leverageRequest;
     }
 
     public void setMargin(MarginMode newMode, int newLeverage) {

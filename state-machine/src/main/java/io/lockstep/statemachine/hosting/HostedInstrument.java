@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
@@ -219,6 +220,12 @@ final class HostedInstrument implements Instrument {
     public void pauseEntries(Duration duration) {
         portfolio.requireCallback("pauseEntries");
         TradeRequest.PAUSE_ENTRIES.apply(leg, TradeValues.nanos("pauseEntries", duration), 0);
+    }
+
+    @Override
+    public void leverage(int leverage, boolean isolated) {
+        require("leverage", "leverage", leverage, 1, LeverageRequest.MAX_LEVERAGE);
+        TradeRequest.LEVERAGE.apply(leg, leverage, isolated ? 1 : 0);
     }
 
     @Override

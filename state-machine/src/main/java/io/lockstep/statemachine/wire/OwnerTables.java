@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
@@ -50,7 +51,7 @@ final class OwnerTables {
                     .ownerId(order.attempt().ownerId()));
         }
         final Purpose purpose = order.purpose();
-        if (order.ownerId() != order.strategyId()
+        if (order.ownerId() != usualOwnerId(order.role(), order.strategyId())
                 || purpose.extraLots() != 0
                 || purpose.hasPosition()
                 || purpose.failures() != 0) {
@@ -61,6 +62,11 @@ final class OwnerTables {
                     .hasPosition(SnapshotRows.flag(purpose.hasPosition()))
                     .failures((short) purpose.failures()));
         }
+    }
+
+    /** The owner of an order that has no row of its own. */
+    static int usualOwnerId(OrderRole role, int senderId) {
+        return role == OrderRole.ENTRY && senderId == Owner.OPERATOR ? Owner.ANY : senderId;
     }
 
     static void writeAccounts(SnapshotRows rows, Slots<Account> accounts) {
@@ -87,11 +93,11 @@ final class OwnerTables {
         final long[] target =
                 state.shards().get(row.shardId()).owners().get(row.ownerId()).state();
         final OwnerRowDecoder.ValuesDecoder values = row.values();
-        if (values.count() != target.length) {
+        if (values.count() > target.length) {
             throw new CorruptSnapshotException(
                     "an owner has " + values.count() + " values instead of " + target.length);
         }
-        for (int i = 0; i < target.length; i++) {
+        for (int i = 0; i < values.count(); i++) {
             target[i] = values.next().value();
         }
         return row.encodedLength();

@@ -15,6 +15,7 @@ record ExitRules(CellRecord cell) {
     private static final long SOON_NS = 2 * VirtualTime.SECOND;
     private static final Duty COVER =
             new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
+    private static final Duty GROW = new Duty(Checker.PROTECTED, SOON_NS, "does not take its new quantity (rule 4)");
     private static final Duty ALERT =
             new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
     private static final Duty EXECUTE = new Duty(Checker.EXITED, SOON_NS, "has triggered, but does not fill (rule 8)");
@@ -25,6 +26,8 @@ record ExitRules(CellRecord cell) {
             new Duty(Checker.OUTLIVED, SOON_NS, "stays, although its position was flat (rule 6)");
     private static final Duty SHRINK =
             new Duty(Checker.EXITED, SOON_NS, "rests at the venue for more than its position (rule 4)");
+    private static final Duty SPARE =
+            new Duty(Checker.OWNED, SOON_NS, "goes on offering another owner's coins (rule 3)");
     private static final Duty LEAVE = new Duty(Checker.HALT, SOON_NS, "rests at the venue despite a halt (rule 7)");
 
     void review(Holding holding, List<UserView.Position> listed) {
@@ -33,9 +36,13 @@ record ExitRules(CellRecord cell) {
         boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
         for (Order order : holding.orders) {
             reviewEnd(order);
+            checkGrowth(order);
             if (order.role == Role.STOP) {
                 needsAlert |= reviewStop(order) && holding.shard.inSteps(order.owedPositionLots()) > 0;
             }
+        }
+        if (holding.sum(side, each -> each.role == Role.STOP, each -> each.liveLots) == 0) {
+            holding.spareLots = 0;
         }
         if (holding.wantsStop
                 && holding.sum(
@@ -44,6 +51,17 @@ record ExitRules(CellRecord cell) {
                                 each -> each.leavesLots)
                         < heldLots) {
             cell.verdicts.owe(holding, COVER, causes(holding, side, heldLots));
+        }
+        if (holding.isPortfolio
+                && holding.toCloseLots > 0
+                && holding.toCloseLots < heldLots
+                && holding.shard.isBelowMinimum(side, holding.toCloseLots, holding.shard.bidTicks)) {
+            cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
+            holding.toCloseLots = 0;
+        }
+        if (holding.isClosingOnLoss && !cell.restrictions.isHalted(holding)) {
+            holding.isClosingOnLoss = false;
+            holding.toCloseLots = 0; // an operator has resumed trading
         }
         if (holding.shard.inSteps(holding.toCloseLots) > 0) {
             cell.verdicts.owe(
@@ -58,6 +76,20 @@ record ExitRules(CellRecord cell) {
         }
     }
 
+    /** Only a triggered stop grows, when it takes over others that end below the minimum (rule 8). */
+    private void checkGrowth(Order order) {
+        if (order.requestedLots == 0
+                || order.parent != null
+                || order.isEnded
+                || order.filledLots + order.leavesLots <= order.requestedLots) {
+            return;
+        }
+        if (!order.isDue() || order.holding.orders.stream().noneMatch(each -> each.isEnded && each.hasReason)) {
+            cell.verdicts.fail(Checker.EXITED, order + " has grown beyond its request (rule 4)");
+        }
+        order.requestedLots = order.filledLots + order.leavesLots;
+    }
+
     private void reviewEnd(Order order) {
         if (order.isEnded || order.role == Role.BACKSTOP || order.awaitsVenue()) {
             return;
@@ -68,6 +100,8 @@ record ExitRules(CellRecord cell) {
             cell.verdicts.owe(order, END, causes);
         } else if (order.liveLots > 0 && order.isExit() && order.liveLots > order.maxLots() + order.entryLots) {
             cell.verdicts.owe(order, SHRINK, causes);
+        } else if (order.offersOthersCoins()) {
+            cell.verdicts.owe(order, SPARE, causes);
         } else if (order.liveLots > 0
                 && (order.liveLots <= order.maxLots()
                         ? cell.restrictions.isKilled(order.holding)
@@ -84,13 +118,9 @@ record ExitRules(CellRecord cell) {
         } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
             stop.limitTo(stop.leavesLots);
         }
+        takeSpare(stop);
         checkSize(stop);
-        if (stop.isTriggered) {
-            stop.dueWalletLots = stop.owedWalletLots();
-            stop.promisedLots = holding.sum(-stop.side, each -> !each.isExit(), each -> each.leavesLots) > 0
-                    ? stop.promisedLots
-                    : stop.owedPositionLots(); // its maximum lasts only until it triggers
-        }
+        stop.fixQuantityIfDue();
         if (stop.owedLots() == 0 || stop.isReleased) {
             return false;
         }
@@ -105,20 +135,32 @@ record ExitRules(CellRecord cell) {
         return holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
     }
 
+    private void takeSpare(Order stop) {
+        final long shrunkLots = stop.promisedLots - Math.max(0, stop.leavesLots - stop.terms.extraLots());
+        final long lots = stop.isTriggered && stop.leavesLots >= stop.owedLots()
+                ? 0
+                : Math.clamp(shrunkLots, 0, stop.holding.spareLots);
+        if (lots > 0) {
+            cell.verdicts.exempt(Exemption.STOP_REPLACED);
+            stop.holding.spareLots -= lots;
+            stop.promisedLots -= lots;
+        }
+    }
+
     private void checkSize(Order stop) {
         final Holding holding = stop.holding;
         final long missingLots =
                 (stop.isTriggered && !stop.isEnded ? holding.shard.inSteps(stop.owedPositionLots()) : stop.owedLots())
                         - stop.leavesLots;
-        // An amended order reports its new quantity once the venue has cancelled its attempt.
-        if (missingLots <= 0 || (stop.isCancelling && stop.liveLots > 0 && !stop.isEnded)) {
+        if (missingLots <= 0) {
+            return;
+        } else if (stop.awaitsVenue()) {
+            cell.verdicts.owe(
+                    stop, GROW, Set.of(Exemption.AWAITS_VENUE)); // it reports a new quantity once its attempt has ended
             return;
         }
-        if (missingLots <= holding.spareLots) {
-            holding.spareLots -= missingLots;
-        } else if (stop.isTriggered
-                && missingLots <= holding.sum(stop.side, each -> each.role == Role.CLOSE, each -> each.leavesLots)) {
-            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots); // it continues as a close
+        if (stop.isTriggered && isContinued(stop, missingLots)) {
+            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots);
         } else {
             cell.verdicts.fail(
                     Checker.PROTECTED,
@@ -127,6 +169,13 @@ record ExitRules(CellRecord cell) {
                             + " lots unprotected (rule 6)");
         }
         stop.limitTo(stop.leavesLots);
+    }
+
+    /** Whether other orders that are due take over a quantity of this stop, or close the whole position. */
+    private static boolean isContinued(Order stop, long lots) {
+        final Holding holding = stop.holding;
+        return lots <= holding.sum(stop.side, Order::isDue, Order::surplusLots)
+                || (lots <= stop.heldLots() && holding.dueLots(stop.side) >= holding.shard.inSteps(stop.heldLots()));
     }
 
     static boolean isLimitPassed(Order stop) {

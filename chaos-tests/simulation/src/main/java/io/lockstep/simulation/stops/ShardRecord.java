@@ -22,6 +22,7 @@ final class ShardRecord {
     private final Setup setup;
 
     long walletUnits;
+    long fills;
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
@@ -30,6 +31,7 @@ final class ShardRecord {
     long bidTicks;
     long askTicks;
     long lastTicks;
+    long markTicks;
     long quotedNs;
     boolean isSynced;
     boolean hasGateway;
@@ -69,12 +71,7 @@ final class ShardRecord {
         final List<Holding> holders = holdings.stream()
                 .filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0)
                 .toList();
-        return holders.size() == 1
-                        && operator.orders.stream()
-                                .allMatch(
-                                        each -> each.side == holders.getFirst().exitSide()
-                                                || (each.isExit() && (each.entryLots == 0 || each.liveLots == 0))
-                                                || each.terms.isReduceOnly())
+        return holders.size() == 1 && operator.enteringLots(holders.getFirst().exitSide()) == 0
                 ? holders.getFirst()
                 : operator;
     }
@@ -108,19 +105,19 @@ final class ShardRecord {
         return Math.max(0, -side * netUnits() / TradedWorld.UNITS_PER_LOT);
     }
 
-    long unownedUnits() {
-        return isSpot
-                ? Math.max(
-                        0,
-                        walletUnits
-                                - holdings.stream()
-                                        .mapToLong(holding -> Math.max(0, holding.units))
-                                        .sum())
-                : 0;
+    long ownedUnits() {
+        return holdings.stream()
+                .mapToLong(holding -> Math.max(0, holding.units))
+                .sum();
     }
 
+    long unownedUnits() {
+        return isSpot ? Math.max(0, walletUnits - ownedUnits()) : 0;
+    }
+
+    /** Without the remainders whose owner is open. */
     long unownedLots() {
-        return unownedUnits() / TradedWorld.UNITS_PER_LOT;
+        return Math.max(0, unownedUnits() - dustUnits) / TradedWorld.UNITS_PER_LOT;
     }
 
     long stepUnits() {
@@ -146,6 +143,10 @@ final class ShardRecord {
         return lots - lots % setup.rules().stepLots();
     }
 
+    long ticks(TriggerBy kind, int side) {
+        return kind == TriggerBy.QUOTE ? quoteTicks(side) : kind == TriggerBy.MARK && !isSpot ? markTicks : lastTicks;
+    }
+
     long quoteTicks(int side) {
         return side > 0 ? askTicks : bidTicks;
     }
@@ -166,9 +167,11 @@ final class ShardRecord {
 
     void onPrice(TriggerBy kind, long sellTicks, long buyTicks) {
         lastTicks = kind == TriggerBy.LAST ? sellTicks : lastTicks;
+        markTicks = kind == TriggerBy.MARK ? sellTicks : markTicks;
         for (Holding holding : holdings) {
             for (Order order : holding.orders) {
-                if (isSynced && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) {
+                order.notePrice();
+                if ((isSynced || kind != TriggerBy.QUOTE) && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) {
                     order.onPrice(order.side > 0 ? buyTicks : sellTicks);
                 }
             }

@@ -14,10 +14,12 @@ import io.lockstep.edge.http.RequestBody;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
+import io.lockstep.process.HostPort;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Binds HTTP requests to operator commands. Placing an order, which reports more, is in {@link OrderRoutes}. */
@@ -29,13 +31,18 @@ public final class CommandRoutes {
     private final RunnerRoutes runners;
     private final ShadowRoutes shadows = new ShadowRoutes();
 
-    public CommandRoutes(Conventions conventions, Replica replica, CellHistory history, Desk desk) {
-        final CommandValidator validator = new CommandValidator(
-                new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
+    public CommandRoutes(
+            Conventions conventions,
+            Replica replica,
+            CellHistory history,
+            Desk desk,
+            Supplier<List<HostPort>> gateways) {
+        final CommandValidator validator =
+                new CommandValidator(new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
         orders = new OrderRoutes(
                 replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());
-        halts = new HaltRoutes(replica, validator, this.desk);
+        halts = new HaltRoutes(replica, validator, this.desk, gateways);
         final Runners connected = new Runners(System::nanoTime);
         bots = new BotRoutes(replica, desk, this.desk, connected);
         runners = new RunnerRoutes(replica, desk, connected);

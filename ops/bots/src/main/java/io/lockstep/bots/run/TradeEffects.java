@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import java.util.Locale;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
@@ -106,8 +107,8 @@ public final class TradeEffects {
     }
 
     private List<String> exits(PortfolioLeg leg, List<Decision.Intent> intents) {
-        final LongFunction<String> price =
-                ticks -> ticks == 0 ? "none" : names.price(leg.shard().shardId(), ticks);
+        final long step = leg.shard().instrument().priceStepTicks(); final LongFunction<String> price =
+                ticks -> ticks == 0 ? "none" : names.price(leg.shard().shardId(), (ticks + step / 2) / step * step);
         final long stopTicks = level(leg, ExitKind.STOP_LOSS, intents);
         final long trailingPpm = level(leg, ExitKind.TRAILING_STOP, intents);
         final long ageNs = state.clock().nowNs() - leg.trade().entryNs();
@@ -123,13 +124,13 @@ public final class TradeEffects {
                 "trailing stop",
                 leg.exits().level(ExitKind.TRAILING_STOP),
                 trailingPpm,
-                ppm -> ppm == 0 ? "none" : Unit.PPM.format(ppm));
+                ppm -> ppm == 0 ? "none" : percent(ppm));
         addChange(
                 changes,
                 "profit target",
                 bot.portfolio().rules().returnPpm(ageNs),
                 targetPpm,
-                ppm -> ppm == TradeRules.NO_TARGET ? "none" : Unit.PPM.format(ppm));
+                ppm -> ppm == TradeRules.NO_TARGET ? "none" : percent(ppm));
         if (changes.isEmpty()) {
             return List.of("its stop stays " + price.apply(stopTicks));
         }
@@ -159,4 +160,6 @@ public final class TradeEffects {
             changes.add(name + " " + text.apply(from) + " → " + text.apply(to));
         }
     }
+
+private static String percent(long ppm) { return String.format(Locale.ROOT, "%.2f%%", 100.0 * ppm / Money.PPM); }
 }

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
@@ -31,6 +32,7 @@ final class ExitSender {
     private final OrderWorker worker;
     private final RiskEngine risk;
     private final LimitExits limits;
+    private final Remainders remainders;
     private final Links links;
     private final Room room;
     private final NewExits exits;
@@ -40,6 +42,7 @@ final class ExitSender {
         worker = parts.desk().worker();
         risk = parts.risk();
         limits = new LimitExits(parts.state().scopes());
+        remainders = new Remainders(orders, worker);
         this.links = links;
         this.room = room;
         this.exits = exits;
@@ -48,7 +51,7 @@ final class ExitSender {
     /** Takes a resting exit off the book if it may not stay there. */
     void reviewResting(SyntheticOrder exit) {
         final boolean mayRest = limits.mayRest(exit, exit.reservedLots());
-        if (risk.exitRules().areSuspended(exit.shard(), exit.strategyId())
+        if (risk.exitRules().isSuspended(exit)
                 || limits.isBeyondBackstop(exit)
                 || !(mayRest || TriggerList.isMarketable(exit))) {
             worker.withdraw(exit);
@@ -131,12 +134,14 @@ final class ExitSender {
         final long lots = Math.min(closingLots + openingLots, partLots(exit));
         final RejectReason reason = shard.account().hasKillFile(shard.shardId())
                 ? RejectReason.GATEWAY_BLOCKED
-                : risk.checkOpen(
-                        exit,
-                        lots,
-                        Room.rank(exit) == 0 || openingLots > 0
-                                ? 0
-                                : Claims.restingLots(shard, Owner.ANY, exit.side()));
+                : risk.exitRules().isSuspended(exit)
+                        ? RejectReason.HALTED
+                        : risk.checkOpen(
+                                exit,
+                                lots,
+                                Room.rank(exit) == 0 || openingLots > 0
+                                        ? 0
+                                        : Claims.restingLots(shard, Owner.ANY, exit.side()));
         if (reason == RejectReason.NONE && !room.clear(exit, Math.min(lots, closingLots))) {
             worker.setWaiting(exit, RejectReason.REDUCE_ONLY);
         } else if (reason == RejectReason.NONE) {
@@ -154,9 +159,11 @@ final class ExitSender {
             exit.terms().algorithm(Algorithm.NONE, 0, 0, 0); // its parts are too small
             send(exit);
         } else if (isWhole && Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
-            exits.splitOff(exit, lots);
+            exits.splitOff(exit);
+        } else if (isWhole && remainders.mergeInto(exit)) {
+            send(exit);
         } else if (isWhole) {
-            onBelowMinimum(exit, lots, reason);
+            onBelowMinimum(exit, reason);
         } else {
             pause(exit, reason, SECOND_NS);
         }
@@ -169,7 +176,7 @@ final class ExitSender {
     }
 
     /** A strategy may wait for the end of its order, so the engine takes over the rest of a stop under a new id. */
-    private void onBelowMinimum(SyntheticOrder exit, long lots, RejectReason reason) {
+    private void onBelowMinimum(SyntheticOrder exit, RejectReason reason) {
         final boolean mayGrow = orders.findOpen(exit.parentId()) != null;
         final boolean mayRecover = exit.terms().type().isTriggered()
                 && exit.filledLots() == 0
@@ -179,7 +186,6 @@ final class ExitSender {
         } else if (exit.role() == OrderRole.TARGET) {
             worker.cancel(exit, reason);
         } else {
-            OrderEdits.setQuantityLots(exit, exit.filledLots() + lots);
             exits.reissue(exit, Owner.OPERATOR, reason);
         }
     }
@@ -190,6 +196,8 @@ final class ExitSender {
         final Attempt attempt = exit.attempt();
         if (exit.state() == OrderState.WAITING) {
             worker.changed(exit); // a late fill
+        } else if (attempt.state() == OrderState.NOT_SENT && attempt.venueCode() == NotSentCause.OVER_BUDGET.code()) {
+            pause(exit, RejectReason.NONE, SECOND_NS); // other orders were first, which is no reason to back off
         } else if (attempt.filledLots() == 0) {
             final int doublings = Math.min(
                     purpose.failures(), exit.role() == OrderRole.TARGET ? MAX_TARGET_DOUBLINGS : MAX_STOP_DOUBLINGS);

@@ -1,8 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.market.InstrumentStatus;
-import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -70,9 +68,13 @@ public final class Backstops {
                 orders.cancel(backstop);
             }
         }
-        final boolean isPaused = state.failures > 0 && ageNs < SECOND_NS << (state.failures - 1);
-        for (int i = 0; i < plan.coverCount() && !isPaused && !plan.isClosing(); i++) {
-            maintain(shard, plan, plan.cover(i), clock.nowNs() - plan.cover(i).placedNs);
+        final long pauseNs = state.failures == 0 ? 0 : SECOND_NS << (state.failures - 1);
+        for (int i = 0; i < plan.coverCount() && !plan.isClosing(); i++) {
+            final BackstopPlan.Cover cover = plan.cover(i);
+            final long coverAgeNs = clock.nowNs() - cover.placedNs;
+            if (!cover.backsOff || coverAgeNs >= pauseNs) {
+                maintain(shard, plan, cover, coverAgeNs);
+            }
         }
         if (state.timerId == Timers.NONE && plan.needsTimer(shard)) {
             state.timerId = timers.schedule(clock.nowNs() + SECOND_NS, TimerKind.BACKSTOP_REVIEW, shard.shardId());
@@ -92,7 +94,7 @@ public final class Backstops {
     private void maintain(Shard shard, BackstopPlan plan, BackstopPlan.Cover cover, long ageNs) {
         final Side side = plan.side();
         final long ticks = plan.triggerTicks(shard, cover);
-        if (cover.isPaused || !isPlaceable(shard, side, cover.lots, ticks)) {
+        if (cover.isPaused || !BackstopPlan.isPlaceable(shard, side, cover.lots, ticks)) {
             return;
         }
         final SyntheticOrder current = find(shard.backstops().first(), cover.ownerId, side);
@@ -119,17 +121,6 @@ public final class Backstops {
         return current.leavesLots() != cover.lots
                 || lagTicks < -toleranceTicks
                 || (lagTicks > toleranceTicks && ageNs >= TRAIL_NS);
-    }
-
-    /** Venues reject a stop whose price has passed; the engine's own stop is then due. */
-    private static boolean isPlaceable(Shard shard, Side side, long lots, long ticks) {
-        final long quoteTicks = TriggerList.price(shard.book(), TriggerBy.QUOTE, side);
-        return lots > 0
-                && ticks > 0
-                && (quoteTicks <= 0 || side.sign() * (ticks - quoteTicks) > 0)
-                && shard.account().isLeased()
-                && shard.instrument().status() == InstrumentStatus.TRADING
-                && !Protection.isBelowMinimum(shard, -side.sign() * lots, ticks);
     }
 
     /** Another owner's backstop may still hold the quantity. */

@@ -147,6 +147,8 @@ public final class Executions implements Leases.Listener {
         final long signedLots = side.sign() * fill.quantityLots();
         final ExitPolicy.Trades trades = desk.policy().trades();
         trade.unitsBefore = shard.position().units();
+        trade.costBefore = shard.position().costUnits();
+        final long realisedBefore = shard.position().realisedUnits();
         final long feesBefore = shard.position().feesUnits();
         final boolean isCountable = order == null || Money.add(order.filledLots, fill.quantityLots()) != Money.OVERFLOW;
         if (!isCountable
@@ -167,6 +169,7 @@ public final class Executions implements Leases.Listener {
         trade.isLate = remember(shard, fill);
         trade.priceTicks = fill.priceTicks();
         trade.feeUnits = shard.position().feesUnits() - feesBefore;
+        trade.realisedUnits = shard.position().realisedUnits() - realisedBefore;
         trade.feeAssetId = feeAssetId;
         trades.attribute(shard, order, fill, trade);
         bookkeeper.rememberFill(shard, signedLots, fill, trade.isLate);

@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 
 /**
  * Works an open order by attempts: sends the first one when its time has come, and decides after every change of an
@@ -145,7 +146,11 @@ public final class OrderWorker {
     }
 
     public void firstAttempt(SyntheticOrder order) {
-        if (order.terms.algorithm == Algorithm.TWAP) {
+        final LeverageRequest leverage = order.shard().leverageRequest();
+        if (leverage.isPending() && !order.role().reduces() && clock.nowNs() < leverage.deadlineNs()) {
+            wakeAfter(order, leverage.deadlineNs() - clock.nowNs());
+            setWaiting(order, RejectReason.LEVERAGE_PENDING);
+        } else if (order.terms.algorithm == Algorithm.TWAP) {
             order.reserve(order.leavesLots());
             slice(order);
         } else {
@@ -350,6 +355,11 @@ public final class OrderWorker {
         rules().onChange(order);
         out.orderChanged(order);
         listener.onOrder(order);
+    }
+
+    /** Reports a new role or division to the log's readers. The order's strategy is not called. */
+    public void publishPurpose(SyntheticOrder order) {
+        out.orderChanged(order);
     }
 
     /** Takes a resting attempt off the venue's book, and keeps its order open. */

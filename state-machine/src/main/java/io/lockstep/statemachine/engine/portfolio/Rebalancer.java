@@ -77,10 +77,10 @@ public final class Rebalancer {
                                     "the strategy answers each rejection with another order, without end"));
                 }
                 if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
-                    dropTargets(portfolio);
+                    CloseOuts.dropTargets(portfolio); CloseOuts.includeNewPositions(portfolio);
                 }
                 work(portfolio);
-                if (slot.state() == StrategyState.EXITING && !isClosingOut(portfolio)) {
+                if (slot.state() == StrategyState.EXITING && !CloseOuts.isClosingOut(portfolio)) {
                     slot.context().exited();
                 }
             }
@@ -94,6 +94,7 @@ public final class Rebalancer {
             leg.isInPass = leg.needsWork;
             leg.needsWork = false;
             if (leg.isInPass) {
+                CloseOuts.keepRemainderDue(leg);
                 settleOrder(leg);
                 final long orderId = leg.target().orderId();
                 exits.review(leg);
@@ -120,23 +121,8 @@ public final class Rebalancer {
         }
     }
 
-    /** A target that waited behind a triggered exit would open a position after the strategy has exited. */
-    private static void dropTargets(StrategyPortfolio portfolio) {
-        for (PortfolioLeg leg : portfolio.legs()) {
-            if (!leg.target().isManual()) {
-                leg.target().drop();
-            }
-        }
-    }
 
-    private static boolean isClosingOut(StrategyPortfolio portfolio) {
-        for (PortfolioLeg leg : portfolio.legs()) {
-            if (leg.target().isClosingOut()) {
-                return true;
-            }
-        }
-        return false;
-    }
+
 
     /** Takes note of a market order that has ended. */
     private void settleOrder(PortfolioLeg leg) {
@@ -371,7 +357,13 @@ public final class Rebalancer {
 
     private static boolean isTemporary(RejectReason reason) {
         return switch (reason) {
-            case NO_GATEWAY, STALE_BOOK, STALE_VALUATION, SHARD_IN_DOUBT, ORDER_RATE, MARGIN_UNKNOWN -> true;
+            case NO_GATEWAY,
+                    STALE_BOOK,
+                    STALE_VALUATION,
+                    SHARD_IN_DOUBT,
+                    ORDER_RATE,
+                    MARGIN_UNKNOWN,
+                    LEVERAGE_PENDING -> true;
             default -> false;
         };
     }

@@ -35,7 +35,8 @@ public enum RiskLimit {
             false, "each stop also has a stop-market order at the venue, this far beyond it; above 0 and at most 50%"),
     BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
     SINGLE_OPERATOR(false, "whole cell only; 1: a confirmation replaces four-eyes approval; 0: it does not"),
-    RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not");
+    RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not"),
+    MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -97,7 +98,7 @@ public enum RiskLimit {
     }
 
     /** The tightest value that any of these scopes has; {@link #NONE} if none has the limit. */
-    long tightestOf(RiskScope[] scopes) {
+    public long tightestOf(RiskScope[] scopes) {
         long tightest = NONE;
         for (RiskScope scope : scopes) {
             final long value = scope.limits().of(this);

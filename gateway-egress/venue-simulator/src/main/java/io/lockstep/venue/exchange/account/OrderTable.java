@@ -90,6 +90,7 @@ public final class OrderTable {
                         insured.asset(),
                         Decimals.parseSigned(insured.amount(), Decimals.MONEY_EXPONENT),
                         Decimals::sum);
+            case Fact.Margined margin -> account(margin.account()).settings().restore(listings, margin);
             case Fact.Funded funded -> fund(funded);
             case Fact.Transferred transfer -> {
                 account(transfer.account()).book(transfer);
