@@ -108,7 +108,7 @@ public final class TradeEffects {
 
     private List<String> exits(PortfolioLeg leg, List<Decision.Intent> intents) {
         final long step = leg.shard().instrument().priceStepTicks(); final LongFunction<String> price =
-                ticks -> ticks == 0 ? "none" : names.price(leg.shard().shardId(), (ticks + step / 2) / step * step);
+                ticks -> ticks == 0 ? "none" : names.price(leg.shard().shardId(), leg.side() * Math.ceilDiv(leg.side() * ticks, step) * step);
         final long stopTicks = level(leg, ExitKind.STOP_LOSS, intents);
         final long trailingPpm = level(leg, ExitKind.TRAILING_STOP, intents);
         final long ageNs = state.clock().nowNs() - leg.trade().entryNs();
