@@ -298,5 +298,8 @@ final class ClusterQueries implements CellQueries {
                 told -> told.margin(shard.id()));
     }
 
-@Override public List<String> readersBelow(int level) { return desk.readersBelow(level); }
+    @Override
+    public List<String> readersBelow(int level) {
+        return desk.readersBelow(level);
+    }
 }

@@ -37,8 +37,8 @@ public final class CommandRoutes {
             CellHistory history,
             Desk desk,
             Supplier<List<HostPort>> gateways) {
-        final CommandValidator validator =
-                new CommandValidator(new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
+        final CommandValidator validator = new CommandValidator(
+                new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
         orders = new OrderRoutes(
                 replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());

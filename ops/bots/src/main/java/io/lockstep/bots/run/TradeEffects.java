@@ -1,7 +1,5 @@
 package io.lockstep.bots.run;
 
-import java.util.Locale;
-import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.python.BotEvents;
@@ -23,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -107,8 +106,10 @@ public final class TradeEffects {
     }
 
     private List<String> exits(PortfolioLeg leg, List<Decision.Intent> intents) {
-        final long step = leg.shard().instrument().priceStepTicks(); final LongFunction<String> price =
-                ticks -> ticks == 0 ? "none" : names.price(leg.shard().shardId(), leg.side() * Math.ceilDiv(leg.side() * ticks, step) * step);
+        final long step = leg.shard().instrument().priceStepTicks();
+        final LongFunction<String> price = ticks -> ticks == 0
+                ? "none"
+                : names.price(leg.shard().shardId(), leg.side() * Math.ceilDiv(leg.side() * ticks, step) * step);
         final long stopTicks = level(leg, ExitKind.STOP_LOSS, intents);
         final long trailingPpm = level(leg, ExitKind.TRAILING_STOP, intents);
         final long ageNs = state.clock().nowNs() - leg.trade().entryNs();
@@ -161,5 +162,7 @@ public final class TradeEffects {
         }
     }
 
-private static String percent(long ppm) { return String.format(Locale.ROOT, "%.2f%%", 100.0 * ppm / Money.PPM); }
+    private static String percent(long ppm) {
+        return String.format(Locale.ROOT, "%.2f%%", 100.0 * ppm / Money.PPM);
+    }
 }
