@@ -21,6 +21,7 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
@@ -108,6 +109,7 @@ public final class Member implements AutoCloseable {
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
         statusServer.show(DeployedBots.ROUTE, _ -> StatusJson.write(state.deployedBots()));
+        statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader())));
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));

@@ -297,4 +297,9 @@ final class ClusterQueries implements CellQueries {
                 writer -> writer.begin(new MarginQueryEncoder()).shardId(shard.id()),
                 told -> told.margin(shard.id()));
     }
+
+    @Override
+    public List<String> readersBelow(int level) {
+        return desk.readersBelow(level);
+    }
 }

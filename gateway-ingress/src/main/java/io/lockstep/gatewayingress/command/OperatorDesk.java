@@ -9,11 +9,13 @@ import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.WriterId;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.EmbeddedDriver;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.session.Sources;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -223,5 +225,10 @@ public final class OperatorDesk implements Desk, AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(link, driver, runtime);
+    }
+
+    @Override
+    public List<String> readersBelow(int level) {
+        return LogReaders.below(config.cluster(), level);
     }
 }

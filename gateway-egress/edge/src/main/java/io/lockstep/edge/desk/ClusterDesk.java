@@ -7,6 +7,7 @@ import io.lockstep.commands.session.CommandSender;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.secrets.PrincipalsSource;
 import java.io.IOException;
 import java.util.HashMap;
@@ -104,5 +105,10 @@ public final class ClusterDesk implements Desk {
     @Override
     public synchronized void close() {
         desks.values().forEach(OperatorQueue::close);
+    }
+
+    @Override
+    public List<String> readersBelow(int level) {
+        return LogReaders.below(cluster, level);
     }
 }

@@ -6,6 +6,8 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplayParams;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.log.LogReaders;
+import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +15,7 @@ import org.agrona.CloseHelper;
 
 /** A recording that a member's archive sends to this process. */
 final class RemoteReplay implements AutoCloseable {
-    private static final int STREAM = 900;
+
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long timeoutNs;
@@ -24,9 +26,10 @@ final class RemoteReplay implements AutoCloseable {
     RemoteReplay(Aeron aeron, AeronArchive archive, ClusterAddress cluster, long recordingId, ReplayParams params)
             throws IOException {
         timeoutNs = archive.context().messageTimeoutNs();
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", STREAM);
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + cluster.egressHost() + ":0", LogReaders.STREAM);
         try {
-            archive.startReplay(recordingId, awaitChannel(), STREAM, params);
+            archive.startReplay(
+                    recordingId, LogReaders.withLevel(awaitChannel(), Levels.NEWEST), LogReaders.STREAM, params);
             image = awaitImage();
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietClose(subscription);

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,15 @@ public final class EngineQueries implements CellQueries {
     }
 
     private final EngineReader engine;
+    private final IntFunction<List<String>> readers;
 
     public EngineQueries(EngineReader engine) {
+        this(engine, _ -> List.of());
+    }
+
+    /** @param readers implements {@link #readersBelow} */
+    public EngineQueries(EngineReader engine, IntFunction<List<String>> readers) {
+        this.readers = readers;
         this.engine = engine;
     }
 
@@ -187,5 +195,10 @@ public final class EngineQueries implements CellQueries {
     public List<OwnedPosition> positions(Directory.Shard shard) {
         return read(
                 state -> List.of(new Protection(state).positions(state.shards().get(shard.id()))));
+    }
+
+    @Override
+    public List<String> readersBelow(int level) {
+        return readers.apply(level);
     }
 }

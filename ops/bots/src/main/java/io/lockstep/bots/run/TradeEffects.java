@@ -1,6 +1,5 @@
 package io.lockstep.bots.run;
 
-import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.python.BotEvents;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -106,8 +106,10 @@ public final class TradeEffects {
     }
 
     private List<String> exits(PortfolioLeg leg, List<Decision.Intent> intents) {
-        final LongFunction<String> price =
-                ticks -> ticks == 0 ? "none" : names.price(leg.shard().shardId(), ticks);
+        final long step = leg.shard().instrument().priceStepTicks();
+        final LongFunction<String> price = ticks -> ticks == 0
+                ? "none"
+                : names.price(leg.shard().shardId(), leg.side() * Math.ceilDiv(leg.side() * ticks, step) * step);
         final long stopTicks = level(leg, ExitKind.STOP_LOSS, intents);
         final long trailingPpm = level(leg, ExitKind.TRAILING_STOP, intents);
         final long ageNs = state.clock().nowNs() - leg.trade().entryNs();
@@ -123,13 +125,13 @@ public final class TradeEffects {
                 "trailing stop",
                 leg.exits().level(ExitKind.TRAILING_STOP),
                 trailingPpm,
-                ppm -> ppm == 0 ? "none" : Unit.PPM.format(ppm));
+                ppm -> ppm == 0 ? "none" : percent(ppm));
         addChange(
                 changes,
                 "profit target",
                 bot.portfolio().rules().returnPpm(ageNs),
                 targetPpm,
-                ppm -> ppm == TradeRules.NO_TARGET ? "none" : Unit.PPM.format(ppm));
+                ppm -> ppm == TradeRules.NO_TARGET ? "none" : percent(ppm));
         if (changes.isEmpty()) {
             return List.of("its stop stays " + price.apply(stopTicks));
         }
@@ -158,5 +160,9 @@ public final class TradeEffects {
         if (from != to) {
             changes.add(name + " " + text.apply(from) + " → " + text.apply(to));
         }
+    }
+
+    private static String percent(long ppm) {
+        return String.format(Locale.ROOT, "%.2f%%", 100.0 * ppm / Money.PPM);
     }
 }

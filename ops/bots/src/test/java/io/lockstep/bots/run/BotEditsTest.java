@@ -117,7 +117,7 @@ final class BotEditsTest {
             assertThat(TradeEffects.of(log.leader.state(), "test", next, Map.of("stoploss", "-0.005")))
                     .satisfiesExactly(
                             btc -> assertThat(btc)
-                                    .contains("stop 90.00 → 99.50", "profit target 50", "CLOSES AT ONCE")
+                                    .contains("stop 90.00 → 99.50", "profit target 50.00% → 1.00%", "CLOSES AT ONCE")
                                     .doesNotContain("listed"),
                             eth -> assertThat(eth).contains("ETHUSDT", "no longer listed"));
         }
