@@ -189,8 +189,7 @@ final class ModelReconciliation {
             return RejectReason.NOT_LEASE_HOLDER;
         }
         if (report.settled()) {
-            world.total.unconfirmedAccounts.remove(account.id);
-            account.mayLackFills = false;
+            confirm(account);
         }
         if (report.amount() == Long.MIN_VALUE || report.asset().isEmpty()) {
             return RejectReason.INVALID_VALUE;
@@ -210,8 +209,7 @@ final class ModelReconciliation {
             return RejectReason.NOT_LEASE_HOLDER;
         }
         if (report.settled()) {
-            world.total.unconfirmedAccounts.remove(shard.account.id);
-            shard.account.mayLackFills = false;
+            confirm(shard.account);
         }
         final BigInteger units = shard.instrument.units(whole(report.lots()));
         if (!Amounts.fits(units)) {
@@ -242,6 +240,11 @@ final class ModelReconciliation {
         }
         judge(account, sample, atVenue);
         return RejectReason.NONE;
+    }
+
+    private void confirm(ModelAccount account) {
+        world.total.unconfirmedAccounts.remove(account.id);
+        account.mayLackFills = false;
     }
 
     private RejectReason read(ModelAccount account, Input.Held held, Map<LedgerKey, BigInteger> atVenue) {
@@ -280,6 +283,9 @@ final class ModelReconciliation {
             }
         }
         final boolean matches = count(best) == 0;
+        if (matches && !atVenue.isEmpty()) {
+            confirm(account);
+        }
         if (!matches && sample.uncertain() > BOOKINGS_KEPT) {
             return;
         }

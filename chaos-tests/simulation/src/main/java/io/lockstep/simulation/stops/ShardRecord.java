@@ -171,7 +171,9 @@ final class ShardRecord {
         for (Holding holding : holdings) {
             for (Order order : holding.orders) {
                 order.notePrice();
-                if ((isSynced || kind != TriggerBy.QUOTE) && order.triggerBy == kind && order.role != Order.Role.BACKSTOP) {
+                if ((isSynced || kind != TriggerBy.QUOTE)
+                        && order.triggerBy == kind
+                        && order.role != Order.Role.BACKSTOP) {
                     order.onPrice(order.side > 0 ? buyTicks : sellTicks);
                 }
             }

@@ -66,8 +66,10 @@ final class Attribution implements ExitPolicy.Trades {
                 0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
         if (order == null) {
             final SyntheticOrder known = LostFills.includes(fill) ? lost.order(shard, fill) : null;
- if (known != null) { return unownedUnits(shard, known, fill); }
- return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
+            if (known != null) {
+                return unownedUnits(shard, known, fill);
+            }
+            return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
         }
         return Coins.unownedPart(order, soldUnits);
     }

@@ -21,9 +21,11 @@ final class Claims {
         return order.goal() == SyntheticOrder.Goal.CANCEL;
     }
 
-    private static boolean isNeverSent(SyntheticOrder order) { return isLeaving(order) && order.attempt().isDeferred(); }
+    private static boolean isNeverSent(SyntheticOrder order) {
+        return isLeaving(order) && order.attempt().isDeferred();
+    }
 
- /** The unfilled quantity after any pending amendment. */
+    /** The unfilled quantity after any pending amendment. */
     static long leavesLots(SyntheticOrder order) {
         return order.wantedLots() - order.filledLots();
     }
@@ -42,8 +44,10 @@ final class Claims {
     private static long reservedLots(Shard shard, int ownerId, Side side, boolean areResting) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            
-            lots += rests(order) == areResting && !isNeverSent(order) && isOf(order, ownerId, side) ? order.reservedLots() : 0;
+
+            lots += rests(order) == areResting && !isNeverSent(order) && isOf(order, ownerId, side)
+                    ? order.reservedLots()
+                    : 0;
         }
         return lots;
     }
@@ -62,7 +66,8 @@ final class Claims {
     static long ownInFlightLots(Shard shard, int ownerId, Side side) {
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order) && !isNeverSent(order) ? order.reservedLots()
+            lots += order.ownerId() == ownerId && isOf(order, ownerId, side) && !rests(order) && !isNeverSent(order)
+                    ? order.reservedLots()
                     : 0;
         }
         return lots;

@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.portfolio;
 
 /** Carries an operator's exit or close through to its end. */
 final class CloseOuts {
- private CloseOuts() {}
+    private CloseOuts() {}
 
     /** A target that waited behind a triggered exit would open a position after the strategy has exited. */
     static void dropTargets(StrategyPortfolio portfolio) {
@@ -37,7 +37,10 @@ final class CloseOuts {
     /** A recovered fill or an assignment can give a position to a strategy that is exiting. */
     static void includeNewPositions(StrategyPortfolio portfolio) {
         for (PortfolioLeg leg : portfolio.legs()) {
-            if (leg.side() != 0 && !leg.target().isClosingOut() && !leg.target().isManual() && leg.shard().owners().areSeparate()) {
+            if (leg.side() != 0
+                    && !leg.target().isClosingOut()
+                    && !leg.target().isManual()
+                    && leg.shard().owners().areSeparate()) {
                 leg.closeOut(Target.CloseOut.OPERATOR);
             }
         }

@@ -77,7 +77,8 @@ public final class Rebalancer {
                                     "the strategy answers each rejection with another order, without end"));
                 }
                 if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
-                    CloseOuts.dropTargets(portfolio); CloseOuts.includeNewPositions(portfolio);
+                    CloseOuts.dropTargets(portfolio);
+                    CloseOuts.includeNewPositions(portfolio);
                 }
                 work(portfolio);
                 if (slot.state() == StrategyState.EXITING && !CloseOuts.isClosingOut(portfolio)) {
@@ -120,9 +121,6 @@ public final class Rebalancer {
             portfolio.endPass(leg);
         }
     }
-
-
-
 
     /** Takes note of a market order that has ended. */
     private void settleOrder(PortfolioLeg leg) {
