@@ -26,7 +26,7 @@ final class EarlierLevelTest {
             a stop-limit displaces the backstop         | 1311 | BACKSTOPPED | .* more than its backstop covers
             a blocked exit displaces the backstop       |  431 | BACKSTOPPED | .* that a kill file blocks
             a waiting stop disables the close on loss   | 1718 | CLOSED      | the operator .* not closed by its loss limit
-            the owners of a closed shard stay open      | 1716 | CLOSED      | .* its owners keep positions
+            the owners of a closed shard stay open      |    9 | CLOSED      | .* its owners keep positions
             a stop that cannot trigger is accepted      |   66 | PROTECTED   | .* can never trigger
             """)
     void shouldFindTheDefect(String defect, long seed, Checker checker, String message) {

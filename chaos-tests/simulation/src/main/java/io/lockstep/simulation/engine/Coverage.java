@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How often the engine gave each answer, refused by each check, told each anomaly, made each step of an order's life. */
 final class Coverage implements RiskTrace {
-    /** The model has no budgets, portfolios or backstops. */
+    /** The model has no budgets, portfolios, backstops or leverage, and its inputs announce no delisting. */
     private static final Set<RejectReason> NOT_EXPECTED = Set.of(
             RejectReason.NONE,
             RejectReason.NO_BUDGET,
@@ -23,12 +23,18 @@ final class Coverage implements RiskTrace {
             RejectReason.FIRM_LOSS,
             RejectReason.OPPOSITE_POSITION,
             RejectReason.SHARED_BACKSTOP,
+            RejectReason.DELISTING,
+            RejectReason.LEVERAGE_PENDING,
+            RejectReason.LEVERAGE_DIFFERS,
+            RejectReason.LEVERAGE_LIMIT,
             RejectReason.SIGNAL_DUPLICATE,
             RejectReason.SIGNAL_REORDERED,
             RejectReason.SIGNAL_LATE,
             RejectReason.SIGNAL_IN_FUTURE,
             RejectReason.SIGNAL_TOO_LARGE,
             RejectReason.SIGNAL_UNPROTECTED);
+
+    private static final Set<Check> UNUSED_CHECKS = Set.of(Check.LISTED, Check.LEVERAGE_SET, Check.LEVERAGE);
 
     private final Map<String, Long> counts = new TreeMap<>();
 
@@ -44,7 +50,7 @@ final class Coverage implements RiskTrace {
             }
         }
         for (Check check : Check.values()) {
-            if (!check.concernsBudget()) {
+            if (!check.concernsBudget() && !UNUSED_CHECKS.contains(check)) {
                 counts.put("refused by " + check, 0L);
             }
         }
