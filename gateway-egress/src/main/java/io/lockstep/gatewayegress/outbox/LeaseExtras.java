@@ -4,7 +4,7 @@ import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
-/** What a lease holder and the engine exchange apart from orders. */
+/** The messages between a lease holder and the engine, apart from orders. */
 public interface LeaseExtras {
     LeaseExtras NONE = new LeaseExtras() {};
 

@@ -1,6 +1,6 @@
 package io.lockstep.gatewayegress.venue;
 
-/** What a trade has added to one wallet, or taken from it. It is booked as a transfer if no shard trades its symbol. */
+/** A trade's change to one wallet. It is booked as a transfer if no shard trades its symbol. */
 public record TradePayment(String symbol, String asset, long transactionId, long amountUnits, long venueTimeNs)
         implements VenueBooking {
     public VenueTransfer asTransfer() {

@@ -1,6 +1,6 @@
 package io.lockstep.simulation.month;
 
-/** What can happen on one day of a month world. */
+/** The possible events of a day in a month world. */
 enum DayEvent {
     TRANSFERS,
     OUTSIDE_TRADE,

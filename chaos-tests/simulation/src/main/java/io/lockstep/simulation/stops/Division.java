@@ -11,7 +11,7 @@ import java.util.List;
 record Division(CellRecord cell) {
     private static final long LOT = TradedWorld.UNITS_PER_LOT;
 
-    /** What an overtaken exit trades beyond its position closes other owners' positions, or reverses its own. */
+    /** The excess of an overtaken exit closes other owners' positions, or reverses its own. */
     void bookExcess(Holding holding, long own, long units, UserView view) {
         holding.shard.poolRemainders();
         take(holding, own);
@@ -36,7 +36,7 @@ record Division(CellRecord cell) {
         return rest;
     }
 
-    /** What a reduction trades beyond all positions has closed an entry whose fill is not reported yet. Returns the rest. */
+    /** A reduction beyond all positions has closed an entry whose fill is not reported yet. Returns the rest. */
     long closeUnreported(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
         if (!onlyReduces
                 || shard.isSpot

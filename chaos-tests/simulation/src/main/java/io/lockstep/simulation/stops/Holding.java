@@ -69,7 +69,7 @@ final class Holding {
         return sum;
     }
 
-    /** What open entries may add to the position that this side closes. */
+    /** The quantity that open entries may add to the position that this side closes. */
     long enteringLots(int side) {
         return sum(-side, Order::isOpenEntry, order -> Math.max(order.leavesLots, order.wantedLots()));
     }

@@ -40,7 +40,7 @@ final class FactFields {
         return value;
     }
 
-    /** What a ledger of an earlier release, or of the other market, does not have. */
+    /** The fields that a ledger of an earlier release, or of the other market, lacks. */
     String textOrEmpty(String name) {
         return values.getOrDefault(name, "");
     }
