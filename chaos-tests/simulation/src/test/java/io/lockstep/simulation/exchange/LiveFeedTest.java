@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The feed at an exchange that does what exchanges do: whatever happens, a book that was told is the exchange's. */
 @Tag("slow")
-@Execution(ExecutionMode.CONCURRENT)
+@Execution(ExecutionMode.SAME_THREAD) // concurrent servers starve each other until their handshakes time out
 final class LiveFeedTest {
     private static final List<String> ALL = List.of("BTCUSDT", "ETHUSDT");
     private static final Duration NEVER = Duration.ZERO;
