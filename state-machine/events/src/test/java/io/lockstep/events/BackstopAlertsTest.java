@@ -1,13 +1,16 @@
 package io.lockstep.events;
 
+import static io.lockstep.events.ScriptedLog.FEED;
 import static io.lockstep.events.ScriptedLog.GATEWAY;
 import static io.lockstep.events.ScriptedLog.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FillOrigin;
+import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.RiskLimit;
@@ -69,6 +72,26 @@ final class BackstopAlertsTest {
         assertThat(after(310)).hasSize(1);
     }
 
+    @Test
+    void shouldWarnOfAPartThatACoarserStepLeavesWithoutAStop() {
+        report(ExecutionKind.ACCEPTED);
+        log.quote(0, 6_000_000);
+        setStep(500);
+        assertThat(after(3, Topic.ACCOUNT)).isEmpty();
+        setStep(600);
+        assertThat(after(3, Topic.ACCOUNT))
+                .containsExactly(
+                        "FIRING WARNING A part of the position on SYMBOL0.spot#0 is below the venue's quantity step");
+    }
+
+    private void setStep(long lots) {
+        log.send(
+                FEED,
+                PlainInstrument.encode(log.begin(FEED, new InstrumentDefinedEncoder()), 0, "BTC", 1_000_000)
+                        .quantityStepLots(lots)
+                        .minNotionalUnits(1));
+    }
+
     private void report(ExecutionKind kind) {
         log.send(
                 GATEWAY,
@@ -83,6 +106,10 @@ final class BackstopAlertsTest {
 
     /** Lets time pass, and returns all notifications about backstops. */
     private List<String> after(int seconds) {
+        return after(seconds, Topic.BACKSTOP);
+    }
+
+    private List<String> after(int seconds, Topic topic) {
         for (int i = 0; i < seconds; i++) {
             log.elapse(Duration.ofSeconds(1));
             log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1));
@@ -97,7 +124,7 @@ final class BackstopAlertsTest {
                 StreamStart.BEGINNING,
                 0);
         return all.stream()
-                .filter(each -> each.topic() == Topic.BACKSTOP)
+                .filter(each -> each.topic() == topic)
                 .map(each -> each.status() + " " + each.severity() + " " + each.title())
                 .toList();
     }

@@ -87,6 +87,6 @@ public record FlatConfirmation(List<String> failures, List<Integer> unreached) {
         return item.text()
                 + (item.shardId() == VenueExposure.NO_SHARD
                         ? ", which no shard in the log covers. Apply its shard and repeat the command, or close it at the venue"
-                        : ", which the ledger lacks. Close it at the venue");
+                        : ", which the ledger lacks, or which is too small for an order. Close it at the venue");
     }
 }

@@ -160,7 +160,7 @@ final class InstrumentHistory {
     /** @param endNs the time of the last price of all instruments */
     List<String> warnings(long endNs) {
         final List<String> warnings = new ArrayList<>();
-        final String frozen = "a position in it keeps its last price";
+        final String frozen = "a position in it ends at its last price";
         if (breakNs != 0) {
             warnings.add(instrument.symbol() + " resumes at " + EventText.time(breakNs)
                     + " with an unrelated price, as a reused ticker does. Its later data is skipped, and " + frozen

@@ -9,9 +9,11 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
+import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -57,6 +59,9 @@ final class OutageConditions {
             }
             if (endsSoon(shard)) {
                 alerts.add(delisting(shard));
+            }
+            if (hasRemainder(shard)) {
+                alerts.add(remainder(shard));
             }
         }
         staleByInstrument.forEach((id, shards) -> alerts.add(staleFeed(names.instrument(id), shards)));
@@ -133,6 +138,28 @@ final class OutageConditions {
                                 ? ""
                                 : "Entries are rejected. ")
                         + "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
+    }
+
+    /** A coarser step can strand a part of a position. On spot, fees always leave a little, which is below the minimum order. */
+    private static boolean hasRemainder(Shard shard) {
+        final Instrument instrument = shard.instrument();
+        final long lots = Math.abs(shard.position().lots()) % ExitRules.stepLots(shard);
+        if (lots == 0 || !instrument.kind().isSpot()) {
+            return lots > 0;
+        }
+        final long minUnits = instrument.minNotionalUnits();
+        return minUnits > 0 && instrument.notionalUnits(shard.book().bidTicks(), lots) >= minUnits;
+    }
+
+    private Alert remainder(Shard shard) {
+        final String name = names.shard(shard.shardId());
+        return new Alert(
+                Topic.ACCOUNT,
+                "remainder-" + name,
+                Severity.WARNING,
+                labels.of(List.of(shard)),
+                "A part of the position on " + name + " is below the venue's quantity step",
+                "The venue accepts no market order for that part, so no stop covers it. Close it in the exchange's app.");
     }
 
     private Alert doubt(Shard shard) {

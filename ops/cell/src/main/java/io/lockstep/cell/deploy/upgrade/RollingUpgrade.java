@@ -112,7 +112,11 @@ public final class RollingUpgrade {
         awaitCaughtUp(others, unit.name() + " was not restarted");
         final boolean isLeader =
                 leader().filter(leader -> leader.getKey().equals(unit)).isPresent();
-        restart(unit, isLeader ? ", the leader: the other members have the whole log, and one of them takes over" : "");
+        restart(
+                unit,
+                isLeader && !others.isEmpty()
+                        ? ", the leader: the other members have the whole log, and one of them takes over"
+                        : "");
         awaitCaughtUp(members, unit.name() + " was restarted");
         if (isLeader) {
             leader().ifPresent(leader -> progress.accept(leader.getKey().name() + " leads"));
