@@ -43,7 +43,9 @@ record Attempts(CellRecord cell) {
         if (order.isExit()) {
             checkExit(order, place.flags().reduceOnly());
         }
-        order.entryLots = place.flags().reduceOnly() && order.terms.onlyReduces() ? 0 : order.entryLots;
+        order.entryLots = place.flags().reduceOnly() && order.terms.onlyReduces() && order.terms.extraLots() == 0
+                ? 0
+                : order.entryLots;
         order.wasReducing = order.liveLots <= order.maxLots();
         order.isSentReduceOnly = place.flags().reduceOnly()
                 || (order.terms.onlyReduces()
