@@ -17,7 +17,7 @@ public interface ListedStrategies {
         ListedStrategies read(Path deploymentFile) throws IOException;
     }
 
-    /** What applying would do. Creating it changes nothing. */
+    /** The planned changes. Creating it changes nothing. */
     interface Plan {
         /** The section {@code cell}, with what the strategies need. */
         CellConfig cell();

@@ -4,7 +4,7 @@ import io.lockstep.codecs.Unit;
 import java.util.List;
 import java.util.Set;
 
-/** What {@code deployment.strict} demands of the strategies in the section {@code cell}, before they are applied. */
+/** The checks of {@code deployment.strict} on the strategies in the section {@code cell}, before they are applied. */
 final class StrictChecks {
     private static final Set<String> CARRY_KINDS = Set.of("spot-perp", "perp-perp");
 

@@ -22,7 +22,7 @@ final class CloseOuts {
         return false;
     }
 
-    /** What a command to close everything leaves below the venue's minimum is closed as soon as it can be. */
+    /** A full close's remainder below the venue's minimum is closed as soon as it can be. */
     static void keepRemainderDue(PortfolioLeg leg) {
         final Target target = leg.target();
         if (target.isManual()
