@@ -139,7 +139,7 @@ run_long_part() {
                 "$home/ops/package/check-month" "$each" &&
                 "$home/ops/package/check-month" "$each" "$home"/target/lockstep_trading-*linux*.whl
             ;;
-        upgrade) "$home/lockstep" check-upgrade --from c04bf2de ;;
+        upgrade) "$home/lockstep" check-upgrade --from "$(awk 'END { print $2 }' "$home/ops/compatibility/releases.txt")" ;;
     esac || status=1
     return "$status"
 }

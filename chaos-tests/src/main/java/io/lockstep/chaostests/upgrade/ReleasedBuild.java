@@ -42,6 +42,15 @@ public final class ReleasedBuild {
         this.home = home;
     }
 
+    /** The commit of the last release in the source tree's list of releases. */
+    public static String previous(Path sourceTree) throws IOException {
+        return Files.readAllLines(sourceTree.resolve("ops/compatibility/releases.txt")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.strip().split("\\s+", -1)[1])
+                .toList()
+                .getLast();
+    }
+
     /** Builds a commit of the source tree, where it was not built before. */
     public static ReleasedBuild of(Path sourceTree, String commit) throws IOException {
         final Path home = sourceTree.resolve("target/releases").resolve(commit).toAbsolutePath();

@@ -20,6 +20,14 @@ final class ReleasedBuildTest {
     }
 
     @Test
+    void shouldTakeThePreviousReleaseFromTheEndOfTheList() throws IOException {
+        Files.writeString(
+                Files.createDirectories(sources.resolve("ops/compatibility")).resolve("releases.txt"),
+                "# a comment\n0.1.0 abc\n0.2.0 def\n\n");
+        assertThat(ReleasedBuild.previous(sources)).isEqualTo("def");
+    }
+
+    @Test
     void shouldBuildACommitThatCouldNotBeHadBefore() throws IOException {
         final Path launcher = sources.resolve("lockstep");
         Files.writeString(launcher, "#!/bin/sh\necho $1 >built\n");

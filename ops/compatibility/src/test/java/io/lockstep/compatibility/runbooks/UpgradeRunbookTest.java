@@ -17,15 +17,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class UpgradeRunbookTest {
-    private static final String RELEASE = "c04bf2de";
-
     @Test
     void shouldLoseRepeatAndCancelNoOrder(@TempDir Path directory) throws Exception {
         final String built = System.getProperty("lockstep.released");
         final Runbook page = new Runbook("upgrade");
         try (PackagedCell cell = new PackagedCell(directory)) {
             cell.start(
-                    built == null ? ReleasedBuild.of(PackagedCell.ROOT, RELEASE).home() : Path.of(built), 3);
+                    built == null
+                            ? ReleasedBuild.of(PackagedCell.ROOT, ReleasedBuild.previous(PackagedCell.ROOT))
+                                    .home()
+                            : Path.of(built),
+                    3);
             final List<Long> resting = List.of(cell.restOrder(0), cell.restOrder(1));
             cell.install(PackagedCell.ROOT, "NEW");
             cell.run(page.command("certify"));
