@@ -6,7 +6,7 @@
 
   <groupId>io.lockstep</groupId>
   <artifactId>lockstep</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Lockstep</name>
   <description>A deterministic, replicated trading engine.</description>
@@ -421,6 +421,29 @@
                 <exclusions><exclusion><groupId>org.jetbrains.kotlin</groupId><artifactId>*</artifactId></exclusion></exclusions>
               </dependency>
             </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The launcher puts all of target/lib on the class path, so jars of earlier versions must not stay there. -->
+      <id>libraries</id>
+      <activation><file><exists>${basedir}/target/lib</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>libraries</id>
+                <phase>prepare-package</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets><fileset><directory>${project.build.directory}/lib</directory></fileset></filesets>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

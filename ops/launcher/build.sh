@@ -53,7 +53,7 @@ build() {
 }
 
 compile() {
-    local log="$home/target/build.log" jar other
+    local log="$home/target/build.log" jar
     require_maven
     echo "lockstep: building (about a minute the first time) …" >&2
     # Maven overwrites these jars in place. A running process keeps the original file, from which it still loads classes.
@@ -66,12 +66,6 @@ compile() {
         grep -E ERROR "$log" | head -40 >&2
         fail "the build failed. See $log"
     fi
-    # Maven keeps the jars of earlier versions, which would come first on the class path.
-    for jar in "$home"/{*,*/*}/target/lib/*-"$version".jar; do
-        for other in "${jar%"$version".jar}"[0-9]*.jar; do
-            [ "$other" = "$jar" ] || rm -f "$other"
-        done
-    done
 }
 
 build_with_aot_caches() {
