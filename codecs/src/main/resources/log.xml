@@ -768,6 +768,13 @@
         <field name="target" id="7" type="NameDigest" description="Of the shard."/>
     </sbe:message>
 
+    <sbe:message name="ScopeRetired" id="86" sinceVersion="6" description="Retires a shard or a strategy that has no position or order. This frees its capacity; its id is never reused.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="scopeKind" id="2" type="Scope"/>
+        <field name="scopeId" id="3" type="ScopeId"/>
+        <field name="target" id="4" type="NameDigest" description="Of the shard or the strategy."/>
+    </sbe:message>
+
     <sbe:message name="MarginQuery" id="59" sinceVersion="6" description="Response: MarginInfo.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>

@@ -123,6 +123,8 @@
             <validValue name="LEVERAGE_PENDING">87</validValue>
             <validValue name="LEVERAGE_DIFFERS">88</validValue>
             <validValue name="LEVERAGE_LIMIT">89</validValue>
+            <validValue name="RETIRED">90</validValue>
+            <validValue name="IN_USE">91</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>

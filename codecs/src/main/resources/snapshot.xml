@@ -557,6 +557,11 @@
         <field name="checksum" id="2" type="Hash" description="Of the bytes of all of them."/>
     </sbe:message>
 
+    <sbe:message name="RetiredShardRow" id="160" description="A retired shard.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="isWithheld" id="2" type="uint8" description="1 if gateways are no longer sent this shard."/>
+    </sbe:message>
+
     <sbe:message name="BookmarkRow" id="150" description="How far the log has an account's history, and whether the venue refuses its requests.">
         <field name="accountId" id="1" type="AccountId"/>
         <field name="isRefused" id="2" type="uint8"/>

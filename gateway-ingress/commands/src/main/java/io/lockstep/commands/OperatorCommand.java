@@ -22,6 +22,7 @@ public sealed interface OperatorCommand
                 AcceptBalances,
                 AdoptHolding,
                 SetMarginBrackets,
+                Retire,
                 DefineShard,
                 DefineStrategy,
                 ControlStrategy,

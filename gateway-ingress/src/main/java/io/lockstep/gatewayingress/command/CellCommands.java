@@ -4,6 +4,7 @@ import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.commands.Retire;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -21,6 +22,26 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init")
 final class CellCommands {
     private CellCommands() {}
+
+    @Command(
+            name = "retire",
+            description =
+                    "Retires a shard or a strategy that has no position or order. This frees its capacity and keeps its history. A new definition revives it.",
+            footer = {"", "Example: retire --strategy my-trend"})
+    static final class RetireScope extends Subcommand.Binding {
+        @Option(names = "--shard", paramLabel = "SHARD", description = "The shard, by name or number.")
+        @Nullable
+        String shard;
+
+        @Option(names = "--strategy", paramLabel = "STRATEGY", description = "The strategy, by name or number.")
+        @Nullable
+        String strategy;
+
+        @Override
+        OperatorCommand bind() {
+            return new Retire(shard, strategy);
+        }
+    }
 
     @Command(
             name = "apply",

@@ -12,6 +12,7 @@ import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.RaiseLevel;
 import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.commands.Retire;
 import io.lockstep.commands.ScopedCommand;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
@@ -142,7 +143,10 @@ public final class Commands {
     public String execute(OperatorCommand command) throws IOException {
         final ValidCommand valid = query(_ -> validator.validate(command));
         warnings.addAll(valid.warnings());
-        if (command instanceof DefineShard || command instanceof DefineStrategy || command instanceof RaiseLevel) {
+        if (command instanceof DefineShard
+                || command instanceof DefineStrategy
+                || command instanceof Retire
+                || command instanceof RaiseLevel) {
             queries.forgetDirectory();
         }
 

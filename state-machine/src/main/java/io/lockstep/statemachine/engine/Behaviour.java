@@ -247,6 +247,10 @@ public enum Behaviour {
             9,
             "A pending change expires after 24 hours, and a request to resume is accepted even if PENDING_CHANGES is reached.",
             "Forgotten requests could be approved months later, and could block a resumption."),
+    RETIREMENT(
+            9,
+            "A shard or strategy without a position or order can be retired, and then no longer counts towards its capacity.",
+            "Changing pairs and strategies used up the capacities."),
     OWNED_POSITIONS(
             9,
             "The operator and each tick strategy have their own position. An order's role is stored, and one reconciler derives all exits from it.",

@@ -42,12 +42,13 @@ final class ConfigurationHandler implements ConfigurationInputs {
     private final RiskScopes scopes;
     private final StrategyRuntime strategies;
     private final Leases leases;
+    private final Retirements retirements;
 
     private final Levels levels;
     private final EngineClock clock;
     private final ExitPolicies policies;
 
-    ConfigurationHandler(EngineState state, LimitValidator validator, Leases leases) {
+    ConfigurationHandler(EngineState state, LimitValidator validator, Leases leases, Retirements retirements) {
         limits = state.limits();
         levels = state.levels();
         clock = state.clock();
@@ -62,6 +63,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         strategies = state.strategies();
         this.validator = validator;
         this.leases = leases;
+        this.retirements = retirements;
         policies = state.exits();
     }
 
@@ -88,6 +90,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         }
         if (reason == RejectReason.NONE) {
             leases.tellShard(shardId);
+            retirements.revive(shards.get(shardId));
         }
         return reason;
     }
@@ -98,10 +101,11 @@ final class ConfigurationHandler implements ConfigurationInputs {
         if (book == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        if (shardId >= limits.of(Limit.SHARDS) || accountId >= limits.of(Limit.ACCOUNTS)) {
+        final Shard known = shards.find(shardId);
+        if ((known == null && !levels.admits(limits, Limit.SHARDS, shardId))
+                || accountId >= limits.of(Limit.ACCOUNTS)) {
             return RejectReason.CAPACITY;
         }
-        final Shard known = shards.find(shardId);
         if (known != null) {
             return known.account().accountId() == accountId && known.book() == book && known.positionSide() == side
                     ? RejectReason.NONE
@@ -118,7 +122,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
             account = new Account(accountId);
             accounts.put(accountId, account);
         }
-        account.addShard();
+        account.countShards(1);
         scopes.define(Scope.ACCOUNT, accountId);
         final RiskScope scope = scopes.define(Scope.SHARD, shardId);
         final Shard shard = new Shard(shardId, account, book, side, shardAccounts, scope, levels, strategies.calls());
@@ -227,6 +231,9 @@ final class ConfigurationHandler implements ConfigurationInputs {
         final RejectReason reason = strategies.define(strategyId, kind, name, legs);
         if (reason == RejectReason.NONE) {
             scopes.define(Scope.STRATEGY, strategyId);
+            for (int i = 0; i < legs.end(); i++) {
+                retirements.revive(legs.get(i));
+            }
         }
         return reason;
     }

@@ -107,6 +107,7 @@ public final class Engine implements Inputs {
     private final BotDesk bots;
     private final BudgetDesk budgets;
     private final VenueDesk venues;
+    private final Retirements retirements;
 
     public Engine(
             Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
@@ -147,7 +148,8 @@ public final class Engine implements Inputs {
         gateways = new GatewayHandler(
                 levels, accounts, shards, leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
-        configuration = new ConfigurationHandler(state(), validator, leases);
+        retirements = new Retirements(state(), leases);
+        configuration = new ConfigurationHandler(state(), validator, leases, retirements);
         commands = new CommandHandler(state(), proposals, desk, flattening, out);
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
@@ -335,6 +337,11 @@ public final class Engine implements Inputs {
     @Override
     public VenueDesk venues() {
         return venues;
+    }
+
+    @Override
+    public Retirements retirements() {
+        return retirements;
     }
 
     @Override

@@ -77,6 +77,8 @@ public interface Inputs {
 
     VenueDesk venues();
 
+    Retirements retirements();
+
     /** The responses of calculation workers. */
     CalculationDesk calculations();
 

@@ -118,6 +118,11 @@ public final class Levels {
         return isRestoring;
     }
 
+    /** Whether an id is within its capacity. A snapshot may list an id before the retirements that made room for it. */
+    public boolean admits(Limits limits, Limit limit, int id) {
+        return id < (isRestoring && has(Behaviour.RETIREMENT) ? limit.ceiling() : limits.idBound(limit));
+    }
+
     void endRestore() {
         isRestoring = false;
     }

@@ -174,7 +174,11 @@ public enum RejectReason {
     LEVERAGE_DIFFERS(
             "the venue's leverage or margin mode is not the requested one",
             "Request it again with command leverage, or withdraw the request with --release."),
-    LEVERAGE_LIMIT("the leverage is above MAX_LEVERAGE", "Lower it with command leverage, or raise the limit.");
+    LEVERAGE_LIMIT("the leverage is above MAX_LEVERAGE", "Lower it with command leverage, or raise the limit."),
+    RETIRED("the shard or strategy is retired", "Define it again to use it."),
+    IN_USE(
+            "a position, an order or a backstop remains, or a strategy still uses it",
+            "Close the position and cancel the orders. Stop a strategy, or remove a shard from its strategies.");
 
     private final String meaning;
     private final String remedy;

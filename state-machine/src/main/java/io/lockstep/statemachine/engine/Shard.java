@@ -54,6 +54,8 @@ public final class Shard {
     private final ShardBackstops backstops = new ShardBackstops();
     private int inDoubt;
     private int reduceOnlyOrders;
+    private boolean isRetired;
+    private boolean isWithheld;
 
     public Shard(
             int shardId,
@@ -217,6 +219,27 @@ public final class Shard {
 
     public void countReduceOnly(int delta) {
         reduceOnlyOrders += delta;
+    }
+
+    /** A retired shard takes no orders, and keeps its ledger accounts. */
+    public boolean isRetired() {
+        return isRetired;
+    }
+
+    void setRetired(boolean retired) {
+        isRetired = retired;
+    }
+
+    /** Whether gateways are not sent this shard. A retired shard is withheld from the next lease on, to save their requests. */
+    public boolean isWithheld() {
+        return isWithheld;
+    }
+
+    public void setWithheld(boolean withheld) {
+        if (withheld != isWithheld) {
+            account.countShards(withheld ? -1 : 1);
+            isWithheld = withheld;
+        }
     }
 
     /** Number of attempts in doubt. */

@@ -71,6 +71,7 @@ public final class InputDispatcher {
     private final ExternalDispatcher external;
     private final DeploymentMessages deployments;
     private final SignalMessages signals;
+    private final RetirementMessages retirements;
     private final BotRights botRights;
 
     private final MessageBuffer message = new MessageBuffer(LONG_MESSAGE);
@@ -97,6 +98,7 @@ public final class InputDispatcher {
         ledger = new LedgerDispatcher(inputs.ledger());
         external = new ExternalDispatcher(inputs);
         signals = new SignalMessages(inputs.hooks(), targets);
+        retirements = new RetirementMessages(inputs.retirements(), levels, targets);
         botRights = new BotRights(state);
         deployments = new DeploymentMessages(inputs.deployments());
         commands = new CommandDispatcher(inputs.commands(), targets);
@@ -280,6 +282,9 @@ public final class InputDispatcher {
         }
         if (VenueDispatcher.handles(templateId)) {
             return venues.dispatch(sessionId, templateId, buffer, body, blockLength, version);
+        }
+        if (templateId == RetirementMessages.TEMPLATE_ID) {
+            return retirements.dispatch(buffer, body, blockLength, version);
         }
         if (LedgerDispatcher.handles(templateId)) {
             return ledger.dispatch(sessionId, templateId, buffer, body, length, blockLength, version);

@@ -118,6 +118,7 @@ final class InputTable {
         add(PortfolioDefinedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(HistorySuppliedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(DeploymentMessages.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(RetirementMessages.TEMPLATE_ID, CONFIGURATION, OPERATOR);
 
         add(StrategyCommandDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(TradingStateSetDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
@@ -186,7 +187,7 @@ final class InputTable {
      * same, so a new message takes an id that is reserved for its role.
      */
     private static void addReservedIds() {
-        reserve(CONFIGURATION, OPERATOR, 84, 85, 86);
+        reserve(CONFIGURATION, OPERATOR, 84, 85);
         reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
         reserve(GATEWAYS, GATEWAY, 60, 63, 64, 66, 69);
     }

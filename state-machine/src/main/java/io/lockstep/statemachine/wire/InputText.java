@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.DiskReportDecoder;
 import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
+import io.lockstep.codecs.log.ScopeRetiredDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
 import io.lockstep.codecs.log.StateReportDecoder;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
@@ -97,6 +98,10 @@ public final class InputText {
         }
         if (VenueDispatcher.handles(header.templateId())) {
             return venues.input(buffer, offset, header);
+        }
+        if (header.templateId() == RetirementMessages.TEMPLATE_ID) {
+            return RetirementMessages.text(
+                    new ScopeRetiredDecoder().wrapAndApplyHeader(buffer, offset, header), venues.names());
         }
         if (LedgerDispatcher.handles(header.templateId())) {
             return ledger.input(buffer, offset, header);

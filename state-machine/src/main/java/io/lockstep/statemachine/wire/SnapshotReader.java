@@ -42,6 +42,7 @@ import io.lockstep.codecs.snapshot.RecentOrderRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryExitsRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryRowDecoder;
 import io.lockstep.codecs.snapshot.RefusalsRowDecoder;
+import io.lockstep.codecs.snapshot.RetiredShardRowDecoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
 import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
 import io.lockstep.codecs.snapshot.SessionRowDecoder;
@@ -262,6 +263,8 @@ public final class SnapshotReader {
             case BookmarkRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new BookmarkRowDecoder(), buffer, at), state);
             case ShardVenueRowDecoder.TEMPLATE_ID ->
                 VenueTables.read(wrap(new ShardVenueRowDecoder(), buffer, at), state);
+            case RetiredShardRowDecoder.TEMPLATE_ID ->
+                RetirementMessages.read(wrap(new RetiredShardRowDecoder(), buffer, at), engine);
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
             case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);

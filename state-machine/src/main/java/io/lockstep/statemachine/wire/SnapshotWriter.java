@@ -70,6 +70,7 @@ public final class SnapshotWriter {
         BudgetTable.write(writer.rows, state.scopes().budget());
         SpotFundsTable.write(writer.rows, state.shards());
         OwnerTables.write(writer.rows, state.shards());
+        RetirementMessages.write(writer.rows, state.shards());
         OwnerTables.writeAccounts(writer.rows, state.accounts());
         LostStopTable.write(writer.rows, state.shards());
         VenueTables.write(writer.rows, state);

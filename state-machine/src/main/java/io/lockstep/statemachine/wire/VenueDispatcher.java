@@ -64,6 +64,8 @@ final class VenueDispatcher {
                 .find(query.wrap(buffer, body, blockLength, version).shardId());
         if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
+        } else if (shard.isRetired() && templateId == LeverageRequestedDecoder.TEMPLATE_ID) {
+            return RejectReason.RETIRED;
         }
         return switch (templateId) {
             case LeverageRequestedDecoder.TEMPLATE_ID ->

@@ -6,9 +6,12 @@ import io.lockstep.codecs.log.LeverageReportEncoder;
 import io.lockstep.codecs.log.LeverageRequestedEncoder;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginQueryEncoder;
+import io.lockstep.codecs.log.Scope;
+import io.lockstep.codecs.log.ScopeRetiredEncoder;
+import java.util.Locale;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** The lines of a story about leverage at the venue, accepted balances and adopted holdings. */
+/** The lines of a story about leverage at the venue, accepted balances, adopted holdings and retirements. */
 record StoryVenue(StoryWorld world, LogEncoder log) {
     boolean execute(String[] w) {
         final MessageEncoderFlyweight message = switch (w[0]) {
@@ -33,6 +36,10 @@ record StoryVenue(StoryWorld world, LogEncoder log) {
                         .quantityLots(number(w, 3))
                         .priceTicks(number(w, 4))
                         .stopTicks(number(w, 5));
+            case "retire" ->
+                log.begin(new ScopeRetiredEncoder())
+                        .scopeKind(Scope.valueOf(w[1].toUpperCase(Locale.ROOT)))
+                        .scopeId(number(w, 2));
             default -> null;
         };
         if (message != null) {

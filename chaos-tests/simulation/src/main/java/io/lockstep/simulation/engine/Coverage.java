@@ -23,6 +23,8 @@ final class Coverage implements RiskTrace {
             RejectReason.FIRM_LOSS,
             RejectReason.OPPOSITE_POSITION,
             RejectReason.SHARED_BACKSTOP,
+            RejectReason.RETIRED,
+            RejectReason.IN_USE,
             RejectReason.DELISTING,
             RejectReason.LEVERAGE_PENDING,
             RejectReason.LEVERAGE_DIFFERS,

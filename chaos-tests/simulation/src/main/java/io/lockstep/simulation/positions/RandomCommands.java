@@ -24,6 +24,7 @@ import io.lockstep.codecs.log.ReportingAssetSetEncoder;
 import io.lockstep.codecs.log.RiskLimitsSetEncoder;
 import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.Scope;
+import io.lockstep.codecs.log.ScopeRetiredEncoder;
 import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.ShardMarginSetEncoder;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
@@ -118,6 +119,8 @@ final class RandomCommands {
     }
 
     private void addDefinitions() {
+        add(1, new ScopeRetiredEncoder(), m -> m.scopeKind(Scope.SHARD).scopeId(shard()));
+        add(1, new ScopeRetiredEncoder(), m -> m.scopeKind(Scope.STRATEGY).scopeId(strategy()));
         add(
                 1,
                 new ShardDefinedEncoder(),

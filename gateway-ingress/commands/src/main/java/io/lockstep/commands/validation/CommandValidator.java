@@ -24,6 +24,7 @@ import io.lockstep.commands.PlaceOrder;
 import io.lockstep.commands.RaiseCapacity;
 import io.lockstep.commands.RaiseLevel;
 import io.lockstep.commands.RequestCheckpoint;
+import io.lockstep.commands.Retire;
 import io.lockstep.commands.ScopedCommand;
 import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
@@ -92,6 +93,7 @@ public final class CommandValidator {
             case SetLeverage set -> new VenueValidator(cell, arguments).leverage(set);
             case AcceptBalances accept -> new VenueValidator(cell, arguments).accept(accept);
             case AdoptHolding adopt -> new VenueValidator(cell, arguments).adopt(adopt);
+            case Retire retire -> new RetirementValidator(cell, arguments).retire(retire);
             case SetMargin set -> setup.margin(set);
             case SetMarginBrackets set -> setup.marginBrackets(set);
             case RaiseCapacity raise -> setup.capacity(raise);

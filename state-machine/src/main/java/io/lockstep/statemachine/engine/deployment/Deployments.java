@@ -40,7 +40,7 @@ public final class Deployments {
         return all[size++];
     }
 
-    void remove(String name) {
+    public void remove(String name) {
         final int index = indexOf(name);
         System.arraycopy(all, index + 1, all, index, --size - index);
     }

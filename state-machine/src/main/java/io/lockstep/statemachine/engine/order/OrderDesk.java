@@ -89,7 +89,7 @@ public final class OrderDesk {
             return RejectReason.CAPACITY;
         }
         final ExitPolicy.Admission admission = policy().admission();
-        RejectReason reason = checks.checkList(kind, legs, count);
+        RejectReason reason = legs[0].shard().isRetired() ? RejectReason.RETIRED : checks.checkList(kind, legs, count);
         reason = reason == RejectReason.NONE ? admission.admit(kind, legs, count, isFirstHeld) : reason;
         for (int leg = 0; reason == RejectReason.NONE && leg < count; leg++) {
             reason = checks.check(legs[leg], isFirstHeld || isHeld(kind, leg));

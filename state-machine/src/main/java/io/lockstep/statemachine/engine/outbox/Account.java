@@ -66,8 +66,8 @@ public final class Account {
         environment = newEnvironment;
     }
 
-    public void addShard() {
-        shardCount++;
+    public void countShards(int delta) {
+        shardCount += delta;
     }
 
     public int shardCount() {

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.budget.Budget;
@@ -91,6 +92,7 @@ public final class Leases {
         account.expiresNs = clock.nowNs() + DURATION_NS;
         account.expiryTimerId = timerId;
         account.acknowledgedSequence = 0;
+        withholdRetiredShards(account);
         recordEnvironment(account, environment);
         out.leaseChanged(account);
         if (venues != null) {
@@ -189,6 +191,16 @@ public final class Leases {
         return account.isLeased() && account.holderSessionId == sessionId && account.epoch == epoch;
     }
 
+    /** Only at a grant, because a lease holder cannot forget a shard, and relies on their number. */
+    private void withholdRetiredShards(Account account) {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null && shard.account() == account && shard.isRetired() && Retirements.isIdle(shard)) {
+                shard.setWithheld(true);
+            }
+        }
+    }
+
     private void tellShards(Account account) {
         for (int id = 0; id < shards.end(); id++) {
             final Shard shard = shards.find(id);
@@ -201,7 +213,7 @@ public final class Leases {
     /** The holder of its account, if there is one, must know of a shard; to be told twice does no harm. */
     public void tellShard(int shardId) {
         final Shard shard = shards.find(shardId);
-        if (shard != null && shard.account().isLeased()) {
+        if (shard != null && shard.account().isLeased() && !shard.isWithheld()) {
             out.leaseShard(shard);
         }
     }

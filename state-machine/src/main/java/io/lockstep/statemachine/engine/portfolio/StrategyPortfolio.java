@@ -126,14 +126,19 @@ public final class StrategyPortfolio {
             for (BarPeriod period : periods) {
                 inheritBars(period, previous);
             }
-            for (PortfolioLeg old : previous.legs) {
-                old.shard().owners().remove(strategyId);
-            }
+            previous.uninstall();
         }
         for (PortfolioLeg leg : legs) {
             leg.shard().owners().put(strategyId, leg);
         }
         agenda.expect(0);
+    }
+
+    /** Ends its ownership of its shards. */
+    public void uninstall() {
+        for (PortfolioLeg leg : legs) {
+            leg.shard().owners().remove(strategyId);
+        }
     }
 
     private void inheritBars(BarPeriod period, StrategyPortfolio previous) {

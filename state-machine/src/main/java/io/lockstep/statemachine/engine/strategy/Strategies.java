@@ -12,6 +12,9 @@ public final class Strategies {
     private static final String MARKET_MAKER = "market-maker";
     private static final String MOMENTUM = "momentum";
 
+    /** The kind of every retired strategy. No definition can name it. */
+    public static final String RETIRED = "retired";
+
     /** Stands between name and version of a strategy that lives in a jar: {@code mean-reversion@1a2b3c4d}. */
     public static final char BEFORE_VERSION = '@';
 

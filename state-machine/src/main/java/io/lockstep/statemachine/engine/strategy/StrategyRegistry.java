@@ -45,10 +45,17 @@ final class StrategyRegistry {
 
     /** See {@link StrategyRuntime#define}. */
     RejectReason define(int strategyId, String kind, String name, Slots<Shard> shards) {
-        if (strategyId >= limits.of(Limit.STRATEGIES)) {
-            return RejectReason.CAPACITY;
-        }
         final StrategySlot known = strategies.find(strategyId);
+        if (known == null && !levels.admits(limits, Limit.STRATEGIES, strategyId)) {
+            return RejectReason.CAPACITY;
+        } else if (levels.isRestoring() && kind.equals(Strategies.RETIRED)) {
+            install(retired(strategyId, name, shards.get(0)), null);
+            return RejectReason.NONE;
+        } else if (known != null && known.isRetired()) {
+            return known.name().equals(name)
+                    ? construct(strategyId, kind, name, shards, known)
+                    : RejectReason.CONFLICTING_DEFINITION;
+        }
         final boolean choseItsId = BotStrategy.of(known) != null || HookStrategy.of(known) != null;
         if (known != null && choseItsId && !known.name().equals(name)) {
             return RejectReason.CONFLICTING_DEFINITION; // two bots or hooks have chosen the same free id
@@ -57,9 +64,30 @@ final class StrategyRegistry {
             return RejectReason.NONE;
         }
         final RejectReason conflict = known == null ? RejectReason.NONE : checkSuccession(known, kind, shards);
-        if (conflict != RejectReason.NONE) {
-            return conflict;
+        return conflict == RejectReason.NONE ? construct(strategyId, kind, name, shards, known) : conflict;
+    }
+
+    /** Replaces a strategy by one without code, state or subscriptions, so that snapshots no longer need its jar. */
+    StrategySlot retire(StrategySlot known) {
+        final StrategySlot slot =
+                retired(known.strategyId(), known.name(), known.context().shard());
+        final StrategyPortfolio portfolio = known.portfolio();
+        if (portfolio != null) {
+            portfolio.uninstall();
         }
+        install(slot, known);
+        return slot;
+    }
+
+    private StrategySlot retired(int strategyId, String name, Shard shard) {
+        final Slots<Shard> shards = new Slots<>();
+        shards.add(shard);
+        return new StrategySlot(
+                strategyId, Strategies.RETIRED, name, new Strategy() {}, contexts.create(strategyId, shards));
+    }
+
+    private RejectReason construct(
+            int strategyId, String kind, String name, Slots<Shard> shards, @Nullable StrategySlot known) {
         if (Strategies.isOfJar(kind) && !levels.has(Behaviour.STRATEGY_JARS)) {
             return RejectReason.UNKNOWN_STRATEGY;
         }
@@ -110,7 +138,7 @@ final class StrategyRegistry {
         final StrategyPortfolio previous = known == null ? null : known.portfolio();
         if (portfolio == null && slot.shards().end() > 2) {
             return RejectReason.INVALID_VALUE;
-        } else if (known != null && (portfolio == null) != (previous == null)) {
+        } else if (known != null && !known.isRetired() && (portfolio == null) != (previous == null)) {
             return RejectReason.CONFLICTING_DEFINITION;
         }
         return portfolio == null || previous == null || portfolio.canReplace(previous)
@@ -130,10 +158,12 @@ final class StrategyRegistry {
         if (known != null && portfolio != null) {
             slot.setState(known.state());
         }
-        for (int i = 0; known != null && i < known.shards().end(); i++) {
+        final boolean wasRetired = known != null && known.isRetired();
+        limits.countRetired(Limit.STRATEGIES, (slot.isRetired() ? 1 : 0) - (wasRetired ? 1 : 0));
+        for (int i = 0; known != null && !wasRetired && i < known.shards().end(); i++) {
             subscriptionsOf(known.shards().get(i)).remove(known);
         }
-        for (int i = 0; i < slot.shards().end(); i++) {
+        for (int i = 0; !slot.isRetired() && i < slot.shards().end(); i++) {
             subscriptionsOf(slot.shards().get(i)).add(slot, slot.shards().get(i));
         }
     }

@@ -73,10 +73,15 @@ public final class StrategyRuntime implements OrderListener {
         final StrategySlot before = strategies.find(strategyId);
         final RejectReason reason = registry.define(strategyId, kind, name, shards);
         final StrategySlot after = strategies.find(strategyId);
-        if (before != null && after != null && after != before && after.portfolio() != null) {
+        if (before != null && after != null && after != before && (after.portfolio() != null || before.isRetired())) {
             out.strategyChanged(after);
         }
         return reason;
+    }
+
+    /** The caller has checked that it is stopped, and has no position or order. */
+    public void retire(StrategySlot slot) {
+        out.strategyChanged(registry.retire(slot));
     }
 
     public RejectReason setParameter(int strategyId, String name, long value) {
@@ -102,8 +107,8 @@ public final class StrategyRuntime implements OrderListener {
     /** Carries out a supervisor's command, but for the cancelling of orders, which is the caller's. */
     public RejectReason command(int strategyId, StrategyAction action) {
         final StrategySlot slot = strategies.find(strategyId);
-        if (slot == null) {
-            return RejectReason.UNKNOWN_STRATEGY;
+        if (slot == null || slot.isRetired()) {
+            return slot == null ? RejectReason.UNKNOWN_STRATEGY : RejectReason.RETIRED;
         }
         final StrategyState from = slot.state();
         final boolean isPossible = switch (action) {

@@ -14,6 +14,7 @@ public final class StrategySlot {
     private final Strategy strategy;
     private final StrategyContext context;
     private final @Nullable StrategyPortfolio portfolio;
+    private final boolean isRetired;
     private StrategyState state = StrategyState.STOPPED;
     private boolean hasNewFault;
     private @Nullable RuntimeException lastFault;
@@ -25,6 +26,7 @@ public final class StrategySlot {
         this.strategy = strategy;
         this.context = context;
         portfolio = context.host().portfolio();
+        isRetired = kind.equals(Strategies.RETIRED);
     }
 
     public int strategyId() {
@@ -113,7 +115,7 @@ public final class StrategySlot {
 
     /** Whether a shard is one of its own. */
     public boolean trades(Shard shard) {
-        return context.shard() == shard
+        return (context.shard() == shard && !isRetired)
                 || context.otherShard() == shard
                 || shard.owners().find(strategyId) != null;
     }
@@ -124,6 +126,10 @@ public final class StrategySlot {
             areSame = others.get(i) == shards().get(i);
         }
         return areSame;
+    }
+
+    public boolean isRetired() {
+        return isRetired;
     }
 
     public boolean isStopped() {

@@ -43,7 +43,9 @@ public final class Adoptions {
         final int sign = Long.signum(units);
         final long touchTicks =
                 sign > 0 ? shard.book().bidTicks() : shard.book().askTicks();
-        if (change.ownerId() != Owner.OPERATOR && (strategy == null || !strategy.trades(shard))) {
+        if (shard.isRetired()) {
+            return RejectReason.RETIRED;
+        } else if (change.ownerId() != Owner.OPERATOR && (strategy == null || !strategy.trades(shard))) {
             return RejectReason.UNKNOWN_STRATEGY;
         } else if (units == 0 || units == Money.OVERFLOW || change.priceTicks() <= 0 || change.stopTicks() < 0) {
             return RejectReason.INVALID_VALUE;
