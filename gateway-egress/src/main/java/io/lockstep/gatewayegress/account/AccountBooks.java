@@ -6,6 +6,7 @@ import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     private final TradeReader trades;
     private final BookingReader bookings;
     private final VenueSession session;
+    private final OutsideTrades outsideTrades = new OutsideTrades();
     private @Nullable MissedTransfers missed;
     private @Nullable HistoryMark mark;
     private int leases;
@@ -53,21 +55,39 @@ final class AccountBooks implements HoldingsCheck.Books {
             session.bookings(nowNs, fromNs, then);
         } else {
             final long sinceNs = mark.sinceNs();
-            session.statement(nowNs, fromNs, VenueAnswer.map(all -> relevant(all, sinceNs), then));
+            session.statement(nowNs, fromNs, VenueAnswer.map(all -> relevant(nowNs, all, sinceNs), then));
         }
     }
 
-    private List<VenueBooking> relevant(List<VenueBooking> all, long sinceNs) {
+    private List<VenueBooking> relevant(long nowNs, List<VenueBooking> all, long sinceNs) {
         final Set<String> symbols = shards.stream().map(VenueShard::symbol).collect(Collectors.toSet());
         final List<String> wallets = Holdings.assets(shards);
-        return all.stream()
-                .filter(each -> !(each instanceof TradePayment trade)
-                        || (trade.venueTimeNs() > sinceNs
-                                && !trade.symbol().isEmpty()
-                                && !symbols.contains(trade.symbol())
-                                && wallets.contains(trade.asset())))
-                .sorted(Comparator.comparingLong(VenueBooking::venueTimeNs))
-                .toList();
+        final List<VenueBooking> relevant = new ArrayList<>();
+        for (final VenueBooking booking : all) {
+            if (!(booking instanceof TradePayment trade)) {
+                relevant.add(booking);
+            } else if (trade.venueTimeNs() > sinceNs && !trade.symbol().isEmpty() && !symbols.contains(trade.symbol())) {
+                outsideTrades.onFound(nowNs, trade.symbol());
+                if (wallets.contains(trade.asset())) {
+                    relevant.add(trade);
+                }
+            }
+        }
+        relevant.sort(Comparator.comparingLong(VenueBooking::venueTimeNs));
+        return relevant;
+    }
+
+    OutsideTrades outsideTrades() {
+        return outsideTrades;
+    }
+
+    /** Whether the last successful read covered every outage. */
+    boolean isComplete() {
+        return !hasUnreadTrades() && missed().filter(MissedTransfers::hasGap).isEmpty();
+    }
+
+    private boolean hasUnreadTrades() {
+        return mark != null && !session.isStatementComplete();
     }
 
     void onMark(HistoryMark newMark) {
@@ -127,7 +147,7 @@ final class AccountBooks implements HoldingsCheck.Books {
     public void read(long nowNs, Runnable then, Runnable failed) {
         final List<VenueShard> all = List.copyOf(shards);
         final Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> onList = answer -> {
-            Runnable next = () -> readBookings(nowNs, then, failed);
+            Runnable next = () -> readBookings(nowNs, () -> (hasUnreadTrades() ? failed : then).run(), failed);
             for (final VenueShard shard : all) {
                 final Runnable after = next;
                 next = answer instanceof VenueAnswer.Ok<Map<Integer, List<VenueTrade>>>(var listed)

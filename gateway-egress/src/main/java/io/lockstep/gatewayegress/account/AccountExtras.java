@@ -52,8 +52,18 @@ final class AccountExtras implements LeaseExtras {
                 gateway,
                 (ProtocolSession) session,
                 refusals,
-                new AccountSurvey(accountId, cell, session, shards.values()));
+                new AccountSurvey(accountId, cell, session, shards.values()),
+ books.outsideTrades());
         return watch;
+    }
+
+    @Override
+    public void onLease(Runnable renew) {
+        reports.onFirstComparison(() -> {
+            if (watch != null && !books.hasMark()) {
+                renew.run();
+            }
+        });
     }
 
     @Override

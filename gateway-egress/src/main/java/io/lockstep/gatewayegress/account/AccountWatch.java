@@ -21,6 +21,7 @@ public final class AccountWatch {
     private final ProtocolSession session;
     private final Refusals refusals;
     private final AccountSurvey survey;
+    private final OutsideTrades outsideTrades;
     private AccountReview.@Nullable Rights rights;
     private String failure = "";
     private int failures;
@@ -30,11 +31,12 @@ public final class AccountWatch {
     private long rightsNs;
     private long reconcilingSinceNs;
 
-    AccountWatch(AccountGateway gateway, ProtocolSession session, Refusals refusals, AccountSurvey survey) {
+    AccountWatch(AccountGateway gateway, ProtocolSession session, Refusals refusals, AccountSurvey survey, OutsideTrades outsideTrades) {
         this.gateway = gateway;
         this.session = session;
         this.refusals = refusals;
         this.survey = survey;
+        this.outsideTrades = outsideTrades;
     }
 
     public void poll(long newNowNs) {
@@ -105,10 +107,12 @@ public final class AccountWatch {
         if (!gateway.hasLease()) {
             return List.of();
         }
-        return Stream.concat(
+        return Stream.of(
                         Stream.ofNullable(rights)
                                 .flatMap(each -> each.expiryWarning(Instant.ofEpochSecond(0, nowNs)).stream()),
-                        survey.outsideTheCell().stream())
+                        survey.outsideTheCell().stream(),
+                        outsideTrades.warnings(nowNs))
+                .flatMap(each -> each)
                 .toList();
     }
 

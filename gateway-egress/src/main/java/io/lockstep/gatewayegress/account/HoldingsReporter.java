@@ -32,6 +32,7 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
 
     @Override
     public void onSettled(Holdings holdings, long timeNs) {
+        reports.onCompared(timeNs);
         feeWallets.onSettled(holdings);
         positions(holdings).forEach(held -> reports.position(held.shardId, held.amount.longValueExact(), timeNs));
         final List<Held> others = new ArrayList<>();
@@ -43,15 +44,14 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
             }
         }
         sample(others, 0, timeNs);
-        reports.onCompared(timeNs);
     }
 
     /** Wallets and positions come from two requests, so each is a sample of its own moment. */
     @Override
     public void onSample(Holdings holdings, long uncertainBookings, long timeNs) {
+        reports.onCompared(timeNs);
         sample(positions(holdings), uncertainBookings, orElse(holdings.positionsTimeNs(), timeNs));
         sample(wallets(holdings), uncertainBookings, orElse(holdings.balancesTimeNs(), timeNs));
-        reports.onCompared(timeNs);
     }
 
     private static long orElse(long venueTimeNs, long timeNs) {

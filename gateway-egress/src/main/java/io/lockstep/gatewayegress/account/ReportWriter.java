@@ -58,6 +58,7 @@ final class ReportWriter {
     private long epoch;
     private long executions;
     private long comparedNs;
+    private Runnable onFirstComparison = () -> {};
 
     ReportWriter(int accountId, LogWriter writer) {
         this.accountId = accountId;
@@ -189,9 +190,22 @@ final class ReportWriter {
         return hasLease && epoch == leaseEpoch;
     }
 
-    /** Holdings of this time were reported. It counts once all earlier reports have been written. */
+    /** Holdings of this time are reported next. It counts once all earlier reports have been written. */
     void onCompared(long timeNs) {
-        add(under -> comparedNs = under == epoch ? timeNs : comparedNs);
+        add(under -> {
+            if (under == epoch) {
+                final boolean isFirst = comparedNs == 0;
+                comparedNs = timeNs;
+                if (isFirst && hasLease) {
+                    onFirstComparison.run();
+                }
+            }
+        });
+    }
+
+    /** @param action may write one message, which precedes a lease's first holdings: no log has opening balances without their time */
+    void onFirstComparison(Runnable action) {
+        onFirstComparison = action;
     }
 
     long comparedNs() {

@@ -204,8 +204,7 @@ final class Takeover {
         bookingsDeadlineNs = nowNs + BOOKINGS_WAIT_NS;
         books.readBookings(
                 nowNs,
-                () -> readHoldings(
-                        ofRound, books.missed().filter(MissedTransfers::hasGap).isEmpty()),
+                () -> readHoldings(ofRound, books.isComplete()),
                 () -> {
                     if (endBookings(ofRound)) {
                         endStep(ofRound);

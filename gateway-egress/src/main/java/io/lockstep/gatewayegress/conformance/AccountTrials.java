@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.conformance;
 
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -129,6 +130,14 @@ final class AccountTrials {
                                 || trade.symbol().equals(shard.symbol()))
                         .mapToLong(VenueBooking::amountUnits)
                         .sum()));
+    }
+
+    void keyCheck() throws CheckEnded {
+        final BigDecimal before = balance();
+        final AccountReview.Rights rights =
+                probe.get("the key's permissions", then -> session.review().keyRights(probe.nowNs(), then));
+        CheckEnded.violatedUnless(rights.mayTrade(), "it reports that the key may not trade");
+        CheckEnded.violatedUnless(balance().compareTo(before) == 0, "the wallet changed during the check");
     }
 
     void takeover() throws CheckEnded {

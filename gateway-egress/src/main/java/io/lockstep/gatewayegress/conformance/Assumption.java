@@ -23,6 +23,7 @@ public enum Assumption {
     STATEMENT("the account's statement lists what each trade has paid, under its symbol"),
     LEVERAGE("a new leverage can be set and read back"),
     ISOLATED_MARGIN("an isolated position can be opened and closed, and its margin stays in the wallet's balance"),
+    KEY_CHECK("the gateway's regular check finds that the API key may trade, and places no order"),
     TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
 
     private final String statement;

@@ -99,6 +99,7 @@ public final class Conformance {
                     requireNoForeignOrders();
                     margins.isolated(account);
                 }
+                case KEY_CHECK -> account.keyCheck();
                 case TAKEOVER -> account.takeover();
             }
             return new Findings.Finding(assumption, Verdict.HELD, "");

@@ -8,6 +8,9 @@ import org.agrona.DirectBuffer;
 public interface LeaseExtras {
     LeaseExtras NONE = new LeaseExtras() {};
 
+    /** @param renew writes a renewal at once; the writer must have room for it */
+    default void onLease(Runnable renew) {}
+
     default void describe(LeaseRenewEncoder renewal) {}
 
     /** Returns whether the message was for this account. */

@@ -299,6 +299,7 @@ public final class OutboxReader {
         if (shards.size() == shardsToCome && onBook.size() == ordersToCome) {
             held = true;
             renewAskedNs = nowNs;
+            listener.extras().onLease(this::renew);
             listener.onLease(epoch, List.copyOf(shards.values()), List.copyOf(onBook));
         }
     }

@@ -51,7 +51,7 @@ public interface AccountReview {
 
     void rights(long nowNs, Consumer<VenueAnswer<Rights>> then);
 
-    /** The permissions of the key itself; it fails where the session cannot read them. */
+    /** The permissions of the key itself. Some hosts reveal only whether it may trade. */
     default void keyRights(long nowNs, Consumer<VenueAnswer<Rights>> then) {
         rights(nowNs, then);
     }

@@ -104,6 +104,11 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
     /** The next {@link #statement} must not rely on events, because some were missed. */
     default void onEventsMissed() {}
 
+    /** False while a rate limit spreads an outage's trades over further calls of {@link #statement}. */
+    default boolean isStatementComplete() {
+        return true;
+    }
+
     /** For a venue at which each order names its margin mode. An open position's mode takes precedence. */
     default void useMarginMode(VenueShard shard, boolean isIsolated) {}
 

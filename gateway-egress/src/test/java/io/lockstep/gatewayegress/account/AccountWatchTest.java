@@ -60,12 +60,9 @@ final class AccountWatchTest {
     void shouldReportAKeyThatMayNotTrade(Venue market) throws IOException {
         try (PaperRig rig = new PaperRig(directory, market, 1, "restrictions.key-may-trade=false")) {
             rig.lease();
-            if (market == Venue.BINANCE_USDM) { // its host does not report the key's permissions
-                rig.place(0, COIN_LOTS, 0);
-                rig.run(1);
-            }
 
-            assertThat(rig.watch.problem()).contains("API key");
+            assertThat(rig.watch.problem()).isEqualTo("the API key may not trade");
+            assertThat(rig.gateway.isConnected()).isTrue();
         }
     }
 

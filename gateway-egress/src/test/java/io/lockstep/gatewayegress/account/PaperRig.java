@@ -7,6 +7,8 @@ import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.LeaseRenewDecoder;
+import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.outbox.LeaseBookmarkEncoder;
@@ -44,6 +46,11 @@ import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.server.VenueHandlers;
+import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.common.Refusal;
+import io.lockstep.venue.exchange.request.Caller;
+import io.lockstep.venue.exchange.request.Lane;
+import io.lockstep.venue.exchange.request.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -236,6 +243,25 @@ final class PaperRig implements AutoCloseable {
                 0);
     }
 
+    /** The account's holder buys one coin at market, in the exchange's app. */
+    void buyOutside(int instrumentId) throws Refusal {
+        final Parameters order = new Parameters();
+        order.put("symbol", shards.get(instrumentId).baseAsset() + "USDT");
+        order.put("side", "BUY");
+        order.put("type", "MARKET");
+        order.put("quantity", "1");
+        order.put("timestamp", Long.toString(venue.time().epochMs()));
+        final Market wallet = VenueRegistry.isSpot(market) ? Market.SPOT : Market.USDM;
+        venue.orderRequests().place(new Caller(new Lane(), wallet, KEY), order, _ -> () -> {});
+    }
+
+    void renew() {
+        final LeaseRenewEncoder renewal = writer.begin(new LeaseRenewEncoder());
+        renewal.killFilesCount(0);
+        gateway.extras().describe(renewal);
+        writer.commit(renewal);
+    }
+
     void event(String query) {
         new ExchangeEvents(venue, handlers).apply(query);
     }
@@ -287,6 +313,9 @@ final class PaperRig implements AutoCloseable {
             reports.add(report.asset() + " " + report.walletUnits());
             comparedNs = report.venueTimeNs();
             sinceNs = sinceNs == 0 ? comparedNs : sinceNs;
+        } else if (header.templateId() == LeaseRenewDecoder.TEMPLATE_ID) {
+            final var renewal = new LeaseRenewDecoder().wrapAndApplyHeader(buffer, offset, header);
+            reports.add(renewal.comparedNs() > 0 ? "BOOKMARK" : "RENEWAL");
         } else if (header.templateId() == TransferReportDecoder.TEMPLATE_ID) {
             final var report = new TransferReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             transfers.put(report.transactionId(), report.asset() + " " + report.amountUnits());

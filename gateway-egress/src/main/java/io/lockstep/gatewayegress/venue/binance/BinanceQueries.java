@@ -24,6 +24,7 @@ import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class BinanceQueries implements AccountQueries {
     private static final int ORDERS_AT_ONCE = 1_000;
     private static final int TRADES_AT_ONCE = 1_000;
+    private static final Map<String, String> TEST_ORDER =
+            new TreeMap<>(Map.of("symbol", "BTCUSDT", "side", "BUY", "type", "MARKET", "quantity", "0.001"));
 
     private final BinanceSession session;
     private final BinanceDialect dialect;
@@ -291,13 +294,17 @@ final class BinanceQueries implements AccountQueries {
     private void set(VenueShard shard, String name, String value, Consumer<VenueAnswer<Boolean>> then) {
         final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
         params.put(name, value);
+        post("/fapi/v1/" + name, params, then);
+    }
+
+    /** Binance validates it like an order, and never passes it to the matching engine. */
+    void testOrder(Consumer<VenueAnswer<Boolean>> then) {
+        post(dialect.restPath() + "/order/test", new LinkedHashMap<>(TEST_ORDER), then);
+    }
+
+    private void post(String path, Map<String, String> params, Consumer<VenueAnswer<Boolean>> then) {
         final Verb post = (id, target, headers) -> wire.post(id, target, headers, "");
-        session.ask(
-                session.nowNs(),
-                Use.QUERY,
-                1,
-                then,
-                atNs -> send(atNs, "/fapi/v1/" + name, params, null, then, _ -> true, post));
+        session.ask(session.nowNs(), Use.QUERY, 1, then, atNs -> send(atNs, path, params, null, then, _ -> true, post));
     }
 
     @Override

@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 final class BinanceReview implements AccountReview {
     static final String KEY_PATH = "/sapi/v1/account/apiRestrictions";
 
+    private static final int NOT_PERMITTED = -2015;
+
     private final BinanceDialect dialect;
     private final BinanceQueries queries;
     private final boolean hasWalletApi;
@@ -56,8 +58,18 @@ final class BinanceReview implements AccountReview {
                     then,
                     documents -> readKey(FlatJson.only(documents), true));
         } else {
-            then.accept(new VenueAnswer.Unknown<>("this host does not report the key's permissions"));
+            queries.testOrder(answer -> onTestOrder(nowNs, answer, then));
         }
+    }
+
+    /** Other hosts do not report a key's permissions. A deleted key gets the same code, but cannot read the balances either. */
+    private void onTestOrder(long nowNs, VenueAnswer<Boolean> answer, Consumer<VenueAnswer<Rights>> then) {
+        if (answer instanceof VenueAnswer.Unknown<Boolean>(var why)) {
+            then.accept(new VenueAnswer.Unknown<>(why));
+            return;
+        }
+        final boolean isDenied = answer instanceof VenueAnswer.Refused<?> refused && refused.code() == NOT_PERMITTED;
+        queries.balances(nowNs, VenueAnswer.map(_ -> new Rights(false, !isDenied, false, false), then));
     }
 
     /** The expiry concerns only the permission to trade spot. */

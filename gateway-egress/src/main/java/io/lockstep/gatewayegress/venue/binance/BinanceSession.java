@@ -122,6 +122,11 @@ public final class BinanceSession extends ProtocolSession {
         events.outside().onEventsMissed();
     }
 
+    @Override
+    public boolean isStatementComplete() {
+        return dialect != BinanceDialect.SPOT || events.outside().isComplete();
+    }
+
     // What the wire tells
 
     @Override

@@ -21,7 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,8 +36,10 @@ final class OutsideSpotTrades {
     private static final int WEIGHT = 20;
     private static final int UNKNOWN_SYMBOL = -1121;
 
-    /** A sixth of a minute's request weight. */
-    private static final int MAX_GUESSES = 50;
+    /** At this pace, the search takes a third of the request weight. */
+    private static final int BATCH = 50;
+
+    private static final long BATCH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
 
     private record Pair(String base, String quote) {
         String symbol() {
@@ -48,8 +52,13 @@ final class OutsideSpotTrades {
     private final Set<String> quotes = new LinkedHashSet<>();
     private final Set<String> held = new TreeSet<>();
     private final Map<String, Long> tradedNs = new TreeMap<>();
+    private final List<VenueBooking> found = new ArrayList<>();
+    private List<Pair> unread = List.of();
     private int outages;
-    private int outagesRead;
+    private int outagesListed;
+    private long outageFromNs;
+    private long lastFromNs;
+    private long nextBatchNs;
 
     void onShard(VenueShard shard) {
         skipped.add(shard.symbol());
@@ -65,29 +74,52 @@ final class OutsideSpotTrades {
         outages++;
     }
 
+    /** Whether every pair has been read since the last outage. */
+    boolean isComplete() {
+        return outagesListed == outages && unread.isEmpty();
+    }
+
+    /** The caller advances {@code fromNs} once it has taken a result. Until then, the trades found for an outage are repeated. */
     void read(BinanceQueries queries, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        if (fromNs != lastFromNs) {
+            lastFromNs = fromNs;
+            found.clear();
+        }
         tradedNs.values().removeIf(timeNs -> timeNs < fromNs);
         final List<Pair> streamed = tradedNs.keySet().stream()
                 .flatMap(symbol -> split(symbol).stream())
                 .filter(this::matters)
                 .toList();
         streamed.forEach(pair -> held.add(pair.base));
-        if (outagesRead == outages) {
-            read(queries, streamed, nowNs, fromNs, then);
+        final Consumer<VenueAnswer<List<VenueBooking>>> joined = VenueAnswer.joining(2, then);
+        read(queries, streamed, nowNs, fromNs, joined);
+        if (outagesListed == outages) {
+            readBatch(queries, nowNs, joined);
             return;
         }
         final int covered = outages;
-        final Consumer<VenueAnswer<List<VenueBooking>>> onRead = answer -> {
-            outagesRead = answer instanceof VenueAnswer.Ok ? covered : outagesRead;
-            then.accept(answer);
+        final Consumer<List<VenueBalance>> onBalances = balances -> {
+            outageFromNs = unread.isEmpty() ? fromNs : Math.min(outageFromNs, fromNs);
+            outagesListed = covered;
+            unread = guesses(balances);
+            nextBatchNs = 0;
+            readBatch(queries, nowNs, joined);
         };
-        final Consumer<List<VenueBalance>> onBalances = balances -> read(
-                queries,
-                Stream.concat(streamed.stream(), guesses(balances)).distinct().toList(),
-                nowNs,
-                fromNs,
-                onRead);
-        queries.balances(nowNs, VenueAnswer.onOk(onBalances, then));
+        queries.balances(nowNs, VenueAnswer.onOk(onBalances, joined));
+    }
+
+    private void readBatch(BinanceQueries queries, long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
+        final int size = nowNs < nextBatchNs ? 0 : Math.min(BATCH, unread.size());
+        final int ofOutage = outagesListed;
+        final Function<List<VenueBooking>, List<VenueBooking>> onRead = payments -> {
+            if (size > 0 && ofOutage == outagesListed) {
+                unread = unread.stream().skip(size).toList();
+                nextBatchNs = nowNs + BATCH_INTERVAL_NS;
+            }
+            found.addAll(payments);
+            return List.copyOf(found);
+        };
+        read(queries, unread.subList(0, size), nowNs, outageFromNs, VenueAnswer.map(onRead, then));
     }
 
     private Stream<String> allQuotes() {
@@ -101,14 +133,14 @@ final class OutsideSpotTrades {
                 .map(quote -> new Pair(symbol.substring(0, symbol.length() - quote.length()), quote));
     }
 
-    private Stream<Pair> guesses(List<VenueBalance> balances) {
+    private List<Pair> guesses(List<VenueBalance> balances) {
         held.addAll(wallets);
         balances.stream().filter(each -> each.exactWalletUnits().signum() > 0).forEach(each -> held.add(each.asset()));
         return allQuotes()
                 .filter(held::contains)
                 .flatMap(quote -> held.stream().map(base -> new Pair(base, quote)))
                 .filter(this::matters)
-                .limit(MAX_GUESSES);
+                .toList();
     }
 
     private boolean matters(Pair pair) {

@@ -25,7 +25,7 @@ final class AccountRequests {
     void ask(AccountApi api, String address, Caller caller, Parameters parameters, Reply reply) {
         final long nowMs = venue.time().epochMs();
         VenueError error = limits.admit(caller.market(), address, api.weight(caller.market()), nowMs);
-        if (error == null && api.changesOrders() && !restrictions.keyMayTrade()) {
+        if (error == null && (api.changesOrders() || api == AccountApi.TEST) && !restrictions.keyMayTrade()) {
             error = VenueError.API_KEY_REFUSED;
         }
         if (error == null && api.newOrders() > 0) {
