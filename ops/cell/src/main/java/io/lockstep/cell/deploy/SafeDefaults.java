@@ -24,7 +24,15 @@ public final class SafeDefaults {
             new Setting(
                     "feed.full-recording",
                     "false",
-                    "Log only the market data that the cell uses: ops/docs/operations/storage.md."));
+                    "Log only the market data that the cell uses: ops/docs/operations/storage.md."),
+            new Setting(
+                    "venue",
+                    "{ check-spot-balances = true, spot-buy-fee-in-base = true }",
+                    "The paper venue keeps accounts as the exchanges do: ops/docs/concepts/paper-venue.md."),
+            new Setting(
+                    "venue.restrictions",
+                    "{ bybit-late-rejections = true, bybit-last-page-cursor = true }",
+                    "It also has Bybit's late rejections and cursors."));
 
     private SafeDefaults() {}
 

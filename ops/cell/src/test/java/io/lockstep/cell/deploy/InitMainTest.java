@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.Principals;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Firm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +41,18 @@ final class InitMainTest {
                 .containsExactlyInAnyOrder(secrets.toFile().list())
                 .hasSize(11);
         assertThat(Principals.read(secrets.resolve("operator-alice")).names()).containsExactly("operator-alice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--name plain", "'--cells a,b'"})
+    void shouldGiveThePaperVenueRealisticAccounting(String options) {
+        init(options).expect(0);
+
+        assertThat(Firm.load(directory.resolve("lockstep.conf")).cells())
+                .map(cell -> ConfigFiles.load("venue", cell.file(), List.of()))
+                .allMatch(venue -> venue.getBoolean("check-spot-balances")
+                        && venue.getBoolean("spot-buy-fee-in-base")
+                        && venue.getBoolean("restrictions.bybit-late-rejections"));
     }
 
     @Test
