@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,12 @@ public final class PortfolioAgenda {
 
     public void attach(LeverageDesk desk) {
         leverage = desk;
+    }
+
+    void requestLeverage(PortfolioHost host, int strategyId, Shard shard, MarginMode mode, int value) {
+        if (leverage != null) {
+            leverage.onTickStrategy(host, strategyId, shard, mode, value);
+        }
     }
 
     void requestLeverage(PortfolioLeg leg, MarginMode mode, int value) {

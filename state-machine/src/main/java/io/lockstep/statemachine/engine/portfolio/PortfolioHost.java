@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 import io.lockstep.statemachine.engine.strategy.StrategyTraces;
@@ -78,6 +79,11 @@ public final class PortfolioHost {
     /** Null for a strategy that cannot request any. */
     public @Nullable Calculations calculations() {
         return calculations;
+    }
+
+    /** For a tick strategy. */
+    public void requestLeverage(Shard shard, MarginMode mode, int leverage) {
+        agenda.requestLeverage(this, strategyId, shard, mode, leverage);
     }
 
     public Outputs outputs() {

@@ -10,9 +10,11 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -298,6 +300,20 @@ public final class StrategyContext {
     /** Proposes to cancel an open order. It stays open until the venue confirms: see {@link Strategy#onOrder}. */
     public void cancel(SyntheticOrder order) {
         about(Proposal.Kind.CANCEL, order, order.quantityLots());
+    }
+
+    /**
+     * Sets the leverage and margin mode of a derivative leg at the exchange. Entries wait for its confirmation, and are rejected if
+     * the exchange has other values. Call it in {@link Strategy#onStart} or a later callback.
+     *
+     * @param leverage from 1 to 1000, within the limit {@code MAX_LEVERAGE}
+     */
+    public void leverage(Shard on, int leverage, boolean isolated) {
+        if (leverage < 1 || leverage > LeverageRequest.MAX_LEVERAGE) {
+            throw new IllegalArgumentException(
+                    "leverage must be from 1 to " + LeverageRequest.MAX_LEVERAGE + ", but is " + leverage);
+        }
+        host.requestLeverage(on, isolated ? MarginMode.ISOLATED : MarginMode.CROSS, leverage);
     }
 
     /** Stops the strategy after its earlier proposals have been carried out, and cancels its open orders. */

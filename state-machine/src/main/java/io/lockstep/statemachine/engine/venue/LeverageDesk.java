@@ -10,11 +10,13 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.TermsChange;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Passes requests for leverage to the lease holder until it reports a result. Repeating one at the venue is harmless. */
 public final class LeverageDesk {
@@ -84,6 +86,16 @@ public final class LeverageDesk {
             request.finish(LeverageRequest.ABOVE_LIMIT);
         }
         send(shard);
+    }
+
+    /** A constructor also runs when a snapshot is loaded, so it must change nothing. A strategy that is not running is ignored. */
+    public void onTickStrategy(PortfolioHost host, int strategyId, Shard shard, MarginMode mode, int leverage) {
+        final StrategySlot slot = state.strategies().find(strategyId);
+        if (slot == null || slot.context().host() != host) {
+            throw new IllegalStateException("a constructor cannot set the leverage: call leverage in onStart");
+        } else if (state.strategies().mayPropose(strategyId)) {
+            onStrategy(shard, strategyId, mode, leverage);
+        }
     }
 
     private boolean exceedsLimit(Shard shard, int strategyId, int leverage) {
