@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Waits until a majority of the members has fsynced a log position, after which no power failure can lose it. A process that reaches
- * only a minority of a working cluster waits for that minority. Thread-safe.
+ * only a minority of a working cluster waits for that minority, and one that reaches no member does not wait. Thread-safe.
  */
 public final class DurableLog implements AutoCloseable {
     /** A member's committed and fsynced position, as text. */
@@ -41,6 +41,9 @@ public final class DurableLog implements AutoCloseable {
     /** Members that were silent while the log grew, until they respond. */
     private final Set<URI> unreachable = ConcurrentHashMap.newKeySet();
 
+    /** Whether the last wait timed out without any response. */
+    private volatile boolean wasUnanswered;
+
     public DurableLog(ClusterAddress cluster, Duration timeout) {
         this(
                 IntStream.range(0, cluster.members().size())
@@ -54,16 +57,21 @@ public final class DurableLog implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** Remembers no position between calls, because a restored log reuses positions. */
+    /**
+     * Remembers no position between calls, because a restored log reuses positions. After a failure the caller must read the log again,
+     * so the next call shows that the cluster runs, even if no status port responds.
+     */
     public void await(long position) throws IOException, InterruptedException {
         final Map<URI, Long> reported = new ConcurrentHashMap<>();
         final CountDownLatch done = new CountDownLatch(1);
         final long startNs = System.nanoTime();
+        final boolean isRetry = wasUnanswered;
         long highest = 0;
         while (System.nanoTime() - startNs < timeout.toNanos()) {
             for (final URI page : pages) {
                 final var _ = requests.compute(page, (_, last) -> last == null || last.isDone() ? request(page) : last)
                         .thenAccept(durable -> {
+                            wasUnanswered = false;
                             unreachable.remove(page);
                             reported.put(page, durable);
                             if (reported.values().stream()
@@ -74,16 +82,17 @@ public final class DurableLog implements AutoCloseable {
                             }
                         });
             }
-            if (done.await(POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (unreachable.size() == pages.size() || done.await(POLL.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
             final long before = highest;
             highest = reported.values().stream().reduce(0L, Math::max);
             final boolean isCommitting = (before > 0 && highest > before) || highest == Long.MAX_VALUE;
-            if (isCommitting && System.nanoTime() - startNs > SILENCE.toNanos()) {
+            if ((isCommitting || (isRetry && reported.isEmpty())) && System.nanoTime() - startNs > SILENCE.toNanos()) {
                 excludeAllBut(reported.keySet());
             }
         }
+        wasUnanswered = reported.isEmpty();
         throw new IOException("no majority of the members has fsynced log position " + position + " within "
                 + timeout.toSeconds() + " s: check their disks, and that this process reaches "
                 + pages.stream()

@@ -10,9 +10,12 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,36 @@ final class DurableLogTest {
             await(server, Duration.ofSeconds(30), "/silent", "/closed", "/growing");
             assertThatThrownBy(() -> await(server, Duration.ofMillis(2_300), "/silent", "/closed", "/ahead"))
                     .hasMessageContaining("/closed");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldStopWaitingWhileNoStatusPortRespondsAlthoughTheLogCanBeRead() throws Exception {
+        final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        final AtomicBoolean isBlocked = new AtomicBoolean(true);
+        serve(server, "/member", () -> {
+            if (isBlocked.get()) {
+                throw new IllegalStateException("blocked");
+            }
+            return 32;
+        });
+        server.start();
+        final URI page = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/member");
+        try (DurableLog log = new DurableLog(List.of(page), Duration.ofSeconds(3))) {
+            assertThatThrownBy(() -> log.await(128)).hasMessageContaining("/member");
+            log.await(128);
+
+            isBlocked.set(false);
+            final long deadlineNs = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+            assertThatThrownBy(() -> {
+                        while (System.nanoTime() - deadlineNs < 0) {
+                            log.await(128);
+                        }
+                    })
+                    .hasMessageContaining("fsynced log position 128");
         } finally {
             server.stop(0);
         }
