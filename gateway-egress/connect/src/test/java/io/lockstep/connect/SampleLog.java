@@ -29,6 +29,7 @@ public final class SampleLog implements EventSource {
     private final List<Event> events = new CopyOnWriteArrayList<>();
     private final AtomicLong delivered = new AtomicLong();
     private volatile String cell = SampleEvents.CELL;
+    private volatile List<Event> state = List.of();
     private volatile boolean isPurged;
     private volatile @Nullable Fork fork;
     private volatile long durablePosition = Long.MAX_VALUE;
@@ -116,12 +117,21 @@ public final class SampleLog implements EventSource {
         return new EventPoller.Batch(List.of(event), SampleEvents.CELL, event.cursor(), event.timeNs(), true, false);
     }
 
-    /** A context that has only a cell and a position. */
-    public static EventContext context(String cell, long position) {
+    /** What its streams report as the engine's state at their start. */
+    public void setState(Event... atStart) {
+        state = List.of(atStart);
+    }
+
+    /** A context that has only a cell, a position and these events as its state. */
+    public static EventContext context(String cell, long position, Event... state) {
         return (EventContext) Proxy.newProxyInstance(
                 EventContext.class.getClassLoader(),
                 new Class<?>[] {EventContext.class},
-                (_, method, _) -> method.getName().equals("cell") ? cell : (Object) position);
+                (_, method, _) -> switch (method.getName()) {
+ case "cell" -> cell;
+ case "currentState" -> List.of(state);
+ default -> position;
+});
     }
 
     @Override
@@ -140,7 +150,7 @@ public final class SampleLog implements EventSource {
                 } else if (isPurged && start.after().position() == 0) {
                     listener.onGap(0, 32);
                 }
-                listener.onStart(context(cell, 0));
+                listener.onStart(context(cell, 0, state.toArray(Event[]::new)));
                 for (int next = 0; !isClosed; ) {
                     if (next < events.size()) {
                         deliver(next++, start, listener);

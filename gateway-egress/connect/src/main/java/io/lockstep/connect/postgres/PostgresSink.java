@@ -6,7 +6,10 @@ import io.lockstep.connect.runtime.HistorySink;
 import io.lockstep.connect.runtime.SinkConnector;
 import io.lockstep.connect.runtime.StoredCursor;
 import io.lockstep.events.Cursor;
+import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
+import io.lockstep.events.PositionUpdated;
+import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.Fork;
 import io.lockstep.events.stream.StreamStart;
@@ -18,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.YearMonth;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -55,6 +59,8 @@ public final class PostgresSink implements HistorySink {
     private final Connection connection;
     private final Set<Partition> partitions = new HashSet<>();
     private StoredCursor stored = StoredCursor.of("", Cursor.START);
+    private volatile boolean lacksOwners;
+    private volatile @Nullable List<Event> stateAtCursor;
 
     PostgresSink(PostgresSettings settings, AtomicBoolean isRebuildDue) throws IOException, SQLException {
         schema = settings.schema();
@@ -85,6 +91,7 @@ public final class PostgresSink implements HistorySink {
         connection.setSchema(schema);
         execute(SESSION_TIMEOUTS);
         stored = readCursor();
+        lacksOwners = isTrue("SELECT lacks_owners FROM log_cursor");
         connection.setAutoCommit(false);
         return isRebuildDue.get() ? StreamStart.BEGINNING : stored.resumeOr(StreamStart.BEGINNING);
     }
@@ -118,6 +125,32 @@ public final class PostgresSink implements HistorySink {
     }
 
     @Override
+    public void onStart(EventContext context) {
+        if (lacksOwners) {
+            stateAtCursor = context.currentState();
+        }
+    }
+
+    /** A position has not changed since its latest row, so its owners at the cursor are those of that row. */
+    private void addMissingOwners(List<Event> state) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement("""
+                UPDATE position_updates SET owners = ?::jsonb
+                WHERE owners IS NULL AND quantity = ? AND (log_position, log_index) = (
+                    SELECT log_position, log_index FROM position_updates WHERE shard_id = ? ORDER BY 1 DESC, 2 DESC LIMIT 1)
+                """)) {
+            for (final Event event : state) {
+                if (event instanceof PositionUpdated position && position.quantity().signum() != 0) {
+                    update.setString(1, Projection.owners(position));
+                    update.setBigDecimal(2, position.quantity());
+                    update.setInt(3, position.shard().id());
+                    update.executeUpdate();
+                }
+            }
+        }
+        execute("UPDATE log_cursor SET lacks_owners = false");
+    }
+
+    @Override
     public Transaction prepare(EventPoller.Batch batch) {
         final Map<Table, CopyRows> tables = Projection.of(batch.events());
         return () -> commit(batch, tables);
@@ -133,6 +166,11 @@ public final class PostgresSink implements HistorySink {
                     + ": set a new postgres.schema, or drop the schema " + schema + " first");
         }
         moveCursor(next);
+        final List<Event> state = stateAtCursor;
+        if (state != null) {
+            stateAtCursor = null;
+            addMissingOwners(state);
+        }
         if (rebuilds) {
             execute(Stream.of(Table.values()).map(Table::sqlName).collect(Collectors.joining(", ", "TRUNCATE ", "")));
         }

@@ -226,7 +226,11 @@ final class Projection {
                 .add(e.fees())
                 .add(e.funding())
                 .add(e.shard().instrument().settleAsset())
-                .add(jsonb(JSON.valueToTree(e.owners()).toString()));
+                .add(owners(e));
+    }
+
+    static String owners(PositionUpdated e) {
+        return jsonb(JSON.valueToTree(e.owners()).toString());
     }
 
     private void balance(BalanceUpdated e) {

@@ -1,5 +1,6 @@
 package io.lockstep.connect.runtime;
 
+import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventPoller;
 import io.lockstep.events.stream.StreamStart;
 import java.io.IOException;
@@ -21,6 +22,9 @@ public interface EventSink extends AutoCloseable {
      */
     @Nullable
     StreamStart acquire() throws Exception;
+
+    /** Shows the engine at the stored cursor. It runs on the stream's thread, and must not use the connection. */
+    default void onStart(EventContext context) {}
 
     /**
      * Encodes a batch. It is called at least once a second, with an empty batch if need be. It must not use the connection, because it

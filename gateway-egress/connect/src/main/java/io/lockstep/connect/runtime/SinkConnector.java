@@ -66,7 +66,7 @@ public record SinkConnector(
         final EventStream stream = source.open(start, readerName);
         try (ExecutorService encoder = Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name(name + "-encoder").daemon().factory());
-                EventPoller poller = new EventPoller(stream, start, kinds, BUFFER_CAPACITY)) {
+                EventPoller poller = new EventPoller(stream, start, kinds, BUFFER_CAPACITY, sink::onStart)) {
             Future<Encoded> next = null;
             while (state.isRunning()) {
                 final Encoded current = next == null ? encodeNext(poller, sink) : await(next);

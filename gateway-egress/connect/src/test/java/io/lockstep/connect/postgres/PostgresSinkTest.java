@@ -307,6 +307,23 @@ final class PostgresSinkTest {
     }
 
     @Test
+    void shouldAddTheOwnersOfPositionsFromBeforeTheirColumn() throws Exception {
+        log.append(sample.position("1"), sample.position("2"));
+        copyAll(false);
+        query("UPDATE position_updates SET owners = NULL; ALTER TABLE log_cursor DROP COLUMN lacks_owners;"
+                + " DELETE FROM flyway_schema_history WHERE version::int >= 7");
+        assertThat(query("SELECT * FROM position_owners")).isEmpty();
+
+        log.setState(sample.position("2"));
+        log.append(sample.bar());
+        copyAll(false);
+
+        assertThat(query("SELECT quantity FROM position_owners")).containsExactly("2");
+        assertThat(query("SELECT quantity FROM position_updates WHERE owners IS NULL")).containsExactly("1");
+        assertThat(query("SELECT lacks_owners FROM log_cursor")).containsExactly("f");
+    }
+
+    @Test
     void shouldContinueInTheTablesOfRelease030(@TempDir Path directory) throws Exception {
         final Path dump = Path.of(
                 Objects.requireNonNullElse(

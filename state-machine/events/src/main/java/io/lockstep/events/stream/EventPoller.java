@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class EventPoller implements AutoCloseable {
     private final EventStream stream;
     private final Set<EventKind> kinds;
     private final int capacity;
+    private final Consumer<EventContext> atStart;
     private final boolean startsAtSnapshot;
     private final Object lock = new Object();
     private final Deque<Event> buffer = new ArrayDeque<>();
@@ -56,10 +58,17 @@ public final class EventPoller implements AutoCloseable {
      * @param capacity the maximum number of buffered events
      */
     public EventPoller(EventStream stream, StreamStart start, Set<EventKind> kinds, int capacity) {
+        this(stream, start, kinds, capacity, _ -> {});
+    }
+
+    /** @param atStart sees the engine at the cursor, on the stream's thread, before any event is buffered */
+    public EventPoller(
+            EventStream stream, StreamStart start, Set<EventKind> kinds, int capacity, Consumer<EventContext> atStart) {
         if (capacity < 1) {
             throw new IllegalArgumentException("capacity must be positive, but is " + capacity);
         }
         this.stream = stream;
+        this.atStart = atStart;
         this.kinds = Set.copyOf(kinds);
         this.capacity = capacity;
         cell = start.cell();
@@ -154,6 +163,7 @@ public final class EventPoller implements AutoCloseable {
         @Override
         public void onStart(EventContext started) {
             context = started;
+            atStart.accept(started);
             if (startsAtSnapshot) {
                 snapshotPosition = started.position();
             }
