@@ -128,10 +128,10 @@ public final class SampleLog implements EventSource {
                 EventContext.class.getClassLoader(),
                 new Class<?>[] {EventContext.class},
                 (_, method, _) -> switch (method.getName()) {
- case "cell" -> cell;
- case "currentState" -> List.of(state);
- default -> position;
-});
+                    case "cell" -> cell;
+                    case "currentState" -> List.of(state);
+                    default -> position;
+                });
     }
 
     @Override

@@ -66,7 +66,9 @@ final class AccountBooks implements HoldingsCheck.Books {
         for (final VenueBooking booking : all) {
             if (!(booking instanceof TradePayment trade)) {
                 relevant.add(booking);
-            } else if (trade.venueTimeNs() > sinceNs && !trade.symbol().isEmpty() && !symbols.contains(trade.symbol())) {
+            } else if (trade.venueTimeNs() > sinceNs
+                    && !trade.symbol().isEmpty()
+                    && !symbols.contains(trade.symbol())) {
                 outsideTrades.onFound(nowNs, trade.symbol());
                 if (wallets.contains(trade.asset())) {
                     relevant.add(trade);

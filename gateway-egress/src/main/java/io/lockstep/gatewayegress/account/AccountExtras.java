@@ -53,7 +53,7 @@ final class AccountExtras implements LeaseExtras {
                 (ProtocolSession) session,
                 refusals,
                 new AccountSurvey(accountId, cell, session, shards.values()),
- books.outsideTrades());
+                books.outsideTrades());
         return watch;
     }
 

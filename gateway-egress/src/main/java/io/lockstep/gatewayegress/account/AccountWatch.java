@@ -31,7 +31,12 @@ public final class AccountWatch {
     private long rightsNs;
     private long reconcilingSinceNs;
 
-    AccountWatch(AccountGateway gateway, ProtocolSession session, Refusals refusals, AccountSurvey survey, OutsideTrades outsideTrades) {
+    AccountWatch(
+            AccountGateway gateway,
+            ProtocolSession session,
+            Refusals refusals,
+            AccountSurvey survey,
+            OutsideTrades outsideTrades) {
         this.gateway = gateway;
         this.session = session;
         this.refusals = refusals;

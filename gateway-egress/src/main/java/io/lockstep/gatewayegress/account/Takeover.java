@@ -202,14 +202,11 @@ final class Takeover {
     private void readBookings(int ofRound) {
         openSteps++;
         bookingsDeadlineNs = nowNs + BOOKINGS_WAIT_NS;
-        books.readBookings(
-                nowNs,
-                () -> readHoldings(ofRound, books.isComplete()),
-                () -> {
-                    if (endBookings(ofRound)) {
-                        endStep(ofRound);
-                    }
-                });
+        books.readBookings(nowNs, () -> readHoldings(ofRound, books.isComplete()), () -> {
+            if (endBookings(ofRound)) {
+                endStep(ofRound);
+            }
+        });
     }
 
     /** Returns whether the round still waited for them. */

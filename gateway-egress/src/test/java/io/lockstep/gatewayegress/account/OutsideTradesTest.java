@@ -75,7 +75,10 @@ final class OutsideTradesTest {
             lease(rig);
             rig.run(25);
 
-            assertThat(rig.reports).startsWith("BOOKMARK").containsOnlyOnce("BOOKMARK").contains("XAA 0");
+            assertThat(rig.reports)
+                    .startsWith("BOOKMARK")
+                    .containsOnlyOnce("BOOKMARK")
+                    .contains("XAA 0");
         }
     }
 

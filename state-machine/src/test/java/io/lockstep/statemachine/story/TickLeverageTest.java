@@ -41,13 +41,17 @@ final class TickLeverageTest {
     @Test
     void shouldRejectTheEntryAboveTheLimit() {
         run("three-markets", "venue-margin 2 CROSS 2 value 0:10000:0", "limit MAX_LEVERAGE 2");
-        assertThat(run("strategy 1 3 2", "start 1")).contains("LEVERAGE_DIFFERS").doesNotContain("outbox");
+        assertThat(run("strategy 1 3 2", "start 1"))
+                .contains("LEVERAGE_DIFFERS")
+                .doesNotContain("outbox");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"strategy 1 0 2", "strategy 1 1001 2", "strategy 1 3 0"})
     void shouldFaultOnAnInvalidValueOrASpotPair(String definition) {
-        assertThat(run("three-markets", definition, "start 1")).contains("STRATEGY_FAULT").doesNotContain("outbox");
+        assertThat(run("three-markets", definition, "start 1"))
+                .contains("STRATEGY_FAULT")
+                .doesNotContain("outbox");
     }
 
     @Test

@@ -139,7 +139,8 @@ public final class PostgresSink implements HistorySink {
                     SELECT log_position, log_index FROM position_updates WHERE shard_id = ? ORDER BY 1 DESC, 2 DESC LIMIT 1)
                 """)) {
             for (final Event event : state) {
-                if (event instanceof PositionUpdated position && position.quantity().signum() != 0) {
+                if (event instanceof PositionUpdated position
+                        && position.quantity().signum() != 0) {
                     update.setString(1, Projection.owners(position));
                     update.setBigDecimal(2, position.quantity());
                     update.setInt(3, position.shard().id());

@@ -319,7 +319,8 @@ final class PostgresSinkTest {
         copyAll(false);
 
         assertThat(query("SELECT quantity FROM position_owners")).containsExactly("2");
-        assertThat(query("SELECT quantity FROM position_updates WHERE owners IS NULL")).containsExactly("1");
+        assertThat(query("SELECT quantity FROM position_updates WHERE owners IS NULL"))
+                .containsExactly("1");
         assertThat(query("SELECT lacks_owners FROM log_cursor")).containsExactly("f");
     }
 

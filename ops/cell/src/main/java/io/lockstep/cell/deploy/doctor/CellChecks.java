@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.doctor;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.Health;
 import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.cell.deploy.up.OutdatedProcess;
 import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.peers.Profile;
 import io.lockstep.clusternode.peers.ProfilePort;
@@ -229,6 +230,7 @@ final class CellChecks {
             findings.warn(
                     MISMATCH, "the processes run the versions " + versions, "finish the upgrade: ./lockstep upgrade");
         }
+        OutdatedProcess.unlisted().forEach(each -> findings.warn(MISMATCH, each.problem(), each.remedy()));
         findings.otherwiseOk(
                 MISMATCH,
                 versions.isEmpty()

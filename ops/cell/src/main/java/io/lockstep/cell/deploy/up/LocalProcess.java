@@ -14,11 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Stops, starts and restarts one process of this machine, under {@code up} or systemd. */
 public record LocalProcess(Deployment deployment, DeployedProcess process, Shell shell) {
     private static final int EXIT_TIMEOUT_SECONDS = 60;
+    private static final int RESTART_SECONDS = 3;
 
     /** Gateways of this version cancel their orders at every SIGTERM. SIGKILL leaves the orders to the successor, as any crash does. */
     private static final String WITHOUT_PLANNED_RESTART = "0.1.0";
@@ -26,11 +29,23 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
     void stop() throws IOException {
         new PlannedRestart(deployment.dataDirOf(process)).consume();
         if (isUnderUp()) {
+            final Optional<OutdatedProcess> supervisor =
+                    pidFile().running().flatMap(ProcessHandle::parent).flatMap(OutdatedProcess::of);
             Files.writeString(pidFile().stopMarker(), "");
             terminate(false);
+            if (supervisor.isPresent() && isRestarted()) {
+                throw new IOException(process.name() + " was started again, because "
+                        + supervisor.get().problem() + ": " + supervisor.get().remedy());
+            }
         } else {
             systemctl("stop");
         }
+    }
+
+    /** Before release 0.4.0, {@code up} ignored the stop marker, and restarted a stopped process after a second. */
+    private boolean isRestarted() throws IOException {
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(RESTART_SECONDS));
+        return pidFile().running().isPresent();
     }
 
     void start() throws IOException {

@@ -6,6 +6,7 @@ import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
 import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.cell.deploy.up.OutdatedProcess;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
@@ -123,9 +124,11 @@ public final class UpgradeMain extends DeploymentCommand {
             return 0;
         }
         final int count = upgrade.run();
+        final List<OutdatedProcess> others = isKubernetes ? List.of() : OutdatedProcess.unlisted();
+        others.forEach(each -> print(each.problem() + ": " + each.remedy()));
         print(
                 count == 0
-                        ? "all processes are up to date"
+                        ? "all " + (others.isEmpty() ? "" : "other ") + "processes are up to date"
                         : "restarted " + count
                                 + " processes. After a change of version, watch the cell trade, then enable"
                                 + " the new behaviour with ./lockstep command upgrade");

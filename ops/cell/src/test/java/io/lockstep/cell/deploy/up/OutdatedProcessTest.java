@@ -1,0 +1,45 @@
+package io.lockstep.cell.deploy.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.cli.LockstepMain;
+import io.lockstep.codecs.Release;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class OutdatedProcessTest {
+    private static final String HOME = "/opt/lockstep";
+
+    private static Optional<OutdatedProcess> find(String home, List<String> environment) {
+        return OutdatedProcess.of(
+                7,
+                List.of(
+                        "java",
+                        "-Dlockstep.home=" + home,
+                        LockstepMain.class.getName(),
+                        "bot",
+                        "runner",
+                        "--set",
+                        "api-key=k"),
+                environment,
+                HOME);
+    }
+
+    private static List<String> build(String version, String commit) {
+        return List.of("CLASSPATH=" + HOME + "/lib/cli-" + version + ".jar", "LOCKSTEP_COMMIT=" + commit);
+    }
+
+    @Test
+    void shouldNameAnotherVersionOrCommitWithoutItsOptions() {
+        assertThat(find(HOME, build("0.0.1", Release.COMMIT))).contains(new OutdatedProcess(7, "bot runner"));
+        assertThat(find(HOME, build(Release.VERSION, "other"))).isPresent();
+    }
+
+    @Test
+    void shouldIgnoreThisBuildAnotherInstallationAndAnotherUser() {
+        assertThat(find(HOME, build(Release.VERSION, Release.COMMIT))).isEmpty();
+        assertThat(find("/opt/other", build("0.0.1", ""))).isEmpty();
+        assertThat(find(HOME, List.of())).isEmpty();
+    }
+}
