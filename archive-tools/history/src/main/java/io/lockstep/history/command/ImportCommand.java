@@ -4,6 +4,7 @@ import io.lockstep.codecs.Release;
 import io.lockstep.history.cache.FileImport;
 import io.lockstep.history.cache.HistoryCache;
 import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.SampleCandles;
 import io.lockstep.marketfiles.command.ReadArguments;
 import io.lockstep.marketfiles.events.MarketFile;
 import java.io.IOException;
@@ -54,6 +55,10 @@ final class ImportCommand extends CacheCommand {
         final HistoryCache cache = cacheOption.cache();
         int exitCode = 0;
         for (final Path path : MarketFiles.paths(names)) {
+            if (SampleCandles.isMarked(path)) {
+                exitCode = fail(path + " is synthetic, and live strategies warm up from the cache. Use it with backtest --source");
+                continue;
+            }
             try {
                 for (final MarketFile file :
                         MarketFiles.find(path, reading.options().withSymbol(symbol))) {

@@ -3,6 +3,7 @@ package io.lockstep.history.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.history.VenueStandIn;
+import io.lockstep.history.cache.HistoryCache;
 import io.lockstep.marketfiles.command.DataMain;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,6 +43,13 @@ final class ImportTest {
                                         + ",0.00001412,0.00001499,0.00001401,0.00001450,2345678901234")
                                 .collect(Collectors.joining("\n", "timestamp,open,high,low,close,volume\n", "\n")))
                 .toString();
+    }
+
+    @Test
+    void shouldKeepSyntheticCandlesOutOfTheCache() throws IOException {
+        assertThat(data("import", "--venue=binance", "--market=spot", file("SHIBUSDT.synthetic.csv", "2021-05-31", 48))).isEqualTo(2);
+        assertThat(output).contains("is synthetic");
+        assertThat(new HistoryCache(folder.resolve("cache")).series()).isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lockstep.marketfiles.command;
 
 import io.lockstep.codecs.Release;
 import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.SampleCandles;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.packed.PackedFile;
 import java.io.IOException;
@@ -70,10 +71,15 @@ final class ConvertCommand implements Callable<Integer> {
         if (Files.exists(target)) {
             throw new IOException(target + " already exists: delete it, or choose another name with --to");
         }
+        final List<Path> files = MarketFiles.paths(names);
+        if (files.stream().anyMatch(SampleCandles::isMarked) && !SampleCandles.isMarked(target)) {
+            throw new IOException("the candles are synthetic, so the new file must say that too: use a name such as sample"
+                    + SampleCandles.MARKER + "market");
+        }
         final Path unfinished = target.resolveSibling(target.getFileName() + ".part");
         final long events;
         try {
-            events = write(unfinished);
+            events = write(files, unfinished);
             Files.move(unfinished, target);
         } finally {
             Files.deleteIfExists(unfinished);
@@ -84,11 +90,10 @@ final class ConvertCommand implements Callable<Integer> {
         spec.commandLine().getOut().flush();
     }
 
-    private long write(Path file) throws IOException {
+    private long write(List<Path> files, Path file) throws IOException {
         final List<String> remarks;
         final long events;
-        try (EventSource source = MarketFiles.open(
-                        MarketFiles.paths(names), arguments.options().withSymbol(symbol.name));
+        try (EventSource source = MarketFiles.open(files, arguments.options().withSymbol(symbol.name));
                 ProgressLine progress = new ProgressLine()) {
             events = PackedFile.write(source, file, progress::at);
             remarks = source.remarks();

@@ -14,7 +14,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = "Downloads, validates and converts historical market data.",
-        subcommands = {CheckCommand.class, ConvertCommand.class},
+        subcommands = {CheckCommand.class, ConvertCommand.class, SampleCommand.class},
         modelTransformer = DataMain.AddCommands.class,
         synopsisSubcommandLabel = "COMMAND",
         footer = {

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.marketfiles.SampleCandles;
 import io.lockstep.marketfiles.text.FreqtradeFolders;
 import io.lockstep.marketfiles.text.TextTable;
 import java.io.IOException;
@@ -10,9 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Selects files by their paths, from folders that hold several exchanges and many pairs. */
 final class DataFolders {
+    private static final String SYNTHETIC = "the candles are synthetic: this result says nothing about a real market";
+
     private final String exchange;
     private final List<String> symbols;
 
@@ -53,12 +57,14 @@ final class DataFolders {
     }
 
     List<String> warnings(List<Path> selected) {
-        return selected.stream()
+        final Stream<String> synthetic =
+                selected.stream().anyMatch(SampleCandles::isMarked) ? Stream.of(SYNTHETIC) : Stream.empty();
+        final Stream<String> otherExchanges = selected.stream()
                 .map(this::exchangeOf)
                 .distinct()
                 .filter(each -> !exchange.isEmpty() && !each.isEmpty() && !each.equals(exchange))
-                .map(each -> "the configured exchange is " + exchange + ", but the data is from " + each)
-                .toList();
+                .map(each -> "the configured exchange is " + exchange + ", but the data is from " + each);
+        return Stream.concat(synthetic, otherExchanges).toList();
     }
 
     private boolean mayBeWanted(Path file) {
