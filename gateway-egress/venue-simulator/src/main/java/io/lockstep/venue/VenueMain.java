@@ -5,6 +5,7 @@ import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.feed.ChangedFile;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.options.SettingsOptions;
@@ -120,7 +121,7 @@ public final class VenueMain implements Callable<Integer> {
         faults.forEach(fault -> settings.add("faults.ppm." + fault));
         return settings.run((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
-            if (file != null && SettingsFile.read(file).isDeployment() && LiveFeeds.isLive(config.source())) {
+            if (file != null && SettingsFile.read(file).isDeployment() && (LiveFeeds.isLive(config.source()) || Deployment.load(file).isSynthetic())) {
                 return new DeployedVenue(
                         config,
                         new ChangedFile<>(

@@ -134,7 +134,7 @@ final class CellCommands {
                 }
                 listed = ListedStrategies.in(parent.cellFile(call.cell()));
                 download |= listed != null && listed.downloadsHistory();
-                history = history();
+                history = listed == null ? history() : listed.history(history(), call.out()::println);
             } catch (IOException | RuntimeException e) {
                 return call.fail(2, e);
             }

@@ -63,6 +63,9 @@ public interface ListedStrategies {
     /** Whether Java strategies download their warm-up, as the bots do. */
     boolean downloadsHistory();
 
+    /** The warm-up of Java strategies: the exchange's history, unless the cell trades a synthetic market. */
+    HistorySource history(HistorySource ofExchange, Consumer<String> output);
+
     Plan plan(
             Commands commands, OperatorConfig operator, boolean prunes, boolean startsStopped, Consumer<String> output)
             throws IOException;

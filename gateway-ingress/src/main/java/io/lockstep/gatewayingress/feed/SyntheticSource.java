@@ -41,5 +41,8 @@ public interface SyntheticSource {
     /** The trading rules of those of the instruments that it lists. */
     List<FeedInstrument> rules(List<String> extra, List<InstrumentKey> keys) throws IOException;
 
+    /** In USDT. */
+    double startPrice(String symbol);
+
     FrameSource frames(List<String> extra, long seed, long startNs);
 }

@@ -125,6 +125,16 @@ public record Deployment(
                 && ConfigFiles.loadPartly(SECTION, file).getBoolean("strict");
     }
 
+    /** Whether it is a dry run on generated prices. */
+    public boolean isSynthetic() {
+        return mode == Mode.PAPER && ConfigFiles.loadPartly("trading", file).getBoolean("synthetic");
+    }
+
+    /** What a mode means in this deployment. */
+    public String banner(Mode shown) {
+        return shown.banner() + (isSynthetic() ? " on synthetic prices" : "");
+    }
+
     private static boolean hasOwnDataDir(Path cell) {
         final String path = ConfigUtil.joinPath(FirmFile.CELLS, FirmFile.cellOf(cell), SECTION, "data-dir");
         return SettingsFile.read(FirmFile.withoutCell(cell))

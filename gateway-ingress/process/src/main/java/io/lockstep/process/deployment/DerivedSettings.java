@@ -193,17 +193,21 @@ public final class DerivedSettings {
         final Exchange exchange =
                 source.startsWith("http") ? VenueRegistry.DEFAULT : VenueRegistry.find(source.split(":", 2)[0]);
         if (exchange != null && !isExplicit.test("symbols")) {
-            derived.put(
-                    "symbols",
-                    ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("instruments").stream()
-                            .filter(each -> VenueRegistry.market(each.getEnum(Venue.class, "venue"))
-                                            .kind()
-                                    != VenueMarket.Kind.FUTURES)
-                            .map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:")
-                                    + each.getString("symbol").replaceAll("-SWAP$|-", ""))
-                            .distinct()
-                            .toList());
+            derived.put("symbols", paperSymbols());
         }
+        if (deployment.isSynthetic()) {
+            derived.put("source", "synthetic:" + String.join(",", paperSymbols()).replaceAll("spot:|usdm:", ""));
+        }
+    }
+
+    private List<String> paperSymbols() {
+        return ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("instruments").stream()
+                .filter(each ->
+                        VenueRegistry.market(each.getEnum(Venue.class, "venue")).kind() != VenueMarket.Kind.FUTURES)
+                .map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:")
+                        + each.getString("symbol").replaceAll("-SWAP$|-", ""))
+                .distinct()
+                .toList();
     }
 
     private void deriveRunner() {
@@ -212,6 +216,7 @@ public final class DerivedSettings {
                 .ifPresent(directory -> derived.put(
                         "principals", directory.resolve(Deployment.BOT_SECRETS).toString()));
         derived.put("beside-gateway", deployment.mode() == Mode.PAPER);
+        derived.put("synthetic", deployment.isSynthetic());
     }
 
     private void deriveVenueClient(DeployedProcess process, String venuePath) {

@@ -32,6 +32,11 @@ public final class BinanceSyntheticSource implements SyntheticSource {
     }
 
     @Override
+    public double startPrice(String symbol) {
+        return SyntheticMarket.startPrice(symbol);
+    }
+
+    @Override
     public FrameSource frames(List<String> extra, long seed, long startNs) {
         return new SyntheticMarket(seed, startNs, SyntheticMarket.STANDARD_RATE, extra);
     }

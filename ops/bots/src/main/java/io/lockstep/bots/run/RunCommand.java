@@ -2,6 +2,7 @@ package io.lockstep.bots.run;
 
 import com.typesafe.config.ConfigException;
 import io.lockstep.backtest.project.CachedWarmUp;
+import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.codecs.Release;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.history.RecentCandles;
@@ -99,6 +100,9 @@ public final class RunCommand implements Callable<Integer> {
             description = "Warm up from the history cache as it is, without downloading what it lacks.")
     private boolean isOffline;
 
+    @Option(names = "--synthetic", description = "Warm up with generated candles, for a cell on the synthetic market.")
+    private boolean isSynthetic;
+
     @Mixin
     private final CacheOption cache = new CacheOption();
 
@@ -159,7 +163,7 @@ public final class RunCommand implements Callable<Integer> {
                 jars,
                 values,
                 accounts,
-                new CachedWarmUp(new RecentCandles(history, isOffline, Clock.SYSTEM, this::print), this::print),
+                isSynthetic ? SyntheticWarmUp.atStartPrices(history.cache(), this::print) : new CachedWarmUp(new RecentCandles(history, isOffline, Clock.SYSTEM, this::print), this::print),
                 keepsStopped);
     }
 

@@ -137,6 +137,9 @@ final class BotLauncher {
         if (config.isOffline()) {
             command.add("--offline");
         }
+        if (config.isSynthetic()) {
+            command.add("--synthetic");
+        }
         final long cell = config.cluster().cellIdentity();
         Stream.of(
                         "members="

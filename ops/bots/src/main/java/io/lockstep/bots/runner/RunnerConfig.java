@@ -28,6 +28,7 @@ record RunnerConfig(
         String python,
         List<String> environment,
         boolean isOffline,
+        boolean isSynthetic,
         boolean mayRunBesideGateway,
         String httpHost,
         int httpPort) {
@@ -62,6 +63,7 @@ record RunnerConfig(
                 config.getString("python"),
                 config.getStringList("environment"),
                 config.getBoolean("offline"),
+                config.getBoolean("synthetic"),
                 config.getBoolean("beside-gateway"),
                 config.getString("http-host"),
                 config.getInt("http-port"));

@@ -2,6 +2,7 @@ package io.lockstep.cell.demo;
 
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.backtest.project.CachedWarmUp;
+import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellFiles;
 import io.lockstep.cell.CellObserver;
@@ -136,7 +137,7 @@ final class DemoRun implements AutoCloseable {
             return VenueRegistry.find(options.source()) != null
                     ? new CachedWarmUp(
                             new RecentCandles(settings, false, Clock.SYSTEM, DemoRun.this::say), DemoRun.this::say)
-                    : new DemoWarmUp(
+                    : new SyntheticWarmUp(
                             settings.cache(),
                             options.seed(),
                             (venue, symbol) -> awaitBid(observer, venue, symbol),

@@ -209,7 +209,7 @@ public final class InitMain implements Callable<Integer> {
         final Firm firm = Firm.load(file);
         createSecrets(firm, secrets, people);
         trading.createBotSecrets();
-        out.println(Mode.PAPER.banner() + ", with a wallet of " + StrategyTemplate.plain(template.wallet()) + " "
+        out.println(firm.home().banner(Mode.PAPER) + ", with a wallet of " + StrategyTemplate.plain(template.wallet()) + " "
                 + template.quote());
         trading.summary().forEach(out::println);
         return firm;

@@ -53,6 +53,11 @@ final class StrategyOptions {
     private @Nullable String exchange;
 
     @Option(
+            names = "--synthetic",
+            description = "Run the dry run on generated prices instead of the exchange's, without a network.")
+    private boolean isSynthetic;
+
+    @Option(
             names = "--wallet",
             paramLabel = "AMOUNT",
             description =
@@ -105,6 +110,7 @@ final class StrategyOptions {
                 nameOf(strategy),
                 entry,
                 source,
+                isSynthetic,
                 traded,
                 amount,
                 config.path("stake_amount").isNumber()

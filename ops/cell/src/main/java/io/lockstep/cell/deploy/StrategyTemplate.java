@@ -26,6 +26,7 @@ record StrategyTemplate(
         String name,
         Map<String, Object> entry,
         String exchange,
+        boolean isSynthetic,
         List<Pair> pairs,
         BigDecimal wallet,
         BigDecimal stake,
@@ -41,6 +42,8 @@ record StrategyTemplate(
     # After an edit of this file or of a strategy, run: lockstep apply. These settings: ops/config/trading.conf.
     trading {
       exchange = %s
+      # true: the dry run uses generated prices.
+      synthetic = %s
       quote-asset = %s
       strategies {
         %s {
@@ -62,6 +65,7 @@ record StrategyTemplate(
     include "%s"
     """.formatted(
                 ConfigUtil.quoteString(exchange),
+                isSynthetic,
                 quote(),
                 name,
                 entry.entrySet().stream()

@@ -113,6 +113,11 @@ public final class SyntheticMarket implements FrameSource {
         pending.add(desks.getLast().pending(Topic.EXCHANGE_INFO));
     }
 
+    /** In USDT; a tick is a cent. */
+    public static double startPrice(String symbol) {
+        return BASE_TICKS[symbol.equals(KEYS.getFirst().symbol()) ? FairPrices.BTC : FairPrices.ETH] / 100.0;
+    }
+
     /** In the order of their keys. */
     private List<FeedInstrument> instruments() {
         final List<InstrumentKey> keys = new ArrayList<>(KEYS);

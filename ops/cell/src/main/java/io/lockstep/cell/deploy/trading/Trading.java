@@ -2,12 +2,15 @@ package io.lockstep.cell.deploy.trading;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
+import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.ListedStrategies;
 import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
@@ -46,6 +49,9 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         } else if (strategies.stream().anyMatch(ListedStrategy.Jar.class::isInstance)) {
             throw new IllegalArgumentException(
                     "a jar in trading.strategies needs trading.exchange. With your own section cell, list it in cell.strategies");
+        }
+        if (deployment.isSynthetic() && (exchange.isEmpty() || !settings.getString("quote-asset").equals("USDT"))) {
+            throw new IllegalArgumentException("the synthetic market needs trading.exchange, and has only pairs in USDT");
         }
         if (deployment.all(ProcessKind.RUNNER).isEmpty()
                 && strategies.stream().anyMatch(ListedStrategy.Bot.class::isInstance)) {
@@ -170,6 +176,13 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
                         prunes,
                         startsStopped),
                 output);
+    }
+
+    @Override
+    public HistorySource history(HistorySource ofExchange, Consumer<String> output) {
+        return deployment.isSynthetic()
+                ? SyntheticWarmUp.atStartPrices(HistorySettings.cache(null), output)
+                : ofExchange;
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record RunnerUnit(Deployment deployment, DeployedProcess runner) {
     private static final List<String> SETTINGS =
-            List.of("members", "egress-host", "cell-identity", "http-host", "http-port", "offline", "environment");
+            List.of("members", "egress-host", "cell-identity", "http-host", "http-port", "offline", "synthetic", "environment");
     private static final String PRINT_PATHS =
             "import sys; print(sys.executable, sys.prefix, sys.base_prefix, *filter(None, sys.path), sep='\\n')";
 

@@ -108,7 +108,7 @@ public final class UpMain extends DeploymentCommand {
                     "the bots would run as this user, and could read the exchange keys. Use up --systemd, or accept that with runner.beside-gateway = true");
         }
         if (mode != null) {
-            print("starting " + cell.name() + " in " + mode.banner());
+            print("starting " + cell.name() + " in " + cell.banner(mode));
         }
         if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) {
             print("to keep it running after a logout or reboot: sudo lockstep up --systemd");

@@ -113,6 +113,19 @@ final class TradingTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @Test
+    void shouldUseTheSyntheticMarketOnlyOnPaper() throws IOException {
+        assertThat(init("--synthetic --pairs=SOL/EUR").expect(2)).contains("only pairs in USDT");
+        assertThat(init("--synthetic --pairs=SOL/USDT,BTC/USDT:USDT").expect(0)).contains("on synthetic prices");
+        assertThat(section("venue").getString("source")).isEqualTo("synthetic:SOLUSDT,BTCUSDT");
+        assertThat(section("runner", "id=1").getBoolean("synthetic")).isTrue();
+
+        append("deployment.mode = testnet");
+
+        assertThat(section("feed").getString("source")).isEqualTo("binance");
+        assertThat(section("runner", "id=1").getBoolean("synthetic")).isFalse();
+    }
+
     private List<String> derive(String pairs) throws IOException {
         append("trading.strategies.idle.pairs = [" + pairs + "]");
         new DerivedCell(Trading.load(file()), Set.of(0, 1), Map.of("other", 1)).write();

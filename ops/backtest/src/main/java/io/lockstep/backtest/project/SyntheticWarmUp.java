@@ -1,14 +1,15 @@
-package io.lockstep.cell.demo;
+package io.lockstep.backtest.project;
 
-import io.lockstep.backtest.project.CachedWarmUp;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.HistorySource;
+import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.history.cache.Candles;
 import io.lockstep.history.cache.HistoryCache;
 import io.lockstep.history.cache.Row;
 import io.lockstep.history.cache.Series;
+import io.lockstep.history.cache.Symbol;
 import io.lockstep.history.cache.TimeRange;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -24,7 +25,7 @@ import java.util.stream.IntStream;
  * History for a synthetic or recorded market, whose prices and times are not those of the venue: the latest cached candles, shifted to
  * the present and scaled to the current price; or a random walk, if the cache has too few.
  */
-final class DemoWarmUp implements HistorySource {
+public final class SyntheticWarmUp implements HistorySource {
     private static final double DAILY_VOLATILITY = 0.03;
 
     private final HistoryCache cache;
@@ -33,11 +34,17 @@ final class DemoWarmUp implements HistorySource {
     private final Consumer<String> events;
 
     /** @param prices the current price of an instrument; NaN if it has none */
-    DemoWarmUp(HistoryCache cache, long seed, BiFunction<Venue, String, Double> prices, Consumer<String> events) {
+    public SyntheticWarmUp(HistoryCache cache, long seed, BiFunction<Venue, String, Double> prices, Consumer<String> events) {
         this.cache = cache;
         this.seed = seed;
         this.prices = prices;
         this.events = events;
+    }
+
+    /** For the synthetic market, whose prices stay near those at its start. */
+    public static SyntheticWarmUp atStartPrices(HistoryCache cache, Consumer<String> events) {
+        final SyntheticSource market = SyntheticSource.load();
+        return new SyntheticWarmUp(cache, 1, (_, symbol) -> market.startPrice(Symbol.parse(symbol).name()), events);
     }
 
     @Override
