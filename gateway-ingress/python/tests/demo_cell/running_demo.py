@@ -19,12 +19,12 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 
-def wait_for(condition: Callable[[], T | None], seconds: float = 120) -> T:
+def wait_for(condition: Callable[[], T | None], seconds: float = 120, pause_seconds: float = 0.1) -> T:
     """Polls until the condition returns something true."""
     deadline = time.monotonic() + seconds
     while not (result := condition()):
         assert time.monotonic() < deadline, f"timeout after {seconds} s"
-        threading.Event().wait(0.1)
+        threading.Event().wait(pause_seconds)
     return result
 
 
