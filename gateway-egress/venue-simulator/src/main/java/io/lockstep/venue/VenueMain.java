@@ -121,7 +121,10 @@ public final class VenueMain implements Callable<Integer> {
         faults.forEach(fault -> settings.add("faults.ppm." + fault));
         return settings.run((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
-            if (file != null && SettingsFile.read(file).isDeployment() && (LiveFeeds.isLive(config.source()) || Deployment.load(file).isSynthetic())) {
+            if (file != null
+                    && SettingsFile.read(file).isDeployment()
+                    && (LiveFeeds.isLive(config.source())
+                            || Deployment.load(file).isSynthetic())) {
                 return new DeployedVenue(
                         config,
                         new ChangedFile<>(

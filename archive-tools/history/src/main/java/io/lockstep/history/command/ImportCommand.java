@@ -56,7 +56,8 @@ final class ImportCommand extends CacheCommand {
         int exitCode = 0;
         for (final Path path : MarketFiles.paths(names)) {
             if (SampleCandles.isMarked(path)) {
-                exitCode = fail(path + " is synthetic, and live strategies warm up from the cache. Use it with backtest --source");
+                exitCode = fail(path
+                        + " is synthetic, and live strategies warm up from the cache. Use it with backtest --source");
                 continue;
             }
             try {

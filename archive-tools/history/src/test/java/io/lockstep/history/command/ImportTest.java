@@ -47,7 +47,8 @@ final class ImportTest {
 
     @Test
     void shouldKeepSyntheticCandlesOutOfTheCache() throws IOException {
-        assertThat(data("import", "--venue=binance", "--market=spot", file("SHIBUSDT.synthetic.csv", "2021-05-31", 48))).isEqualTo(2);
+        assertThat(data("import", "--venue=binance", "--market=spot", file("SHIBUSDT.synthetic.csv", "2021-05-31", 48)))
+                .isEqualTo(2);
         assertThat(output).contains("is synthetic");
         assertThat(new HistoryCache(folder.resolve("cache")).series()).isEmpty();
     }

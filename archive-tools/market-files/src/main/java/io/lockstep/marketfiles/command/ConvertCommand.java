@@ -73,8 +73,9 @@ final class ConvertCommand implements Callable<Integer> {
         }
         final List<Path> files = MarketFiles.paths(names);
         if (files.stream().anyMatch(SampleCandles::isMarked) && !SampleCandles.isMarked(target)) {
-            throw new IOException("the candles are synthetic, so the new file must say that too: use a name such as sample"
-                    + SampleCandles.MARKER + "market");
+            throw new IOException(
+                    "the candles are synthetic, so the new file must say that too: use a name such as sample"
+                            + SampleCandles.MARKER + "market");
         }
         final Path unfinished = target.resolveSibling(target.getFileName() + ".part");
         final long events;

@@ -123,7 +123,8 @@ final class SampleCommand implements Callable<Integer> {
         }
         final List<Path> files;
         try (Stream<Path> all = Files.walk(folder.toRealPath())) {
-            files = all.filter(file -> !Files.isDirectory(file) && !String.valueOf(file.getFileName()).startsWith("."))
+            files = all.filter(file -> !Files.isDirectory(file)
+                            && !String.valueOf(file.getFileName()).startsWith("."))
                     .toList();
         }
         if (!Files.isDirectory(folder) || !files.stream().allMatch(SampleCommand::isSample)) {

@@ -19,7 +19,8 @@ final class SampleCommandTest {
 
     @Test
     void shouldWriteCandlesWithoutWarnings() {
-        assertThat(Cli.run("sample", folder, "--days=3", "--symbols=sol/usdt,BTCUSDT", "--market=perp").out())
+        assertThat(Cli.run("sample", folder, "--days=3", "--symbols=sol/usdt,BTCUSDT", "--market=perp")
+                        .out())
                 .contains("SOLUSDT.synthetic.csv: 72 synthetic candles");
 
         final Cli check = Cli.run("check", folder);
@@ -57,8 +58,12 @@ final class SampleCommandTest {
     void shouldKeepTheLabelInAConvertedFile() {
         Cli.run("sample", folder, "--days=1");
 
-        assertThat(Cli.run("convert", folder, "--to", folder.resolve("all.market")).err()).contains("synthetic");
-        assertThat(Cli.run("convert", folder, "--to", folder.resolve("all.synthetic.market")).exitCode()).isZero();
+        assertThat(Cli.run("convert", folder, "--to", folder.resolve("all.market"))
+                        .err())
+                .contains("synthetic");
+        assertThat(Cli.run("convert", folder, "--to", folder.resolve("all.synthetic.market"))
+                        .exitCode())
+                .isZero();
     }
 
     @ParameterizedTest

@@ -196,7 +196,8 @@ public final class DerivedSettings {
             derived.put("symbols", paperSymbols());
         }
         if (deployment.isSynthetic()) {
-            derived.put("source", "synthetic:" + String.join(",", paperSymbols()).replaceAll("spot:|usdm:", ""));
+            derived.put(
+                    "source", "synthetic:" + String.join(",", paperSymbols()).replaceAll("spot:|usdm:", ""));
         }
     }
 

@@ -34,7 +34,8 @@ public final class SyntheticWarmUp implements HistorySource {
     private final Consumer<String> events;
 
     /** @param prices the current price of an instrument; NaN if it has none */
-    public SyntheticWarmUp(HistoryCache cache, long seed, BiFunction<Venue, String, Double> prices, Consumer<String> events) {
+    public SyntheticWarmUp(
+            HistoryCache cache, long seed, BiFunction<Venue, String, Double> prices, Consumer<String> events) {
         this.cache = cache;
         this.seed = seed;
         this.prices = prices;
@@ -44,7 +45,8 @@ public final class SyntheticWarmUp implements HistorySource {
     /** For the synthetic market, whose prices stay near those at its start. */
     public static SyntheticWarmUp atStartPrices(HistoryCache cache, Consumer<String> events) {
         final SyntheticSource market = SyntheticSource.load();
-        return new SyntheticWarmUp(cache, 1, (_, symbol) -> market.startPrice(Symbol.parse(symbol).name()), events);
+        return new SyntheticWarmUp(
+                cache, 1, (_, symbol) -> market.startPrice(Symbol.parse(symbol).name()), events);
     }
 
     @Override

@@ -163,7 +163,10 @@ public final class RunCommand implements Callable<Integer> {
                 jars,
                 values,
                 accounts,
-                isSynthetic ? SyntheticWarmUp.atStartPrices(history.cache(), this::print) : new CachedWarmUp(new RecentCandles(history, isOffline, Clock.SYSTEM, this::print), this::print),
+                isSynthetic
+                        ? SyntheticWarmUp.atStartPrices(history.cache(), this::print)
+                        : new CachedWarmUp(
+                                new RecentCandles(history, isOffline, Clock.SYSTEM, this::print), this::print),
                 keepsStopped);
     }
 

@@ -209,8 +209,8 @@ public final class InitMain implements Callable<Integer> {
         final Firm firm = Firm.load(file);
         createSecrets(firm, secrets, people);
         trading.createBotSecrets();
-        out.println(firm.home().banner(Mode.PAPER) + ", with a wallet of " + StrategyTemplate.plain(template.wallet()) + " "
-                + template.quote());
+        out.println(firm.home().banner(Mode.PAPER) + ", with a wallet of " + StrategyTemplate.plain(template.wallet())
+                + " " + template.quote());
         trading.summary().forEach(out::println);
         return firm;
     }

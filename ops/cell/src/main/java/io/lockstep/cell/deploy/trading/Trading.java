@@ -50,8 +50,10 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
             throw new IllegalArgumentException(
                     "a jar in trading.strategies needs trading.exchange. With your own section cell, list it in cell.strategies");
         }
-        if (deployment.isSynthetic() && (exchange.isEmpty() || !settings.getString("quote-asset").equals("USDT"))) {
-            throw new IllegalArgumentException("the synthetic market needs trading.exchange, and has only pairs in USDT");
+        if (deployment.isSynthetic()
+                && (exchange.isEmpty() || !settings.getString("quote-asset").equals("USDT"))) {
+            throw new IllegalArgumentException(
+                    "the synthetic market needs trading.exchange, and has only pairs in USDT");
         }
         if (deployment.all(ProcessKind.RUNNER).isEmpty()
                 && strategies.stream().anyMatch(ListedStrategy.Bot.class::isInstance)) {

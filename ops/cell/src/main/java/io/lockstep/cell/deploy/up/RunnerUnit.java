@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * gets its settings on the command line and its principals as a credential.
  */
 record RunnerUnit(Deployment deployment, DeployedProcess runner) {
-    private static final List<String> SETTINGS =
-            List.of("members", "egress-host", "cell-identity", "http-host", "http-port", "offline", "synthetic", "environment");
+    private static final List<String> SETTINGS = List.of(
+            "members", "egress-host", "cell-identity", "http-host", "http-port", "offline", "synthetic", "environment");
     private static final String PRINT_PATHS =
             "import sys; print(sys.executable, sys.prefix, sys.base_prefix, *filter(None, sys.path), sep='\\n')";
 
