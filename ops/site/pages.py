@@ -66,7 +66,7 @@ def source_page(path: Path) -> str:
 
 
 def reindent_lists(text: str) -> str:
-    """In CommonMark, an item's blocks are aligned with its text. Python-Markdown needs four spaces, and an empty line after a block."""
+    """Python-Markdown needs four spaces before the blocks of a list item, and an empty line after them."""
     lines: list[str] = []
     padding, is_fenced, has_block = "", False, False
     for line in text.splitlines():
