@@ -17,6 +17,7 @@ import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.events.alerts.AlertMonitor;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.events.alerts.Notification;
@@ -35,12 +36,7 @@ final class BackstopAlertsTest {
     private final ScriptedLog log = new ScriptedLog();
 
     BackstopAlertsTest() {
-        log.send(
-                OPERATOR,
-                log.begin(OPERATOR, new RiskLimitSetEncoder())
-                        .scopeKind(Scope.TOTAL)
-                        .limitKind(RiskLimit.BACKSTOP_PPM)
-                        .value(10_000));
+        enableBackstops(log);
         log.submit(Side.BUY, 6_000_000, 1_000);
         log.fill(1, 1, Side.BUY, 6_000_000, "USDT");
         log.stop(5_900_000, 1_000);
@@ -84,6 +80,30 @@ final class BackstopAlertsTest {
                         "FIRING WARNING A part of the position on SYMBOL0.spot#0 is below the venue's quantity step");
     }
 
+    @Test
+    void shouldWarnOfALiveAccountWithoutBackstops() {
+        final ScriptedLog live = new ScriptedLog();
+        assertThat(after(live, 40, Topic.BACKSTOP, VenueEnvironment.TESTNET)).isEmpty();
+        assertThat(after(live, 40, Topic.BACKSTOP, VenueEnvironment.LIVE))
+                .containsExactly("FIRING WARNING The live account 0 has no backstops");
+
+        enableBackstops(live);
+        assertThat(after(live, 40, Topic.BACKSTOP, VenueEnvironment.LIVE))
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("RESOLVED");
+    }
+
+    private static void enableBackstops(ScriptedLog log) {
+        log.send(
+                OPERATOR,
+                log.begin(OPERATOR, new RiskLimitSetEncoder())
+                        .scopeKind(Scope.TOTAL)
+                        .limitKind(RiskLimit.BACKSTOP_PPM)
+                        .value(10_000));
+    }
+
     private void setStep(long lots) {
         log.send(
                 FEED,
@@ -110,9 +130,13 @@ final class BackstopAlertsTest {
     }
 
     private List<String> after(int seconds, Topic topic) {
+        return after(log, seconds, topic, VenueEnvironment.PAPER);
+    }
+
+    private static List<String> after(ScriptedLog log, int seconds, Topic topic, VenueEnvironment environment) {
         for (int i = 0; i < seconds; i++) {
             log.elapse(Duration.ofSeconds(1));
-            log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1));
+            log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1).environment(environment));
         }
         final List<Notification> all = new ArrayList<>();
         log.replay(

@@ -1,9 +1,12 @@
 package io.lockstep.events.alerts;
 
 import io.lockstep.events.stream.EventContext;
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
@@ -11,14 +14,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Reports backstops that do not cover their positions, or that were cancelled at the exchange. */
+/** Reports backstops that are not set up, do not cover their positions, or were cancelled at the exchange. */
 final class BackstopAlerts {
+    private final EngineState state;
     private final Names names;
     private final ScopeLabels labels;
 
     BackstopAlerts(EventContext context) {
+        state = context.state();
         names = context.names();
         labels = new ScopeLabels(context);
+    }
+
+    /** One for each live account that has a shard on which no owner gets backstops. */
+    List<Alert> liveAccountsWithout() {
+        return labels.shards().stream()
+                .filter(shard -> shard.account().environment() == VenueEnvironment.LIVE && !hasBackstops(shard))
+                .map(shard -> shard.account().accountId())
+                .distinct()
+                .map(id -> new Alert(
+                        Topic.BACKSTOP,
+                        "account-" + id,
+                        Severity.WARNING,
+                        labels.of(Scope.ACCOUNT, id),
+                        "The live account " + id + " has no backstops",
+                        "No stop works while the cell is down. Set cell.backstop = \"1%\", and run \"lockstep apply\": see ops/docs/trading/backstops.md."))
+                .toList();
+    }
+
+    private boolean hasBackstops(Shard shard) {
+        return state.scopes().backstopPpm(shard, Owner.OPERATOR) != RiskLimit.NONE
+                || labels.strategies().stream()
+                        .anyMatch(strategy -> strategy.trades(shard)
+                                && state.scopes().backstopPpm(shard, strategy.strategyId()) != RiskLimit.NONE);
     }
 
     Alert incomplete(OwnedPosition position) {

@@ -78,6 +78,7 @@ final class RiskConditions {
                 alerts.add(backstops.incomplete(position));
             }
         }
+        alerts.addAll(backstops.liveAccountsWithout());
         new MarginAlerts(state, names, labels).addTo(alerts);
         final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
