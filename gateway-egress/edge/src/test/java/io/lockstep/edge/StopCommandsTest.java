@@ -142,7 +142,7 @@ final class StopCommandsTest {
     }
 
     @Test
-    void shouldWarnIfAnExitOnlyStopsTheStrategy() throws IOException {
+    void shouldWarnIfAKillKeepsAnExitFromClosing() throws IOException {
         final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
         final PlayDesk desk = new PlayDesk(cell);
         command(desk, 0, "strategy", "PAUSE", "maker-btc-spot");
@@ -151,9 +151,11 @@ final class StopCommandsTest {
         runOneSecond(cell);
         command(desk, 0, "assign", "--shard", "0", "--to", "maker-btc-spot");
 
+        command(desk, 0, "kill");
+
         assertThat(command(desk, 0, "exit", "maker-btc-spot"))
                 .contains("NOT CLOSED: 0.05", "close --shard 0 --owner maker-btc-spot");
-        assertThat(command(desk, 0, "exit", "maker-btc-spot")).doesNotContain("NOT CLOSED");
+        assertThat(command(desk, 0, "exit", "--force", "maker-btc-spot")).doesNotContain("NOT CLOSED");
     }
 
     static String command(PlayDesk desk, int exitCode, String... arguments) {

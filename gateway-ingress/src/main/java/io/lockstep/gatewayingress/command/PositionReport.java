@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
+import io.lockstep.codecs.outbox.StateCause;
+import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.commands.ScopedCommand;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
@@ -76,34 +78,40 @@ final class PositionReport {
     }
 
     /** Warns of the positions that an accepted exit does not close. */
-    static void warnOfUnclosed(Commands commands, Directory.Strategy before) {
+    static void warnOfUnclosed(Commands commands, Directory.Strategy before, boolean isForced) {
         try {
-            commands.warnings().addAll(commands.query(cell -> unclosed(cell, before)));
+            commands.warnings().addAll(commands.query(cell -> unclosed(cell, before, isForced)));
         } catch (IOException e) {
             commands.warnings().add(NOT_LISTED + e.getMessage());
         }
     }
 
-    private static List<String> unclosed(ClusterQueries cell, Directory.Strategy before) {
+    private static List<String> unclosed(ClusterQueries cell, Directory.Strategy before, boolean isForced) {
         cell.forgetDirectory();
         final Directory directory = cell.directory();
         final boolean isPortfolio = cell.isPortfolio(before);
         final boolean wasOnlyStopped = !isPortfolio
                 && !before.isStopped()
                 && before.state() != StrategyState.FAULTED
-                && directory.strategy(before.name()).isStopped();
+                && directory.strategy(before.name()).isStopped()
+                && (directory.level() < Behaviour.EXIT_WITHOUT_CALLBACK.level() || (!isForced && hasKill(cell)));
         return within(cell, Target.of(before)).stream()
                 .filter(each -> !isPortfolio || each.strategyId() == before.id())
                 .filter(each -> wasOnlyStopped || each.hasKillFile())
                 .map(each -> "NOT CLOSED: " + text(directory, each)
                         + (each.hasKillFile()
                                 ? ". A gateway's kill file blocks its orders: see ./lockstep status"
-                                : ". This strategy only stops. To close it: ./lockstep close --shard " + each.shardId()
+                                : ". The strategy has only stopped. To close it: ./lockstep close --shard " + each.shardId()
                                         + " --owner "
                                         + (each.strategyId() == before.id()
                                                 ? before.name()
                                                 : OwnedPosition.UNASSIGNED)))
                 .toList();
+    }
+
+    private static boolean hasKill(ClusterQueries cell) {
+        return cell.riskStatus().scopes().stream()
+                .anyMatch(scope -> scope.state() == TradingState.HALTED && scope.cause() == StateCause.COMMAND);
     }
 
     private static String text(Directory directory, OwnedPosition position) {

@@ -41,7 +41,7 @@ final class StrategyCommands {
 
     @Command(
             name = "exit",
-            description = "Makes a strategy close its positions and stop. One that cannot close them is only stopped.")
+            description = "Makes a strategy close its positions and stop.")
     static final class Exit extends Subcommand {
         @Parameters(index = "0", paramLabel = "STRATEGY", description = "Name or number.")
         String strategy;
@@ -57,7 +57,7 @@ final class StrategyCommands {
                 final Directory.Strategy before =
                         commands.query(cell -> cell.directory().strategy(strategy));
                 final String summary = commands.execute(exit);
-                PositionReport.warnOfUnclosed(commands, before);
+                PositionReport.warnOfUnclosed(commands, before, force);
                 return summary;
             });
         }

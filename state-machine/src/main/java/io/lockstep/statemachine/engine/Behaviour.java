@@ -258,7 +258,15 @@ public enum Behaviour {
     VENUE_EVENTS(
             9,
             "The log records how far an account's history has been read. One request resumes the shards that a ledger difference has halted. An announced delisting blocks entries. Leverage can be set at the venue, and a holding can be adopted.",
-            "A deposit during downtime needed two commands for each shard.");
+            "A deposit during downtime needed two commands for each shard."),
+    EXIT_WITHOUT_CALLBACK(
+            9,
+            "The engine closes the position of a tick strategy that is told to exit and has no `onExit`.",
+            "The strategy only stopped, and its position stayed open."),
+    STALE_QUOTES(
+            9,
+            "When a market loses its last feed, the engine cancels the resting limit entries of its tick strategies.",
+            "A market maker's quotes stayed at the venue at old prices.");
 
     private final int level;
     private final String what;

@@ -70,11 +70,15 @@ final class CommandHandler implements CommandInputs {
     public RejectReason onStrategyCommand(int strategyId, StrategyAction action) {
         final RejectReason reason = strategies.command(strategyId, action);
         final StrategySlot slot = strategies.find(strategyId);
-        if (reason == RejectReason.WRONG_STATE && slot != null && slot.exitsWithoutCode(action)) {
-            return flattening.exit(slot, action == StrategyAction.FORCE_EXIT);
-        }
         if (reason == RejectReason.NONE && !strategies.mayPropose(strategyId)) {
             desk.cancelAllOf(strategyId);
+        }
+        if (slot == null || !slot.exitsWithoutCode(action)) {
+            return reason;
+        } else if (reason == RejectReason.WRONG_STATE) {
+            return flattening.exit(slot, action == StrategyAction.FORCE_EXIT);
+        } else if (levels.has(Behaviour.EXIT_WITHOUT_CALLBACK)) {
+            flattening.exit(slot, action == StrategyAction.FORCE_EXIT); // in a kill, the strategy has still stopped
         }
         return reason;
     }

@@ -142,7 +142,7 @@ public final class Engine implements Inputs {
         changes = new ChangeDesk(
                 clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
 
-        market = new MarketHandler(limits, clock, books, outbox, desk, strategies, levels, out);
+        market = new MarketHandler(limits, clock, books, outbox, orders, desk, strategies, levels, out);
         recovery = new Recovery(
                 recoveryState, clock, accounts, scopes, orders, supervision, changes, hooks(), levels, out);
         gateways = new GatewayHandler(

@@ -7,10 +7,14 @@ import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** What feeds say: into the books, and on to the strategies. */
@@ -19,6 +23,7 @@ final class MarketHandler implements MarketInputs {
     private final EngineClock clock;
     private final Books books;
     private final Outbox outbox;
+    private final SyntheticOrders orders;
     private final OrderDesk desk;
     private final StrategyRuntime strategies;
     private final Levels levels;
@@ -29,6 +34,7 @@ final class MarketHandler implements MarketInputs {
             EngineClock clock,
             Books books,
             Outbox outbox,
+            SyntheticOrders orders,
             OrderDesk desk,
             StrategyRuntime strategies,
             Levels levels,
@@ -37,6 +43,7 @@ final class MarketHandler implements MarketInputs {
         this.clock = clock;
         this.books = books;
         this.outbox = outbox;
+        this.orders = orders;
         this.desk = desk;
         this.strategies = strategies;
         this.levels = levels;
@@ -190,6 +197,32 @@ final class MarketHandler implements MarketInputs {
         if (changes) {
             out.feedChanged(book);
         }
+        if (changes && state == FeedState.STALE && levels.has(Behaviour.STALE_QUOTES)) {
+            cancelQuotes(book);
+        }
+    }
+
+    /** A cancel can end other orders of its list, so the search then starts again. */
+    private void cancelQuotes(Book book) {
+        SyntheticOrder order = orders.firstOpen();
+        while (order != null) {
+            final SyntheticOrder next = orders.after(order);
+            if (order.shard().book() == book && isQuote(order)) {
+                desk.cancel(order);
+            }
+            order = next != null && next.isEnded() ? orders.firstOpen() : next;
+        }
+    }
+
+    /** Only a tick strategy relies on market data to move its prices. Operators and portfolios choose prices that last. */
+    private boolean isQuote(SyntheticOrder order) {
+        final StrategySlot slot = strategies.find(order.strategyId());
+        return slot != null
+                && slot.portfolio() == null
+                && !order.role().reduces()
+                && !order.isHeld()
+                && order.terms().type() == OrderType.LIMIT
+                && !order.terms().isImmediate();
     }
 
     /** Nobody feeds any longer what this source fed. */

@@ -58,7 +58,7 @@ final class ConfigurationDispatcher {
                         ? RejectReason.MALFORMED
                         : onLimit(limitSet.wrap(buffer, body, blockLength, version));
             case InstrumentDefinedDecoder.TEMPLATE_ID ->
-                instrument.wrap(buffer, body, blockLength, version)
+                instrument.wrap(buffer, body, blockLength, version) && targets.exists(instrument.venue())
                         ? inputs.onInstrument(instrument)
                         : RejectReason.MALFORMED;
             case ShardDefinedDecoder.TEMPLATE_ID ->

@@ -6,6 +6,7 @@ import io.lockstep.codecs.TargetDigest;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Venue;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
@@ -38,6 +39,10 @@ final class Targets {
             case CLOSE_ON_LOSS -> state.levels().has(Behaviour.PROTECTED_POSITIONS);
             default -> true;
         };
+    }
+
+    boolean exists(Venue venue) {
+        return state.levels().current() >= venue.level();
     }
 
     boolean isOther(Scope scope, int id, long digest) {

@@ -41,7 +41,6 @@ public final class ModelDomain {
         final ModelProber strategy = world.strategies.get(command.strategy());
         return strategy != null
                 && strategy.heldLots != 0
-                && !strategy.isActive()
                 && (command.action() == StrategyAction.GRACEFUL_EXIT || command.action() == StrategyAction.FORCE_EXIT);
     }
 

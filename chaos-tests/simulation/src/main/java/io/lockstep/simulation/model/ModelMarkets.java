@@ -213,6 +213,9 @@ final class ModelMarkets {
             instrument.depthSequence = 0; // the feed left in the middle of an update
             instrument.isDepthUnfinished = false;
         }
+        if (state == FeedState.STALE && instrument.feed != state) {
+            orders.cancelQuotes(instrument);
+        }
         instrument.feed = state;
         instrument.source = source;
         instrument.toldNs = world.nowNs;

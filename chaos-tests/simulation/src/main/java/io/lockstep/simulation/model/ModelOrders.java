@@ -277,6 +277,16 @@ final class ModelOrders {
         cancelExcept(scope, _ -> false);
     }
 
+    /** The strategies' limit orders that can add to a position. */
+    void cancelQuotes(ModelInstrument instrument) {
+        cancelExcept(
+                world.total,
+                order -> order.shard.instrument != instrument
+                        || order.strategy == ModelWorld.OPERATORS
+                        || order.isReduction
+                        || order.isAtMarket());
+    }
+
     /** A market order that closes survives an automatic halt, and an operator's close also a kill. */
     void halt(ModelScope scope) {
         cancelExcept(

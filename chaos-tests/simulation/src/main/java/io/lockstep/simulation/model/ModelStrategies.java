@@ -87,7 +87,7 @@ public final class ModelStrategies {
         return RejectReason.NONE;
     }
 
-    /** Who is stopped, or told to exit and does not know how, keeps its position and loses its orders. */
+    /** A strategy that stops loses its orders. {@link ModelDomain} leaves out an exit with a position. */
     RejectReason command(Input.CommandStrategy command) {
         final ModelProber strategy = world.strategies.get(command.strategy());
         if (strategy == null) {

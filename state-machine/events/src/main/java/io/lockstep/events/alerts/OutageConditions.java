@@ -117,7 +117,11 @@ final class OutageConditions {
                 Severity.WARNING,
                 labels.of(shards),
                 "Market data of " + instrument + " is stale",
-                "New orders are rejected, and open orders stay at the venue. Check the feed's /status and log.");
+                "New orders are rejected, and "
+                        + (state.levels().has(Behaviour.STALE_QUOTES)
+                                ? "tick strategies' quotes are cancelled once no feed is left. Other"
+                                : "open")
+                        + " orders stay at the venue. Check the feed's /status and log.");
     }
 
     /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */

@@ -55,7 +55,7 @@ public interface Strategy {
      * done.
      *
      * @param force true to close at once at market; false to close in its own way
-     * @return false if it does not support this; it is then stopped, and its positions stay open
+     * @return false if it does not support this; it is then stopped, and the engine closes its positions at market
      */
     default boolean onExit(boolean force) {
         return false;
