@@ -4,6 +4,8 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
+import io.lockstep.gatewayegress.account.AccountRestart;
+import io.lockstep.gatewayegress.account.AccountShutdown;
 import io.lockstep.gatewayegress.account.AccountWatch;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
@@ -61,7 +63,12 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
 
     /** An account that this gateway may trade, whether it is elected or not. */
     private record Account(
-            Election election, OutboxReader outbox, AccountGateway gateway, AssetRiskGate gate, AccountWatch watch) {
+            Election election,
+            OutboxReader outbox,
+            AccountGateway gateway,
+            AssetRiskGate gate,
+            AccountWatch watch,
+            AccountRestart restart) {
         AccountStatus status(long nowNs) {
             return new AccountStatus(
                     outbox.accountId(),
@@ -182,7 +189,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                         gateway),
                 gateway,
                 gate,
-                gateway.watch());
+                gateway.watch(),
+                new AccountRestart(gateway, gate, writer, config.dataDir()));
     }
 
     @Override
@@ -194,6 +202,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 account.onTimer(nowNs, writer.isConnected());
             }
             work += account.gateway().poll(nowNs);
+            account.restart().poll(nowNs);
         }
         if (nowNs - upkeepNs > UPKEEP_NS) {
             upkeepNs = nowNs;
@@ -278,7 +287,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             final OutboxReader outbox = account.outbox();
             final boolean hasStandby = account.election().hasStandby();
             if (outbox.epoch() != 0 || !(hasStandby || outbox.isHeldByAnother())) {
-                shutdown.add(outbox.accountId(), account.gateway().shutdown(), hasStandby);
+                shutdown.add(outbox.accountId(), new AccountShutdown(account.gateway()), hasStandby);
             }
         }
         final IdleStrategy idle = idle();

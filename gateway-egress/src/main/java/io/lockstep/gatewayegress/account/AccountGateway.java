@@ -177,8 +177,8 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         return session.figures(atNs);
     }
 
-    public AccountShutdown shutdown() {
-        return new AccountShutdown(settings.cell(), shards, orders, killSwitch);
+    AccountParts parts() {
+        return new AccountParts(accountId, settings.cell(), shards, session, sender, orders, killSwitch);
     }
 
     /** Ends the session. */

@@ -13,11 +13,12 @@ public final class AccountShutdown {
     private final KnownOrders orders;
     private final KillSwitch killSwitch;
 
-    AccountShutdown(int cell, Map<Integer, VenueShard> shards, KnownOrders orders, KillSwitch killSwitch) {
-        this.cell = cell;
-        this.shards = shards;
-        this.orders = orders;
-        this.killSwitch = killSwitch;
+    public AccountShutdown(AccountGateway gateway) {
+        final AccountParts parts = gateway.parts();
+        cell = parts.cell();
+        shards = parts.shards();
+        orders = parts.orders();
+        killSwitch = parts.killSwitch();
     }
 
     /** From now on the account sends no order, and each poll works on cancelling the open ones. */

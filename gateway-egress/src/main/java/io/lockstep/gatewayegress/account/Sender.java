@@ -99,6 +99,11 @@ final class Sender {
         tellIfClosed();
     }
 
+    /** Under the current lease. */
+    boolean hasReportedClosedGate() {
+        return isClosedTold;
+    }
+
     private void tellIfClosed() {
         if (gate.isClosed() && !isClosedTold) {
             outcome.onGateClosed();

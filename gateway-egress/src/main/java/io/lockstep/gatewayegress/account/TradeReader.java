@@ -139,6 +139,9 @@ final class TradeReader {
     /** Returns the attempt for which to report a streamed fill. Null if it may be that of a triggered stop: a read then reports it. */
     @Nullable
     AttemptId onStreamed(VenueShard shard, VenueTrade trade) {
+        if (!isLeased(shard)) {
+            return null;
+        }
         final AttemptId stop = stops.find(shard, trade);
         final AttemptId id = stop == null ? attempt(shard, trade.clientOrderId()) : stop;
         if (id.isStop()) {
@@ -152,10 +155,15 @@ final class TradeReader {
     }
 
     void ifOurs(VenueShard shard, String clientOrderId, Consumer<AttemptId> action) {
-        final AttemptId id = attempt(shard, clientOrderId);
+        final AttemptId id = isLeased(shard) ? attempt(shard, clientOrderId) : foreign(shard);
         if (id.orderId() != 0) {
             action.accept(id);
         }
+    }
+
+    /** The session also streams the shards of {@link OrphanedOrders}. The first takeover reads those events again. */
+    private boolean isLeased(VenueShard shard) {
+        return cursors.containsKey(shard.shardId());
     }
 
     TriggeredStops stops() {

@@ -140,11 +140,11 @@ final class BackstopsTest extends AccountFixture {
         takeOver(List.of(STOP));
         assertThat(gateway.killedShards()).isEmpty();
         Files.createFile(directory.resolve("kill"));
-        gateway.shutdown().cancelOrders();
+        new AccountShutdown(gateway).cancelOrders();
         run(2);
         assertThat(gateway.killedShards()).containsExactly(Shard.NONE);
         assertThat(asked).doesNotContain("algoOrder.cancel");
-        assertThat(gateway.shutdown().hasOpenOrders()).isFalse();
+        assertThat(new AccountShutdown(gateway).hasOpenOrders()).isFalse();
     }
 
     @Test

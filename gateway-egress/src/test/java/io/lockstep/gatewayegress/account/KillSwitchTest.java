@@ -193,7 +193,7 @@ final class KillSwitchTest extends AccountFixture {
 
     private List<String> shutDown(GracefulShutdown.Policy policy, boolean hasStandby) {
         final GracefulShutdown shutdown = new GracefulShutdown(policy);
-        shutdown.add(5, gateway.shutdown(), hasStandby);
+        shutdown.add(5, new AccountShutdown(gateway), hasStandby);
         return shutdown.run(() -> run(1), () -> nowNs);
     }
 
@@ -220,7 +220,7 @@ final class KillSwitchTest extends AccountFixture {
 
     @Test
     void shouldSendNoOrderWhileItShutsDown() {
-        final AccountShutdown shutdown = gateway.shutdown();
+        final AccountShutdown shutdown = new AccountShutdown(gateway);
         shutdown.cancelOrders();
         place(BTC);
         shutdown.finish();

@@ -6,6 +6,7 @@ import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.GateClosedDecoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.LeaseRenewDecoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
@@ -52,6 +53,7 @@ import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.server.VenueHandlers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -103,10 +105,16 @@ final class PaperRig implements AutoCloseable {
     @SuppressWarnings("NullAway.Init")
     Election election;
 
+    @SuppressWarnings("NullAway.Init")
+    AssetRiskGate gate;
+
+    @SuppressWarnings("NullAway.Init")
+    private AccountRestart stored;
+
     private final Venue market;
     private final Path directory;
     private final Mailbox mailbox = new Mailbox(4_096);
-    private final LogWriter writer = new LogWriter(1, 1, 1 << 20);
+    final LogWriter writer = new LogWriter(1, 1, 1 << 20);
     private final SendJournal journal;
     private long orderId;
     private final Set<VenueTransfer> booked = new LinkedHashSet<>();
@@ -175,19 +183,24 @@ final class PaperRig implements AutoCloseable {
 
     /** Starts a gateway process, which has no lease yet. */
     void start() {
+        gate = new AssetRiskGate(
+                new KillFiles(directory.resolve("kill"), 0), new GateLimits(5_000, 100_000, Long.MAX_VALUE, 20));
         gateway = new AccountGateway(
                 0,
                 1,
                 new AccountSettings(1, 10 * SECOND_NS, 60 * SECOND_NS, 30 * SECOND_NS, false),
                 journal,
-                new AssetRiskGate(
-                        new KillFiles(directory.resolve("kill"), 0),
-                        new GateLimits(5_000, 100_000, Long.MAX_VALUE, 20)),
+                gate,
                 writer,
                 new GatewayStatistics(),
                 this::open);
         gateway.reportFunds();
         watch = gateway.watch();
+        try {
+            stored = new AccountRestart(gateway, gate, writer, directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         election = new WhileConnected(Election.ALWAYS, gateway::isConnected);
         run(1);
     }
@@ -289,6 +302,7 @@ final class PaperRig implements AutoCloseable {
             mailbox.drain(4_096);
             venue.advance(nowNs, nowNs);
             gateway.poll(nowNs);
+            stored.poll(nowNs);
             watch.poll(nowNs);
             election.poll(nowNs, true);
             wire.poll();
@@ -308,6 +322,8 @@ final class PaperRig implements AutoCloseable {
             final var report = new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.kind() + " " + report.orderId());
             feeUnits += report.feeUnits();
+        } else if (header.templateId() == GateClosedDecoder.TEMPLATE_ID) {
+            reports.add("GATE_CLOSED");
         } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {
             final var report = new BalanceReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.asset() + " " + report.walletUnits());
