@@ -135,9 +135,7 @@ public final class Node implements AutoCloseable {
             peers = new PeerMonitor(config, state, principals, data);
             opened.push(peers);
             peers.awaitAllPeers(surroundings::isStopping);
-            marks = new LogEndMarkers(data.path());
-            marks.onStart(BootId.read(), config.durability() == NodeConfig.Durability.FORCED)
-                    .ifPresent(reason -> state.logLoss().arm(marks, reason));
+            marks = checkLogEnd(state);
             runtime = new RuntimeDirectory("node-" + config.id());
             opened.push(runtime);
             access = new MemberAccess(config, state, principals);
@@ -320,6 +318,16 @@ public final class Node implements AutoCloseable {
 
     private AeronArchive.Context ownArchive() {
         return localArchive(aeronDirectory()).credentialsSupplier(access.localCredentials());
+    }
+
+    private LogEndMarkers checkLogEnd(NodeState state) throws IOException {
+        final LogEndMarkers markers = new LogEndMarkers(data.path());
+        if (config.isStrict()) {
+            markers.detectCopy();
+        }
+        markers.onStart(BootId.read(), config.durability() == NodeConfig.Durability.FORCED)
+                .ifPresent(reason -> state.logLoss().arm(markers, reason));
+        return markers;
     }
 
     private IdleStrategy engineIdle(IdleStrategy sleeper) {

@@ -57,7 +57,8 @@ public record NodeConfig(
         ThreadMode threads,
         long stallTimeoutNs,
         MaintenanceConfig upkeep,
-        String httpHost) {
+        String httpHost,
+        boolean isStrict) {
 
     /** What a committed entry survives. */
     public enum Durability {
@@ -182,7 +183,8 @@ public record NodeConfig(
                                 name, idle, Runtime.getRuntime().availableProcessors())),
                 nanos(config, "stall-timeout"),
                 MaintenanceConfig.of(config),
-                config.getString("http-host"));
+                config.getString("http-host"),
+                config.getBoolean("strict"));
     }
 
     /** @throws ConfigException that names those that are known where it is another one */

@@ -9,13 +9,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Two files in a member's directory, from which its next start learns whether the log may have lost its end. */
+/** Files in a member's directory, from which its next start learns whether the log may have lost its end. */
 public final class LogEndMarkers {
     /** Exists while the log may have unsynced bytes, and holds the boot id of the kernel whose page cache has them. */
     public static final String UNSYNCED = "unsynced";
 
     /** Exists until the cell has halted for the loss, or this member has caught up with a leader. Holds the reason. */
     private static final String INCOMPLETE = "log-may-be-incomplete";
+
+    /** An empty file, and a record of its creation time. A copy of the directory has another one. */
+    private static final String ORIGINAL = "original";
+
+    private static final String ORIGINAL_CREATED = "original-created";
 
     private final Path directory;
 
@@ -26,6 +31,19 @@ public final class LogEndMarkers {
     public void markAsBackup() throws IOException {
         write(INCOMPLETE, "it was restored from a backup");
         delete(UNSYNCED);
+    }
+
+    /** To be called before {@link #onStart}. A copy can be older than the log that the cell has acknowledged. */
+    public void detectCopy() throws IOException {
+        final Path original = directory.resolve(ORIGINAL);
+        if (Files.notExists(original)) {
+            DurableFiles.forceCreated(Files.createFile(original));
+        }
+        final String created = Files.getAttribute(original, "creationTime").toString();
+        if (read(ORIGINAL_CREATED).filter(before -> !before.equals(created)).isPresent()) {
+            write(INCOMPLETE, "its directory is a copy");
+        }
+        write(ORIGINAL_CREATED, created);
     }
 
     /**
@@ -67,6 +85,7 @@ public final class LogEndMarkers {
     public void clear() throws IOException {
         delete(UNSYNCED);
         delete(INCOMPLETE);
+        delete(ORIGINAL_CREATED);
     }
 
     /** For the copy of a stopped member, which is exactly as complete as its source. */

@@ -3,7 +3,12 @@ package io.lockstep.clusternode.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,5 +62,30 @@ final class LogEndMarkersTest {
         assertThat(marks().onStart("boot-1", false)).get().asString().contains("backup");
         marks().clear();
         assertThat(marks().onStart("boot-2", false)).isEmpty();
+    }
+
+    @Test
+    void shouldDistrustACopyButNotAMovedDirectory(@TempDir Path elsewhere) throws IOException {
+        final Path member = Files.createDirectory(directory.resolve("member"));
+        assertThat(startStrictly(member)).isEmpty();
+        final Path moved = Files.move(member, directory.resolve("moved"));
+        Files.setPosixFilePermissions(moved.resolve("original"), PosixFilePermissions.fromString("rw-rw----"));
+        assertThat(startStrictly(moved)).isEmpty();
+
+        final Object created = Files.getAttribute(moved.resolve("original"), "creationTime");
+        do { // file times advance in steps of some milliseconds
+            for (final String name : List.of("original", "original-created")) {
+                Files.copy(moved.resolve(name), elsewhere.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            }
+        } while (created.equals(Files.getAttribute(elsewhere.resolve("original"), "creationTime")));
+        assertThat(startStrictly(elsewhere)).get().asString().contains("copy");
+        new LogEndMarkers(elsewhere).onComplete();
+        assertThat(startStrictly(elsewhere)).isEmpty();
+    }
+
+    private static Optional<String> startStrictly(Path member) throws IOException {
+        final LogEndMarkers marks = new LogEndMarkers(member);
+        marks.detectCopy();
+        return marks.onStart("boot-1", true);
     }
 }
