@@ -206,6 +206,14 @@ public final class KafkaClients {
         }
     }
 
+    /** Aborted and deleted records count too. It needs no permission to read the topic. */
+    boolean hasEverHadRecords(String topic) {
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(Map.of("isolation.level", "read_uncommitted"))) {
+            return consumer.endOffsets(partitions(consumer, topic)).values().stream()
+                    .anyMatch(end -> end > 0);
+        }
+    }
+
     private Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions) {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer(Map.of("isolation.level", "read_uncommitted"))) {
             return consumer.endOffsets(partitions);

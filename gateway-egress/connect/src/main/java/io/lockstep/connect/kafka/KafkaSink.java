@@ -87,6 +87,7 @@ public final class KafkaSink implements HistorySink {
         }
         final EventCursor stored = transactions.readCursor(EventCursor.class);
         if (stored == null) {
+            transactions.requireEmptyIfNew(topics());
             return initial;
         }
         lastFork = stored.lastFork;

@@ -97,6 +97,23 @@ public final class KafkaTransactions implements AutoCloseable {
         return json == null ? null : JSON.readValue(json, type);
     }
 
+    /**
+     * Every transaction writes to the cursor topic, so while that has never had a record, the other topics must be empty.
+     *
+     * @throws IOException if one is not, because its records would be published again
+     */
+    public void requireEmptyIfNew(Collection<String> topics) throws IOException {
+        if (clients.hasEverHadRecords(cursors.topic())) {
+            return;
+        }
+        for (final String topic : topics) {
+            if (clients.hasEverHadRecords(topic)) {
+                throw new IOException("the topic " + topic + " has had records, but " + cursors.topic()
+                        + " has no cursor, so they would be published again: set a new kafka.topic-prefix");
+            }
+        }
+    }
+
     /** If this throws, the transaction may or may not be committed: close this object, and read the cursor again. */
     public void commit(List<ProducerRecord<byte[], byte[]>> records, Object cursor) throws IOException {
         requireElected();

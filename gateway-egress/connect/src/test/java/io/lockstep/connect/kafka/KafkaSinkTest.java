@@ -162,6 +162,27 @@ final class KafkaSinkTest {
     }
 
     @Test
+    void shouldRefuseTopicsWithRecordsButWithoutACursor() throws Exception {
+        final KafkaEventSettings settings = settings(SharedKafka.config("lost."), EventKind.ORDER_UPDATED);
+        final KafkaClients clients = new KafkaClients(settings.kafka());
+        clients.createMissing(List.of(clients.newTopic("lost.evt.trading.order.v1", 1)));
+        try (KafkaProducer<byte[], byte[]> earlier = clients.producer("lost.earlier")) {
+            earlier.initTransactions();
+            earlier.beginTransaction();
+            earlier.send(new ProducerRecord<>("lost.evt.trading.order.v1", "{}".getBytes(UTF_8)));
+            earlier.commitTransaction();
+        }
+        log.append(sample.order(1, OrderState.WORKING));
+
+        try (ConnectorThread connector = start(settings)) {
+            Await.until(
+                    "the refusal",
+                    () -> String.valueOf(connector.status().error()).contains("has no cursor"));
+        }
+        assertThat(values("lost.evt.trading.order.v1")).containsExactly("{}");
+    }
+
+    @Test
     void shouldContinueAReleasedCursorAndMarkAResetInEveryPartition() throws Exception {
         final KafkaEventSettings settings = settings(SharedKafka.config("reset."), EventKind.FILL);
         final List<Event> fills = IntStream.range(0, 4)
