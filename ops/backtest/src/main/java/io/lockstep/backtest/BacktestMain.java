@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -193,7 +194,8 @@ public final class BacktestMain implements Callable<Integer> {
         if (split.part() == null) {
             return report(Search.merge(options, List.of(part)));
         }
-        final Path file = split.files(spec.commandLine().getParseResult()).write(part);
+        final ParseResult command = spec.commandLine().getParseResult();
+        final Path file = split.files(command).write(part, SplitArguments.inputs(command));
         spec.commandLine().getErr().println("wrote " + part.trials().size() + " combinations to " + file);
         return 0;
     }

@@ -2,6 +2,7 @@ package io.lockstep.backtest;
 
 import io.lockstep.backtest.search.PartFiles;
 import io.lockstep.backtest.search.Search;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
@@ -80,5 +82,17 @@ final class SplitArguments {
                 .filter(option -> !OUTPUT_OPTIONS.contains(option.longestName()))
                 .forEach(option -> options.put(option.longestName(), option.originalStringValues()));
         return new PartFiles(merged == null ? directory : merged, options);
+    }
+
+    /** The files that options name, such as a bot or a cell file. */
+    static Map<String, Path> inputs(ParseResult command) {
+        final Map<String, Path> inputs = new TreeMap<>();
+        for (final OptionSpec option : command.matchedOptionsSet()) {
+            if (option.getValue() instanceof Path path && !OUTPUT_OPTIONS.contains(option.longestName())) {
+                inputs.put(option.longestName(), Path.of(path.toString().replaceFirst("(?<=\\.py):\\w+$", "")));
+            }
+        }
+        inputs.values().removeIf(file -> !Files.isRegularFile(file));
+        return inputs;
     }
 }

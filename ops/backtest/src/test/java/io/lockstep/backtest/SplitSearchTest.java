@@ -18,11 +18,13 @@ final class SplitSearchTest {
     @TempDir
     private Path directory;
 
+    private String high = "15.5";
+
     private String backtest(int exitCode, String options) throws IOException {
         final Path candles = Files.writeString(
                 directory.resolve("XRPEUR.csv"),
                 IntStream.range(0, 300)
-                        .mapToObj(i -> (1_704_067_200 + 3_600 * i) + ",15.0" + i % 7 + ",15.5,14.5,15.0" + (i + 1) % 7)
+                        .mapToObj(i -> (1_704_067_200 + 3_600 * i) + ",15.0" + i % 7 + "," + high + ",14.5,15.0" + (i + 1) % 7)
                         .collect(Collectors.joining("\n", "time,open,high,low,close\n", "\n")));
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
@@ -47,6 +49,9 @@ final class SplitSearchTest {
                 .containsPattern("\"betterThanLuck\":[0-9]")
                 .isEqualTo(backtest(0, "--sample=5 --rank-by=sharpe"));
         assertThat(backtest(2, "--sample=6 --merge=DIR")).contains("Give --merge and every --part the same options");
+        high = "15.6";
+        backtest(0, "--sample=5 --part=1/3 --parts-dir=DIR");
+        assertThat(backtest(2, "--sample=5 --merge=DIR")).contains("differ in their market data");
         Files.writeString(directory.resolve("part-1-of-3.json"), "{\"version\":");
         assertThat(backtest(2, "--sample=5 --merge=DIR")).contains("part-1-of-3.json is damaged");
     }

@@ -17,9 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 
 /**
  * A directory with the parts of one search, each in a file {@code part-I-of-N.json}.
@@ -30,7 +33,7 @@ public record PartFiles(Path directory, Map<String, List<String>> options) {
     private static final ObjectMapper JSON =
             JsonMapper.builder().addMixIn(Returns.class, StoredReturns.class).build();
 
-    record Content(String version, Map<String, List<String>> options, SearchPart part) {}
+    record Content(String version, Map<String, List<String>> options, Map<String, String> digests, SearchPart part) {}
 
     /** The deflated Sharpe ratio needs the exact moments. */
     @JsonAutoDetect(
@@ -42,22 +45,33 @@ public record PartFiles(Path directory, Map<String, List<String>> options) {
         StoredReturns(@JsonProperty("periodNs") long periodNs) {}
     }
 
-    /** Replaces the file atomically, so a part can be retried. */
-    public Path write(SearchPart part) throws IOException {
+    /**
+     * Replaces the file atomically, so a part can be retried.
+     *
+     * @param inputs the files that options name, by option. Market data and jars have their own digests
+     */
+    public Path write(SearchPart part, Map<String, Path> inputs) throws IOException {
+        final Map<String, String> digests = new TreeMap<>(part.digests());
+        for (final Map.Entry<String, Path> input : inputs.entrySet()) {
+            final Checksum checksum = new CRC32C();
+            checksum.update(Files.readAllBytes(input.getValue()));
+            digests.put("file for " + input.getKey(), Long.toHexString(checksum.getValue()));
+        }
         final Path file = directory.resolve("part-" + part.index() + "-of-" + part.count() + ".json");
         final Path next = Files.createDirectories(directory).resolve("." + UUID.randomUUID());
-        Files.write(next, JSON.writeValueAsBytes(new Content(Release.BUILD, options, part)));
+        Files.write(next, JSON.writeValueAsBytes(new Content(Release.BUILD, options, digests, part)));
         return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** @throws IOException unless the directory has all parts of this search, and no others */
     public List<SearchPart> readAll() throws IOException {
-        final List<SearchPart> parts = new ArrayList<>();
+        final List<Content> contents = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "part-*-of-*.json")) {
             for (final Path file : files) {
-                parts.add(read(file));
+                contents.add(read(file));
             }
         }
+        final List<SearchPart> parts = contents.stream().map(Content::part).toList();
         final List<Integer> counts =
                 parts.stream().map(SearchPart::count).distinct().sorted().toList();
         if (counts.size() != 1) {
@@ -74,23 +88,36 @@ public record PartFiles(Path directory, Map<String, List<String>> options) {
             throw new IOException(directory + " must have each of the " + counts.getFirst() + " parts once, but has "
                     + parts.size() + " files, and lacks the parts " + missing);
         }
+        for (final Content content : contents) {
+            requireSameInputs(contents.getFirst(), content);
+        }
         return parts;
     }
 
-    private SearchPart read(Path file) throws IOException {
+    private static void requireSameInputs(Content first, Content other) throws IOException {
+        for (final Map.Entry<String, String> digest : first.digests().entrySet()) {
+            if (!digest.getValue().equals(other.digests().get(digest.getKey()))) {
+                throw new IOException("the parts " + first.part().index() + " and "
+                        + other.part().index() + " differ in their " + digest.getKey()
+                        + ": give all machines the same files, and run the wrong parts again");
+            }
+        }
+    }
+
+    private Content read(Path file) throws IOException {
         final Content content;
         try {
             content = JSON.readValue(file.toFile(), Content.class);
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is damaged, or of another version: run that part again", e);
         }
-        if (content == null || content.part() == null || !Release.BUILD.equals(content.version())) {
+        if (content == null || content.part() == null || content.digests() == null || !Release.BUILD.equals(content.version())) {
             throw new IOException(file + " was not written by Lockstep " + Release.BUILD + ": run that part again");
         }
         if (!options.equals(content.options())) {
             throw new IOException(file + " is of a search with the options " + content.options() + ", but this one has "
                     + options + ". Give --merge and every --part the same options");
         }
-        return content.part();
+        return content;
     }
 }

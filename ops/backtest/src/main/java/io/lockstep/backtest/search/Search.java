@@ -92,6 +92,7 @@ public record Search(
         final int size = Math.ceilDiv(combinations.size() - index, count);
         final Tally tally = new Tally(size, progress);
         final List<Finished> finished;
+        final Map<String, String> digests;
         try (StepCache cache = new StepCache(market, span.toNs())) {
             final PastMarket cached = new CachedMarket(market, cache);
             final Cores.Work<Finished> backtest = (number, _) -> {
@@ -111,6 +112,7 @@ public record Search(
                         result.toNs());
             };
             finished = Cores.share(size, threads, 1, backtest, (_, _) -> {});
+            digests = count == 1 ? Map.of() : Map.of("market data", cache.digest(), "strategy jar", kinds(plan));
         }
         final Finished last = finished.getLast();
         return new SearchPart(
@@ -120,7 +122,16 @@ public record Search(
                 last.fromNs,
                 last.toNs,
                 finished.stream().map(Finished::trial).toList(),
-                market.warnings());
+                market.warnings(),
+                digests);
+    }
+
+    /** The kind of a jar's strategy includes the jar's digest. */
+    private static String kinds(Plan plan) {
+        return plan.cell().strategies().stream()
+                .map(strategy -> strategy.kind())
+                .toList()
+                .toString();
     }
 
     /** The result does not depend on how the search was split. */

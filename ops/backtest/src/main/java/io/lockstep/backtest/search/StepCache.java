@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ final class StepCache implements Closeable {
     private final Lock writing = new ReentrantLock();
     private final Block block = new Block();
     private final StepCodec codec = new StepCodec(block);
+    private final Checksum checksum = new CRC32C();
     private final long toNs;
     private final FileChannel file;
     private final Playback source;
@@ -80,6 +83,13 @@ final class StepCache implements Closeable {
         return position + HEADER_BYTES + length;
     }
 
+    /** Identifies all steps, including those that no reader has needed. */
+    String digest() {
+        writing.lock();
+        extend(Long.MAX_VALUE);
+        return size + "-" + Long.toHexString(checksum.getValue());
+    }
+
     /** Writes blocks until there is one at a position, and releases the lock. */
     private void extend(long position) {
         try {
@@ -108,6 +118,7 @@ final class StepCache implements Closeable {
         if (block.size() > 0) {
             final ByteBuffer header =
                     ByteBuffer.allocate(HEADER_BYTES).putInt(block.size()).putDouble(source.progress());
+            checksum.update(block.written());
             append(header.flip(), block.written());
         }
         isComplete = !hasMore;
