@@ -108,6 +108,29 @@ final class AmbiguousRowsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "BTC-USDT-SWAP-trades.csv, binance, BTCUSDT, 1",
+        "gate/futures/a.csv, binance, BTCUSDT, 1",
+        "a.csv, gate-io-futures, BTC_USDT, 1",
+        "a.csv, other, BTC-USDT-SWAP, 1",
+        "gate/a.csv, gate-io, BTC_USDT, 0",
+        "futures/a.csv, binance-futures, BTCUSDT, 0"
+    })
+    void shouldWarnOfQuantitiesInContracts(String name, String exchange, String symbol, int warnings)
+            throws IOException {
+        final Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(
+                file,
+                "exchange,symbol,timestamp,local_timestamp,id,side,price,amount\n%s,%s,1704067200000000,1704067200000001,1,buy,10,3\n"
+                        .formatted(exchange, symbol));
+        try (var source = MarketFiles.open(List.of(file), TextOptions.NONE)) {
+            assertThat(source.next()).isTrue();
+            assertThat(source.remarks()).hasSize(warnings).allMatch(line -> line.contains("counts contracts"));
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"volume,base_volume", "Volume USDT,Volume BTC", "Volume (BTC),Volume (ADA)"})
     void shouldPreferTheMostSpecificColumn(String volumes) throws IOException {
         final String rows = "\n1704067259,1704067200,1,1,1,1,8,7\n1704067319,1704067260,1,1,1,1,8,7\n";

@@ -33,6 +33,14 @@ final class FileNames {
     private static final Pattern TARDIS_SPOT = Pattern.compile(
             ".*-spot|binance|binance-us|bitfinex|bitstamp|coinbase|gate-io|gemini|huobi|kraken|kucoin|okex|upbit");
 
+    /** Tardis's ids of the markets that report quantities in contracts. */
+    private static final Pattern TARDIS_CONTRACTS = Pattern.compile(
+            "okex-(swap|futures)|gate-io-futures|huobi-dm.*|kucoin-futures|bitmex|deribit|binance-delivery");
+
+    /** The name of an OKX swap, or the folder in which Freqtrade stores the futures of Gate and KuCoin. */
+    private static final Pattern CONTRACTS =
+            Pattern.compile("(?i).*(USD[TC]?-SWAP[^/]*|/(gate|gateio|kucoin)/futures/.*)");
+
     private static final Pattern INTERVAL = Pattern.compile("-(\\d{1,3})([smhdw]|Mo)[-.]");
     private static final Map<String, Long> SECONDS =
             Map.of("s", 1L, "m", 60L, "h", 3_600L, "d", 86_400L, "w", 604_800L, "Mo", 2_678_400L);
@@ -63,6 +71,15 @@ final class FileNames {
             return Market.LINEAR;
         }
         return TARDIS_SPOT.matcher(exchange).matches() ? Market.SPOT : Market.UNKNOWN;
+    }
+
+    /** Whether the quantities are probably numbers of contracts, and not amounts of the base asset. */
+    static boolean countsContracts(TextFile file, String exchange, String symbol) {
+        return TARDIS_CONTRACTS.matcher(exchange).matches()
+                || CONTRACTS.matcher(symbol).matches()
+                || CONTRACTS
+                        .matcher(file.path().toAbsolutePath().toString().replace('\\', '/'))
+                        .matches();
     }
 
     /** The symbol, or whatever word the name begins with. */

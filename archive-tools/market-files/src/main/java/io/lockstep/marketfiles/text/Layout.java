@@ -1,6 +1,5 @@
 package io.lockstep.marketfiles.text;
 
-import io.lockstep.marketfiles.events.Market;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +24,9 @@ record Layout(
      *
      * @param origin who publishes this column order; null for a table with a header
      * @param ticker from a yfinance header; null otherwise
-     * @param market from the exchange column of a Tardis file; unknown otherwise
+     * @param exchange from the exchange column of a Tardis file; empty otherwise
      */
-    record Hints(@Nullable String origin, @Nullable String ticker, Market market) {}
+    record Hints(@Nullable String origin, @Nullable String ticker, String exchange) {}
 
     /** Null for candles of a fixed length. */
     @Nullable

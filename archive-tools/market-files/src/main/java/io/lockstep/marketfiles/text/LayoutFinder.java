@@ -1,6 +1,5 @@
 package io.lockstep.marketfiles.text;
 
-import io.lockstep.marketfiles.events.Market;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -146,9 +145,9 @@ final class LayoutFinder {
         final long firstLine = data.getFirst().line();
         final Spelling spelling = SpellingFinder.find(file, separator, firstLine, columns, options);
         final SampleTimes times = SampleTimes.of(data, columns, new TimeText(spelling.dateOrder(), options.zone()));
-        final Market market = columns.has(Column.EXCHANGE) && columns.has(Column.ARRIVAL_TIME)
-                ? FileNames.marketOfTardis(data.getFirst().field(columns.place(Column.EXCHANGE)))
-                : Market.UNKNOWN;
+        final String exchange = columns.has(Column.EXCHANGE) && columns.has(Column.ARRIVAL_TIME)
+                ? data.getFirst().field(columns.place(Column.EXCHANGE))
+                : "";
         return new Layout(
                 separator,
                 firstLine,
@@ -158,7 +157,7 @@ final class LayoutFinder {
                 times,
                 Exponents.of(data, columns, new NumberText(spelling.hasDecimalComma())),
                 intervalNs(found.kind(), times, columns),
-                new Layout.Hints(found.origin(), found.ticker(), market));
+                new Layout.Hints(found.origin(), found.ticker(), exchange));
     }
 
     private void requireUnambiguous(TableKind kind, Columns columns, List<SampleRow> data) throws MarketFileException {

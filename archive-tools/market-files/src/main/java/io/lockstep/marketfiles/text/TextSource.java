@@ -190,7 +190,17 @@ final class TextSource implements EventSource {
 
     @Override
     public List<String> remarks() {
-        return warnings.lines();
+        final List<String> lines = warnings.lines();
+        if (layout.kind() != TableKind.FUNDING
+                && layout.kind() != TableKind.MARKS
+                && instruments.stream()
+                        .anyMatch(each ->
+                                FileNames.countsContracts(file, layout.hints().exchange(), each.symbol()))) {
+            lines.add(file.name()
+                    + ": this market counts contracts, but its quantities are read as amounts of the base asset. Unless they have been"
+                    + " converted, multiply them by the contract size");
+        }
+        return lines;
     }
 
     @Override

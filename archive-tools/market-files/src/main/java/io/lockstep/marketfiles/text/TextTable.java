@@ -162,7 +162,7 @@ public final class TextTable implements MarketFile {
             return options.market();
         }
         final Market named = FileNames.market(file, symbol, layout.kind());
-        return named == Market.UNKNOWN ? layout.hints().market() : named;
+        return named == Market.UNKNOWN ? FileNames.marketOfTardis(layout.hints().exchange()) : named;
     }
 
     private SourceInstrument instrument(String symbol) {
