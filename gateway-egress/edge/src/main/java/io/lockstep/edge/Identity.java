@@ -20,6 +20,7 @@ import io.lockstep.edge.people.SigningKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -49,6 +50,9 @@ final class Identity {
                 throw new IOException("oidc.roles names the principal \"" + rule.principal()
                         + "\", which is not an operator in the principals file: use one of " + principals);
             }
+        }
+        if (oidc != null) {
+            people.expireRolesAfter(oidc.roleLifetime(), InstantSource.system());
         }
         signIn = new SignIn(people);
         final SigningKey key =

@@ -75,6 +75,10 @@ public final class AccessControl {
             return caller;
         }
         final String needs = "this needs the right \"" + scope.text() + "\", but ";
+        if (caller.person().roles().isEmpty()) {
+            throw new Problem(ProblemType.NOT_ALLOWED, needs + caller.person().name() + " has no role")
+                    .withRemedy("The roles of a single sign-on user expire. Sign in to the dashboard to renew them.");
+        }
         final String has = " has only "
                 + caller.scopes().stream().map(Scope::text).sorted().toList();
         throw switch (caller.credential().kind()) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The section {@code oidc} of edge.conf.
  *
  * @param clientSecret null for a public client
+ * @param roleLifetime zero is unlimited
  * @param caFile null trusts the host's certificates
  */
 public record OidcSettings(
@@ -24,6 +25,7 @@ public record OidcSettings(
         String usernameClaim,
         List<RoleRule> rules,
         Duration sessionLifetime,
+        Duration roleLifetime,
         @Nullable Path caFile) {
     public OidcSettings {
         scopes = List.copyOf(scopes);
@@ -40,6 +42,9 @@ public record OidcSettings(
         } else if (sessionLifetime.compareTo(Duration.ofMinutes(1)) < 0) {
             throw new IllegalArgumentException("oidc.session-lifetime must be at least 1m, but is "
                     + sessionLifetime.toMillis() + " ms: write it with a unit, such as 8h");
+        } else if (!roleLifetime.isZero() && roleLifetime.compareTo(sessionLifetime) < 0) {
+            throw new IllegalArgumentException("oidc.role-lifetime must be 0, or at least session-lifetime, but is "
+                    + roleLifetime.toMillis() + " ms: write it with a unit, such as 30d");
         }
     }
 
@@ -59,6 +64,7 @@ public record OidcSettings(
                 oidc.getString("username-claim"),
                 oidc.getConfigList("roles").stream().map(RoleRule::of).toList(),
                 oidc.getDuration("session-lifetime"),
+                oidc.getDuration("role-lifetime"),
                 caFile.isEmpty() ? null : Path.of(caFile));
     }
 

@@ -7,16 +7,21 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The edge's users with their API keys, sessions and second factors. Every change is saved at once. */
 public final class People {
     private final @Nullable Path file;
     private final PeopleFile content;
+    private InstantSource clock = InstantSource.system();
+    private Duration roleLifetime = Duration.ZERO;
 
     /** Keeps these users in memory only. */
     public People(Collection<Person> people) {
@@ -60,13 +65,38 @@ public final class People {
                 && all().stream().allMatch(person -> person.passwordHash() == null);
     }
 
+    /**
+     * Makes single sign-on users lose their roles, and so the rights of all their credentials, until they sign in again. For a user whose
+     * last sign-in is not recorded, the lifetime starts now.
+     *
+     * @param lifetime since the last sign-in; zero is unlimited
+     */
+    public synchronized void expireRolesAfter(Duration lifetime, InstantSource newClock) {
+        roleLifetime = lifetime;
+        clock = newClock;
+        if (lifetime.isPositive() && !content.confirmedMillis.keySet().containsAll(content.subjects.keySet())) {
+            content.subjects.keySet().forEach(name -> content.confirmedMillis.putIfAbsent(name, clock.millis()));
+            save();
+        }
+    }
+
     public synchronized @Nullable Person find(String name) {
-        return content.people.get(name);
+        final Person person = content.people.get(name);
+        return person == null ? null : withCurrentRoles(person);
+    }
+
+    private Person withCurrentRoles(Person person) {
+        final Long confirmedMillis = content.confirmedMillis.get(person.name());
+        return roleLifetime.isPositive()
+                        && confirmedMillis != null
+                        && clock.millis() - confirmedMillis > roleLifetime.toMillis()
+                ? new Person(person.name(), Set.of(), null, null)
+                : person;
     }
 
     /** Sorted by name. */
     public synchronized List<Person> all() {
-        return List.copyOf(content.people.values());
+        return content.people.values().stream().map(this::withCurrentRoles).toList();
     }
 
     /** Adds or replaces a user. */
@@ -87,6 +117,7 @@ public final class People {
         content.keys.values().removeIf(key -> key.person().equals(name));
         content.secondFactors.remove(name);
         content.subjects.remove(name);
+        content.confirmedMillis.remove(name);
         content.hooks.values().removeIf(secret -> secret.person().equals(name));
         content.telegramIds.remove(name);
         save();
@@ -116,6 +147,7 @@ public final class People {
             return false;
         }
         content.subjects.put(person.name(), subjectDigest);
+        content.confirmedMillis.put(person.name(), clock.millis());
         put(person);
         return true;
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * key     NAME PERSON RIGHTS DIGEST [v2]        without v2: a legacy key
  * session DIGEST PERSON [END_MILLIS]
  * totp    PERSON SECRET LAST_STEP RECOVERY_CODE_DIGESTS
- * oidc    PERSON SUBJECT_DIGEST
+ * oidc    PERSON SUBJECT_DIGEST [LAST_SIGN_IN_MILLIS]
  * hook    NAME PERSON DIGEST
  * telegram PERSON TELEGRAM_USER_ID
  * </pre>
@@ -42,6 +42,9 @@ final class PeopleFile {
     final Map<String, SecondFactor> secondFactors = new TreeMap<>();
     /** For each single sign-on user, the digest of issuer and subject. */
     final Map<String, String> subjects = new TreeMap<>();
+
+    /** For each single sign-on user, when the provider last confirmed the roles. */
+    final Map<String, Long> confirmedMillis = new TreeMap<>();
 
     final Map<String, HookSecret> hooks = new TreeMap<>();
     final Map<String, Long> telegramIds = new TreeMap<>();
@@ -82,7 +85,12 @@ final class PeopleFile {
             case "totp" ->
                 secondFactors.put(
                         words[1], new SecondFactor(words[2], Long.parseLong(words[3]), set(words[4], each -> each)));
-            case "oidc" -> subjects.put(words[1], words[2]);
+            case "oidc" -> {
+                subjects.put(words[1], words[2]);
+                if (words.length > 3) {
+                    confirmedMillis.put(words[1], Long.parseLong(words[3]));
+                }
+            }
             case "hook" -> hooks.put(words[1], new HookSecret(words[2], words[3]));
             case "telegram" -> telegramIds.put(words[1], Long.parseLong(words[2]));
             default -> throw new IllegalArgumentException(words[0]);
@@ -118,7 +126,11 @@ final class PeopleFile {
                 session.person() + (session.endMillis() == StoredSession.NO_END ? "" : " " + session.endMillis())));
         secondFactors.forEach((name, factor) -> line(
                 text, "totp", name, factor.secret(), Long.toString(factor.lastStep()), list(factor.recoveryDigests())));
-        subjects.forEach((name, subject) -> line(text, "oidc", name, subject));
+        subjects.forEach((name, subject) -> line(
+                text,
+                "oidc",
+                name,
+                subject + (confirmedMillis.containsKey(name) ? " " + confirmedMillis.get(name) : "")));
         hooks.forEach((name, secret) -> line(text, "hook", name, secret.person(), secret.digest()));
         telegramIds.forEach((name, id) -> line(text, "telegram", name, id.toString()));
         return text.toString();

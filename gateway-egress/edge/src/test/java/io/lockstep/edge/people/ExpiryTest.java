@@ -121,6 +121,26 @@ final class ExpiryTest {
     }
 
     @Test
+    void shouldSuspendTheKeysOfASingleSignOnUserUntilTheNextSignIn(@TempDir Path directory) throws IOException {
+        final Path file = directory.resolve("people");
+        final People before = People.in(file, List.of(new Person("local", TINA.roles(), "operator", null)));
+        before.expireRolesAfter(Duration.ofDays(30), () -> now);
+        before.putSubject("subject", TINA);
+        final String key = String.valueOf(signIn(before).newKey("bot", "tina", TINA.scopes()));
+
+        now = now.plus(Duration.ofDays(30));
+        final People people = People.in(file, List.of());
+        people.expireRolesAfter(Duration.ofDays(30), () -> now);
+        assertThat(Objects.requireNonNull(signIn(people).ofKey(key)).scopes()).isEqualTo(TINA.scopes());
+        now = now.plusSeconds(1);
+        assertThat(Objects.requireNonNull(signIn(people).ofKey(key)).scopes()).isEmpty();
+        assertThat(people.all()).extracting(Person::roles).containsExactly(TINA.roles(), Set.of());
+
+        people.putSubject("subject", TINA);
+        assertThat(Objects.requireNonNull(signIn(people).ofKey(key)).scopes()).isEqualTo(TINA.scopes());
+    }
+
+    @Test
     void shouldEndAnIdleSession() {
         final SignIn signIn = signIn(new People(List.of(TINA)));
         final String session = String.valueOf(signIn.accept(signIn.invite("tina")));

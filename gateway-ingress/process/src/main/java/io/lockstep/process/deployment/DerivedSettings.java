@@ -78,6 +78,7 @@ public final class DerivedSettings {
         derived.put("zookeeper", deployment.zookeeper());
         final boolean isStrict = Deployment.isStrict(deployment.file());
         List.of("strict", "require-choices", "require-units").forEach(path -> derived.put(path, isStrict));
+        derived.put("oidc.role-lifetime", isStrict ? "30d" : "0");
         derived.put("data-dir", deployment.dataDir().resolve(section).toString());
     }
 
