@@ -10,6 +10,7 @@ import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.json.RecordBinder;
 import io.lockstep.commands.validation.CommandValidator;
+import io.lockstep.commands.validation.Conventions;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.commands.validation.ValidOrder;
 import io.lockstep.process.log.LogWriter;
@@ -20,6 +21,7 @@ import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -231,5 +233,33 @@ final class CommandValidatorTest {
         cell.level = 9;
         assertThat(cell.isFlat(FixedCell.SPOT)).isFalse();
         assertThat(validator.validate(new ClosePosition("0", false)).summary()).contains("without an order");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, trend, RUNNING, 0, 0, old and new",
+        "0, trend, PAUSED, 0, 5, old",
+        "0, trend, RUNNING, 5, 0, new",
+        "0, trend, RUNNING, 5, 5,",
+        "1, trend, RUNNING, 0, 0,",
+        "0, trend, STOPPED, 0, 0,",
+        "0, hook, RUNNING, 0, 0,"
+    })
+    void shouldRequireCapitalOnASharedAccountInStrictMode(
+            int shard, String kind, StrategyState state, long oldCapital, long newCapital, String lacking) {
+        cell.strategies = List.of(
+                new Directory.Strategy(1, shard, Directory.NO_SHARD, state, kind, "old"),
+                new Directory.Strategy(2, 0, Directory.NO_SHARD, StrategyState.STOPPED, "trend", "new"));
+        cell.capital.putAll(Map.of(1, oldCapital, 2, newCapital));
+        final ControlStrategy start = new ControlStrategy("new", StrategyAction.START);
+        final CommandValidator strict = new CommandValidator(cell, Conventions.JSON.strict(true), () -> 0);
+
+        assertThat(validator.validate(start)).isNotNull();
+        if (lacking == null) {
+            assertThat(strict.validate(start)).isNotNull();
+        } else {
+            assertThat(catchThrowableOfType(InvalidCommandException.class, () -> strict.validate(start)))
+                    .hasMessageContaining(", and " + lacking + " would count all of its cash");
+        }
     }
 }

@@ -47,13 +47,18 @@ final class FixedCell implements CellQueries {
     List<OwnedPosition> positions = List.of();
     ShardStatus status = new ShardStatus(0, 1, Long.MAX_VALUE, 6_000_000, 6_000_001);
 
+    List<Directory.Strategy> strategies = List.of(strategy(2, "my-own"), strategy(3, "2"));
+
+    /** By strategy id; only a portfolio strategy has one. */
+    final Map<Integer, Long> capital = new HashMap<>();
+
     CommandValidator validator() {
         return new CommandValidator(this, Conventions.JSON, () -> 1_700_000_000_000_000_000L);
     }
 
     @Override
     public Directory directory() {
-        return new Directory(List.of(SPOT, INVERSE), List.of(strategy(2, "my-own"), strategy(3, "2")), level, level);
+        return new Directory(List.of(SPOT, INVERSE), strategies, level, level);
     }
 
     private static Directory.Strategy strategy(int id, String name) {
@@ -67,7 +72,11 @@ final class FixedCell implements CellQueries {
 
     @Override
     public List<Parameter> parameters(Directory.Strategy strategy) {
-        return List.of(new Parameter("cooldownNs", 1, 1, 0, Long.MAX_VALUE));
+        final Long units = capital.get(strategy.id());
+        return List.of(
+                units == null
+                        ? new Parameter("cooldownNs", 1, 1, 0, Long.MAX_VALUE)
+                        : new Parameter("capital:dec", units, 0, 0, Long.MAX_VALUE));
     }
 
     @Override

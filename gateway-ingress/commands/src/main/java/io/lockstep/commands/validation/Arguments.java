@@ -171,4 +171,8 @@ final class Arguments {
                 what + " needs behaviour level " + needed + ", but the cell is at level " + directory.level(),
                 "Run this build on all members, then run ./lockstep command upgrade.");
     }
+
+    boolean isStrict() {
+        return conventions.isStrict();
+    }
 }

@@ -17,6 +17,7 @@ import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hook.HookStrategy;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.Strategies;
@@ -24,6 +25,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -112,6 +114,9 @@ final class StrategyValidator {
 
     ValidCommand control(ControlStrategy control) {
         final Directory.Strategy strategy = cell.directory().strategy(control.strategy());
+        if (arguments.isStrict() && control.action() == StrategyAction.START && strategy.isStopped()) {
+            requireOwnCapital(strategy);
+        }
         final String action = switch (control.action()) {
             case GRACEFUL_EXIT -> "exit";
             case FORCE_EXIT -> "exit at market";
@@ -129,6 +134,37 @@ final class StrategyValidator {
                                                         || control.action() == StrategyAction.GRACEFUL_EXIT)
                                         ? " If another tick strategy trades its shard, stop that one first, or close the shard."
                                         : ""));
+    }
+
+    /** Two portfolio strategies without the parameter would each spend all the cash of their account. */
+    private void requireOwnCapital(Directory.Strategy starting) {
+        final Directory directory = cell.directory();
+        final int accountId = directory.shard(starting.shardId()).accountId();
+        final List<Directory.Strategy> sharing = directory.strategies().stream()
+                .filter(each -> each.id() == starting.id() || !each.isStopped())
+                .filter(each -> directory.shard(each.shardId()).accountId() == accountId)
+                .filter(each -> capital(each).isPresent())
+                .toList();
+        final List<String> names = sharing.stream()
+                .filter(each -> capital(each).orElseThrow() == 0)
+                .map(Directory.Strategy::name)
+                .toList();
+        if (sharing.size() > 1 && sharing.contains(starting) && !names.isEmpty()) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.INVALID_VALUE,
+                    starting.name() + " would share account " + accountId + ", and " + String.join(" and ", names)
+                            + " would count all of its cash",
+                    "Give each strategy its part in the parameter capital.");
+        }
+    }
+
+    /** Empty for a tick strategy, and for a hook, whose signals have their own sizes. */
+    private Optional<Long> capital(Directory.Strategy strategy) {
+        return cell.parameters(strategy).stream()
+                .filter(each -> each.name().equals("capital" + Unit.DECIMAL_SUFFIX)
+                        && !strategy.kind().equals(HookStrategy.KIND))
+                .map(CellQueries.Parameter::value)
+                .findFirst();
     }
 
     ValidCommand assign(AssignPosition assign) {
