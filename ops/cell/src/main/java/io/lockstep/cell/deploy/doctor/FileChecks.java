@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.doctor;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.edge.EdgeConfig;
 import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.gatewayegress.GatewayConfig;
@@ -63,6 +64,12 @@ final class FileChecks {
                     "the cell accepts input that is probably a mistake",
                     "add deployment.strict = true: ops/docs/operations/deployment.md");
         }
+        if (hasOperatorsInOneFile()) {
+            findings.warn(
+                    SETTINGS,
+                    "one file has the secrets of several operators, so its reader can approve their own change",
+                    "move each line to its own file in a directory, and set deployment.secrets to it: ops/docs/operations/deployment.md");
+        }
         final boolean isOnOneMachine = deployment.all(ProcessKind.MEMBER).stream()
                         .map(DeployedProcess::host)
                         .distinct()
@@ -77,6 +84,21 @@ final class FileChecks {
                     SETTINGS,
                     "only one machine has the log, so a power cut halts the cell",
                     "add node.durability = forced");
+        }
+    }
+
+    private boolean hasOperatorsInOneFile() {
+        final Path file = Path.of(deployment.secrets().replaceFirst("^file:", ""));
+        try {
+            return Files.isRegularFile(file)
+                    && Principals.read(file).all().stream()
+                                    .filter(principal -> principal.role() == Role.OPERATOR)
+                                    .map(Principals.Principal::name)
+                                    .distinct()
+                                    .count()
+                            > 1;
+        } catch (IOException _) {
+            return false; // the processes report it
         }
     }
 

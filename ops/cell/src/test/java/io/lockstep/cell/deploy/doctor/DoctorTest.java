@@ -81,6 +81,17 @@ final class DoctorTest {
     }
 
     @Test
+    void shouldRecommendAFileForEachOperator() throws IOException {
+        final Path shared = directory.resolve("principals");
+        Principals.create(shared, List.of("member-0", "operator", "operator-2"));
+        assertThat(doctor().expect(0)).doesNotContain("several operators");
+
+        Files.writeString(
+                deployment.file(), "deployment.secrets = \"file:" + shared + "\"\n", StandardOpenOption.APPEND);
+        assertThat(doctor().expect(0)).contains("several operators");
+    }
+
+    @Test
     void shouldWarnOfSmallAndVolatileDisks() throws IOException {
         final Findings findings = new Findings();
         final MachineChecks checks = new MachineChecks(findings);
