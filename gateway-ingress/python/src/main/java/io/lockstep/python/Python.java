@@ -9,10 +9,23 @@ import java.util.concurrent.TimeUnit;
 /** Starts modules of the package {@code lockstep}: the one that the interpreter has installed, or else the engine's own copy. */
 public final class Python {
     private static final String BOOTSTRAP = """
-        import importlib, sys
+        import importlib, os, sys
         if sys.version_info < (3, 10):
             sys.exit("version mismatch: %s is Python %d.%d, but Lockstep needs 3.10 or newer: set LOCKSTEP_PYTHON"
                      % (sys.executable, sys.version_info[0], sys.version_info[1]))
+        if "LOCKSTEP_UID" in os.environ:
+            import pwd
+            uid = int(os.environ.pop("LOCKSTEP_UID"))
+            try:
+                user = pwd.getpwuid(uid)
+                os.initgroups(user.pw_name, user.pw_gid)
+                os.setgid(user.pw_gid)
+                os.environ.update(HOME=user.pw_dir, USER=user.pw_name, LOGNAME=user.pw_name)
+            except KeyError:
+                os.setgroups([])
+                os.setgid(uid)
+                os.environ["HOME"] = os.getcwd()
+            os.setuid(uid)
         sys.path[:] = [folder for folder in sys.path if folder] + [sys.argv.pop(1)]
         try:
             main = importlib.import_module(sys.argv.pop(1)).main
@@ -40,6 +53,11 @@ public final class Python {
         final ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putIfAbsent("PYTHONHASHSEED", "0"); // a set of strings has the same order in every run
         return builder;
+    }
+
+    /** Makes a {@link #command} of root continue as another user, before it imports the module. */
+    static void runAs(ProcessBuilder command, int uid) {
+        command.environment().put("LOCKSTEP_UID", Integer.toString(uid));
     }
 
     /** Starts a {@link #command}, whose errors go to the standard error of this process. */

@@ -101,7 +101,8 @@ final class PositionReport {
                 .map(each -> "NOT CLOSED: " + text(directory, each)
                         + (each.hasKillFile()
                                 ? ". A gateway's kill file blocks its orders: see ./lockstep status"
-                                : ". The strategy has only stopped. To close it: ./lockstep close --shard " + each.shardId()
+                                : ". The strategy has only stopped. To close it: ./lockstep close --shard "
+                                        + each.shardId()
                                         + " --owner "
                                         + (each.strategyId() == before.id()
                                                 ? before.name()

@@ -39,9 +39,7 @@ final class StrategyCommands {
         }
     }
 
-    @Command(
-            name = "exit",
-            description = "Makes a strategy close its positions and stop.")
+    @Command(name = "exit", description = "Makes a strategy close its positions and stop.")
     static final class Exit extends Subcommand {
         @Parameters(index = "0", paramLabel = "STRATEGY", description = "Name or number.")
         String strategy;

@@ -24,7 +24,8 @@ final class SplitSearchTest {
         final Path candles = Files.writeString(
                 directory.resolve("XRPEUR.csv"),
                 IntStream.range(0, 300)
-                        .mapToObj(i -> (1_704_067_200 + 3_600 * i) + ",15.0" + i % 7 + "," + high + ",14.5,15.0" + (i + 1) % 7)
+                        .mapToObj(i ->
+                                (1_704_067_200 + 3_600 * i) + ",15.0" + i % 7 + "," + high + ",14.5,15.0" + (i + 1) % 7)
                         .collect(Collectors.joining("\n", "time,open,high,low,close\n", "\n")));
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();

@@ -136,7 +136,9 @@ final class BackstopAlertsTest {
     private static List<String> after(ScriptedLog log, int seconds, Topic topic, VenueEnvironment environment) {
         for (int i = 0; i < seconds; i++) {
             log.elapse(Duration.ofSeconds(1));
-            log.send(GATEWAY, log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1).environment(environment));
+            log.send(
+                    GATEWAY,
+                    log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1).environment(environment));
         }
         final List<Notification> all = new ArrayList<>();
         log.replay(

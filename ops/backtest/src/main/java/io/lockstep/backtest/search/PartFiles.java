@@ -111,7 +111,10 @@ public record PartFiles(Path directory, Map<String, List<String>> options) {
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is damaged, or of another version: run that part again", e);
         }
-        if (content == null || content.part() == null || content.digests() == null || !Release.BUILD.equals(content.version())) {
+        if (content == null
+                || content.part() == null
+                || content.digests() == null
+                || !Release.BUILD.equals(content.version())) {
             throw new IOException(file + " was not written by Lockstep " + Release.BUILD + ": run that part again");
         }
         if (!options.equals(content.options())) {

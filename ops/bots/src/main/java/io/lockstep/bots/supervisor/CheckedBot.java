@@ -15,25 +15,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.agrona.IoUtil;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A bot's package, and what its class declares. */
-public record CheckedBot(BotPackage content, BotSpec spec) {
+/**
+ * A bot's package, and what its class declares.
+ *
+ * @param uid the user who runs its code; empty for the caller
+ */
+public record CheckedBot(BotPackage content, BotSpec spec, OptionalInt uid) {
     /** @param source a folder with bot.py, FILE.py or FILE.py:CLASS */
-    public static CheckedBot read(Path source, Map<String, String> params, @Nullable Path freqtradeConfig)
+    public static CheckedBot read(
+            Path source, Map<String, String> params, @Nullable Path freqtradeConfig, Path deploymentFile)
             throws IOException {
         final String entry = String.valueOf(source.getFileName());
         final String file = entry.replaceFirst("(?<=\\.py):\\w+$", "");
-        return of(BotSources.collect(
-                source.resolveSibling(file), file.equals(entry) ? null : entry, params, freqtradeConfig));
+        final Path path = source.resolveSibling(file);
+        return of(
+                BotSources.collect(path, file.equals(entry) ? null : entry, params, freqtradeConfig),
+                CodeOwner.of(deploymentFile, path));
     }
 
     /** Imports the unpacked package, not the sources, so that a file missing from it is found now. */
-    static CheckedBot of(BotPackage content) throws IOException {
-        return withProcess(content, bot -> {
+    static CheckedBot of(BotPackage content, OptionalInt uid) throws IOException {
+        return withProcess(content, uid, bot -> {
             BotSettings.of(bot.spec(), content.manifest().params(), Map.of());
-            return new CheckedBot(content, bot.spec());
+            return new CheckedBot(content, bot.spec(), uid);
         });
     }
 
@@ -42,6 +50,7 @@ public record CheckedBot(BotPackage content, BotSpec spec) {
         try {
             return withProcess(
                     content,
+                    uid,
                     bot -> StateReader.read(
                             operator,
                             jars,
@@ -57,19 +66,31 @@ public record CheckedBot(BotPackage content, BotSpec spec) {
         T apply(BotProcess bot) throws IOException;
     }
 
-    private static <T> T withProcess(BotPackage content, Use<T> use) throws IOException {
+    private static <T> T withProcess(BotPackage content, OptionalInt uid, Use<T> use) throws IOException {
         final Path directory = Files.createTempDirectory("bot-");
         try {
             content.unpack(directory);
+            if (uid.isPresent()) {
+                CodeOwner.handOver(directory, uid.getAsInt());
+            }
             try (BotProcess bot =
-                    BotProcess.startIn(directory, content.manifest().entry(), null)) {
+                    BotProcess.startIn(directory, content.manifest().entry(), null, uid)) {
                 return use.apply(bot);
             }
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(
-                    String.valueOf(e.getMessage()).replace(directory + "/", "").replaceFirst("^\\./", ""), e);
+                    String.valueOf(e.getMessage()).replace(directory + "/", "").replaceFirst("^\\./", "")
+                            + (uid.isPresent() ? " (the bot ran as user " + uid.getAsInt() + ", not as root)" : ""),
+                    e);
         } finally {
-            IoUtil.delete(directory.toFile(), true);
+            delete(directory);
+        }
+    }
+
+    /** Follows no link that the bot has created. */
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            files.toList().reversed().forEach(file -> file.toFile().delete());
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -69,7 +70,7 @@ public final class PushCommand extends ChangeCommand {
 
     private static void check(BotPackage content) throws IOException {
         try {
-            CheckedBot.of(content);
+            CheckedBot.of(content, OptionalInt.empty());
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "\nNothing was pushed. --no-check skips this check.", e);
         }

@@ -32,13 +32,14 @@ final class BackstopAlerts {
                 .filter(shard -> shard.account().environment() == VenueEnvironment.LIVE && !hasBackstops(shard))
                 .map(shard -> shard.account().accountId())
                 .distinct()
-                .map(id -> new Alert(
-                        Topic.BACKSTOP,
-                        "account-" + id,
-                        Severity.WARNING,
-                        labels.of(Scope.ACCOUNT, id),
-                        "The live account " + id + " has no backstops",
-                        "No stop works while the cell is down. Set cell.backstop = \"1%\", and run \"lockstep apply\": see ops/docs/trading/backstops.md."))
+                .map(
+                        id -> new Alert(
+                                Topic.BACKSTOP,
+                                "account-" + id,
+                                Severity.WARNING,
+                                labels.of(Scope.ACCOUNT, id),
+                                "The live account " + id + " has no backstops",
+                                "No stop works while the cell is down. Set cell.backstop = \"1%\", and run \"lockstep apply\": see ops/docs/trading/backstops.md."))
                 .toList();
     }
 

@@ -75,7 +75,8 @@ public sealed interface ListedStrategy {
                             parameters,
                             entry.hasPath("freqtrade-config")
                                     ? file.resolveSibling(entry.getString("freqtrade-config"))
-                                    : null));
+                                    : null,
+                            file));
         }
         final StrategyKind kind =
                 kind(file.resolveSibling(entry.getString("jar")), entry.hasPath("kind") ? entry.getString("kind") : "");
