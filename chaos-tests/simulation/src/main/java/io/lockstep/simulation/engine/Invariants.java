@@ -97,11 +97,14 @@ final class Invariants {
             final Account account = engine.state().accounts().find(id);
             int count = 0;
             long last = 0;
-            OutboxEntry entry = account == null ? null : account.firstUnsettled();
+            if (account == null) {
+                continue;
+            }
+            OutboxEntry entry = account.firstUnsettled();
             while (entry != null) {
                 final Attempt attempt = entry.order().attempt();
                 final boolean isLive = entry.kind() == OutboxKind.PLACE
-                        ? attempt.state() == OrderState.PENDING || attempt.state() == OrderState.IN_DOUBT
+                        ? attempt.state() == OrderState.PENDING || attempt.state() == OrderState.IN_DOUBT || (attempt.state() == OrderState.PARTIALLY_FILLED && entry.epoch() != account.epoch())
                         : attempt.cancelRequest() == RequestState.PENDING
                                 && !attempt.state().isFinal();
                 if (!isLive || entry.attempt() != attempt.number() || entry.sequence() <= last) {
@@ -112,9 +115,7 @@ final class Invariants {
                 count++;
                 entry = entry.next();
             }
-            if (account != null) {
-                differences.equal("unsettled entries", "account " + id, count, account.unsettled());
-            }
+            differences.equal("unsettled entries", "account " + id, count, account.unsettled());
         }
     }
 

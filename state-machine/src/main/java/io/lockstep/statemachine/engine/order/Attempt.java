@@ -151,9 +151,13 @@ public final class Attempt {
         return state == OrderState.PENDING && placeEntry == null;
     }
 
-    /** Removes the requests from the outbox that its current state answers. */
-    void settleAnswered(Outbox outbox) {
-        if (placeEntry != null && state != OrderState.PENDING && state != OrderState.IN_DOUBT) {
+    /**
+     * Removes the requests from the outbox that its current state answers.
+     *
+     * @param isStillUnknown whether the report has left open what became of the rest of the attempt
+     */
+    void settleAnswered(Outbox outbox, boolean isStillUnknown) {
+        if (placeEntry != null && !isStillUnknown && state != OrderState.PENDING && state != OrderState.IN_DOUBT) {
             outbox.settle(placeEntry);
             placeEntry = null;
         }

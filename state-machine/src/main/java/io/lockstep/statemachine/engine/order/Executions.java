@@ -319,7 +319,7 @@ public final class Executions implements Leases.Listener {
         if (next.isFinal() && !from.isFinal()) {
             LiveAttempts.quote(order, -1);
         }
-        desk.worker().settleAnswered(attempt);
+        desk.worker().settleAnswered(attempt, event == ExecutionKind.FILL && awaitsQuery(order));
         final boolean requestsChanged = placeBefore != attempt.placeRequest || cancelBefore != attempt.cancelRequest;
         if (from != next || next == OrderState.PARTIALLY_FILLED || requestsChanged) {
             out.attemptChanged(order);
@@ -336,6 +336,15 @@ public final class Executions implements Leases.Listener {
         if (releasesExit) {
             desk.worker().rules().onExitReleased(shard);
         }
+    }
+
+    /** A takeover can report a fill before its gateway has received the request to query that attempt. The request must then be repeated. */
+    private boolean awaitsQuery(SyntheticOrder order) {
+        final OutboxEntry request = order.attempt.placeEntry;
+        return order.attempt.state == OrderState.PARTIALLY_FILLED
+                && request != null
+                && request.epoch() != order.shard().account().epoch()
+                && levels.has(Behaviour.VENUE_EVENTS);
     }
 
     private void goOn(SyntheticOrder order) {

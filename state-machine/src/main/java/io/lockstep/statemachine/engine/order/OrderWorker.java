@@ -279,8 +279,8 @@ public final class OrderWorker {
         }
     }
 
-    void settleAnswered(Attempt attempt) {
-        attempt.settleAnswered(outbox);
+    void settleAnswered(Attempt attempt, boolean isStillUnknown) {
+        attempt.settleAnswered(outbox, isStillUnknown);
     }
 
     /** Asks the venue to take an attempt off the book that is to go, unless it is asked already. */
