@@ -80,7 +80,7 @@ public final class AlertLog implements OutputSink {
         nextReviewNs = current.clock().nowNs() + REVIEW_NS;
         final Map<List<Integer>, Outage> before = unprotected;
         unprotected = new HashMap<>();
-        for (OwnedPosition position : new Protection(current).positions()) {
+        for (OwnedPosition position : new Protection(current).monitored()) {
             if (position.state().isUnprotected()) {
                 final List<Integer> key = List.of(position.shardId(), position.strategyId());
                 final Outage known =

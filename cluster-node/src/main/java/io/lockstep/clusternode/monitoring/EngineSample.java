@@ -89,7 +89,9 @@ final class EngineSample {
         forEach(state.accounts(), sample::account);
         forEach(state.strategies().end(), state.strategies()::find, sample::strategy);
         forEach(state.books().end(), state.books()::find, sample::book);
-        List.of(new Protection(state).positions()).forEach(sample::position);
+        final Protection protection = new Protection(state);
+        List.of(protection.positions()).forEach(sample::position);
+        List.of(protection.monitored()).forEach(sample::unprotected);
         Obstacles.of(state)
                 .forEach(each -> sample.add(
                         TradingGauge.STRATEGY_SHARDS,
@@ -203,7 +205,12 @@ final class EngineSample {
         if (backstop.ticks() != 0) {
             addKnown(TradingGauge.BACKSTOP_PRICE, backstop.ticks(), instrument.priceExponent(), shard, owner);
         }
-        if (backstop.state() == BackstopState.FAILING) {
+    }
+
+    private void unprotected(OwnedPosition position) {
+        final String shard = names.shard(position.shardId());
+        final String owner = OwnedPositions.owner(names, position);
+        if (position.backstop().state() == BackstopState.FAILING) {
             add(TradingGauge.POSITION_UNPROTECTED, 1, shard, owner, "BACKSTOP_FAILING");
         }
         if (position.state().isUnprotected()) {

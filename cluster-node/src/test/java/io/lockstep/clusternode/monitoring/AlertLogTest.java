@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingState;
+import io.lockstep.statemachine.engine.protection.Protection;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -131,6 +132,27 @@ final class AlertLogTest {
                         "INFO prices of BTCUSDT.spot come from RECORDING",
                         "INFO account 0 is LIVE",
                         "WARN trading REDUCING on BTCUSDT.spot#0, cause PRICES_NOT_LIVE (origin RECORDING)" + SEE);
+    }
+
+    @Test
+    void shouldLogAStopForUnownedCoinsThatCannotWork() {
+        alerts.endReplay(engine.state());
+        engine.balance(10, "BTC");
+        engine.stop(90);
+        assertThat(new Protection(engine.state()).monitored()).isEmpty();
+
+        engine.loseGateway();
+        for (int i = 0; i < 5; i++) {
+            engine.advance(TestEngine.SECOND_NS);
+            engine.quote(99, 101);
+            alerts.reviewStops();
+        }
+
+        assertThat(lines())
+                .singleElement()
+                .asString()
+                .startsWith("WARN position UNPROTECTED: 10 on BTCUSDT.spot#0 (unowned coins), stop 90 NO_GATEWAY");
+        assertThat(new Protection(engine.state()).positions()).isEmpty();
     }
 
     @Test

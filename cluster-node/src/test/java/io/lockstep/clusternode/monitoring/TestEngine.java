@@ -150,13 +150,17 @@ public final class TestEngine {
     }
 
     void balance(long usdt) {
+        balance(usdt, "USDT");
+    }
+
+    void balance(long amount, String asset) {
         send(
                 GATEWAY,
                 begin(new BalanceReportEncoder())
                         .epoch(1)
-                        .walletUnits(usdt * UNIT)
+                        .walletUnits(amount * UNIT)
                         .isSettled((short) 1)
-                        .asset("USDT"));
+                        .asset(asset));
     }
 
     void startFaultyStrategy(int id, String name) {

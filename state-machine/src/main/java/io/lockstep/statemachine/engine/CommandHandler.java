@@ -24,7 +24,6 @@ import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
-import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** What operators order. */
 final class CommandHandler implements CommandInputs {
@@ -41,14 +40,14 @@ final class CommandHandler implements CommandInputs {
     private final RecoveryState recovery;
     private final Levels levels;
     private final Outputs out;
-    private final EngineClock clock;
+    private final EngineState state;
 
     private final Flattening flattening;
 
     private final TradeCommands trades;
 
     CommandHandler(EngineState state, Proposals proposals, OrderDesk desk, Flattening flattening, Outputs out) {
-        clock = state.clock();
+        this.state = state;
         books = state.books();
         shards = state.shards();
         assets = state.assets();
@@ -162,7 +161,7 @@ final class CommandHandler implements CommandInputs {
 
     @Override
     public RejectReason onPositionsQuery(long sessionId) {
-        out.ownedPositions(sessionId, new Protection(shards, orders, scopes, levels, clock.nowNs()).positions());
+        out.ownedPositions(sessionId, new Protection(state).positions());
         return RejectReason.NONE;
     }
 

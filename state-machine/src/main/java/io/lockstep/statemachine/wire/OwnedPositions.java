@@ -24,7 +24,7 @@ public final class OwnedPositions {
     }
 
     public static String owner(Names names, OwnedPosition position) {
-        return owner(names, position.strategyId());
+        return position.strategyId() == OwnedPosition.WALLET_ID ? "unowned coins" : owner(names, position.strategyId());
     }
 
     static String owner(Names names, int strategyId) {

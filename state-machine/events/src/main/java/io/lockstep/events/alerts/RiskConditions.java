@@ -70,7 +70,7 @@ final class RiskConditions {
                 alerts.add(fault(strategy));
             }
         }
-        for (final OwnedPosition position : new Protection(state).positions()) {
+        for (final OwnedPosition position : new Protection(state).monitored()) {
             if (position.state().isUnprotected() || position.backstop().state() == BackstopState.FAILING) {
                 alerts.add(unprotected(position));
             } else if (position.backstop().state() == BackstopState.MISSING

@@ -17,4 +17,7 @@ public record OwnedPosition(
         Backstop backstop) {
     /** The owner's name for the part that no strategy holds. */
     public static final String UNASSIGNED = "unassigned";
+
+    /** In alerts only, in place of an owner: the spot coins that belong to no position. */
+    public static final int WALLET_ID = -1;
 }

@@ -2,7 +2,6 @@ package io.lockstep.statemachine.engine.protection;
 
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -27,9 +26,14 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,7 @@ public final class Protection {
     private final Slots<Shard> shards;
     private final RiskScopes scopes;
     private final SyntheticOrders orders;
+    private final StrategyRuntime strategies;
     private final long nowNs;
     private final boolean exitsSurviveHalts;
     /** The stop that triggers first, by shard and owner. */
@@ -50,20 +55,12 @@ public final class Protection {
     private final Long2LongHashMap coveredLots = new Long2LongHashMap(0);
 
     public Protection(EngineState state) {
-        this(
-                state.shards(),
-                state.orders(),
-                state.scopes(),
-                state.levels(),
-                state.clock().nowNs());
-    }
-
-    public Protection(Slots<Shard> shards, SyntheticOrders orders, RiskScopes scopes, Levels levels, long nowNs) {
-        exitsSurviveHalts = levels.has(Behaviour.PROTECTED_POSITIONS);
-        this.shards = shards;
-        this.scopes = scopes;
-        this.orders = orders;
-        this.nowNs = nowNs;
+        exitsSurviveHalts = state.levels().has(Behaviour.PROTECTED_POSITIONS);
+        shards = state.shards();
+        scopes = state.scopes();
+        orders = state.orders();
+        strategies = state.strategies();
+        nowNs = state.clock().nowNs();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (isStop(order)) {
                 final long key = Hashing.compoundKey(order.shard().shardId(), ownerOf(order));
@@ -89,11 +86,13 @@ public final class Protection {
 
     /** Whether an order is a stop-loss or trailing stop of its owner's position. */
     public static boolean isStop(SyntheticOrder order) {
-        return order.isStop()
-                && !order.isHeld()
+        return order.isStop() && isActive(order) && order.side().sign() * lotsOf(order.shard(), ownerOf(order)) < 0;
+    }
+
+    private static boolean isActive(SyntheticOrder order) {
+        return !order.isHeld()
                 && !order.awaitsActivation()
-                && order.goal() != SyntheticOrder.Goal.CANCEL
-                && order.side().sign() * lotsOf(order.shard(), ownerOf(order)) < 0;
+                && order.goal() != SyntheticOrder.Goal.CANCEL;
     }
 
     /** The most that an exit takes from its owner's position. */
@@ -138,14 +137,14 @@ public final class Protection {
 
     /** All open positions, ordered by shard and owner. */
     public OwnedPosition[] positions() {
-        return positions(0, shards.end(), true);
+        return toArray(find(0, shards.end(), true));
     }
 
     public OwnedPosition[] positions(Shard shard) {
-        return positions(shard.shardId(), shard.shardId() + 1, true);
+        return toArray(find(shard.shardId(), shard.shardId() + 1, true));
     }
 
-    private OwnedPosition[] positions(int fromShardId, int toShardId, boolean marksUnowned) {
+    private Slots<OwnedPosition> find(int fromShardId, int toShardId, boolean marksUnowned) {
         final Slots<OwnedPosition> found = new Slots<>();
         for (int shardId = fromShardId; shardId < toShardId; shardId++) {
             final Shard shard = shards.find(shardId);
@@ -156,6 +155,10 @@ public final class Protection {
                 add(found, shard, SyntheticOrder.NO_STRATEGY, marksUnowned);
             }
         }
+        return found;
+    }
+
+    private static OwnedPosition[] toArray(Slots<OwnedPosition> found) {
         final OwnedPosition[] all = new OwnedPosition[found.end()];
         for (int i = 0; i < all.length; i++) {
             all[i] = found.get(i);
@@ -165,7 +168,7 @@ public final class Protection {
 
     /** All open positions, with the state of the stop itself in place of {@link StopState#UNOWNED}. */
     public OwnedPosition[] stops() {
-        return positions(0, shards.end(), false);
+        return toArray(find(0, shards.end(), false));
     }
 
     private void add(Slots<OwnedPosition> found, Shard shard, int ownerId, boolean marksUnowned) {
@@ -198,7 +201,7 @@ public final class Protection {
         } else {
             ticks = Math.abs(shard.lostStops().signedTicks(ownerId));
             state = ticks == 0
-                    ? StopState.NONE
+                    ? mayHaveLostStop(shard, ownerId) ? StopState.CANCELLED : StopState.NONE
                     : isBelowMinimum(shard, lots, shard.book().bidTicks())
                             ? StopState.BELOW_MINIMUM
                             : StopState.CANCELLED;
@@ -218,6 +221,49 @@ public final class Protection {
                 hasStalePrices(shard, nowNs),
                 shard.account().hasKillFile(shard.shardId()),
                 Backstop.of(orders, shard, ownerId, lots, needsBackstop, nowNs)));
+    }
+
+    /** A restored log cannot show whether its lost end set a stop. The included strategies set none. */
+    private boolean mayHaveLostStop(Shard shard, int ownerId) {
+        final StrategySlot slot = strategies.find(ownerId);
+        return shard.owners().areSeparate()
+                && scopes.total().cause() == StateCause.LOG_LOSS
+                && (slot == null || !Strategies.isIncluded(slot.kind()));
+    }
+
+    /** What alerts watch: all positions, and for each shard the first stop for unowned coins that cannot work. */
+    public OwnedPosition[] monitored() {
+        final Slots<OwnedPosition> found = find(0, shards.end(), true);
+        final IntHashSet shardIds = new IntHashSet();
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final Shard shard = order.shard();
+            final long lots = walletLots(order);
+            final long ticks = order.terms().triggerTicks();
+            final StopState state = lots == 0
+                    ? StopState.NONE
+                    : unlessBlocked(stateOf(order, 0), shard, ExitRules.governingId(order), lots, ticks);
+            if (state.isUnprotected() && shardIds.add(shard.shardId())) {
+                found.add(new OwnedPosition(
+                        shard.shardId(),
+                        OwnedPosition.WALLET_ID,
+                        lots,
+                        ticks,
+                        state,
+                        hasStalePrices(shard, nowNs),
+                        shard.account().hasKillFile(shard.shardId()),
+                        Backstop.NONE));
+            }
+        }
+        return toArray(found);
+    }
+
+    /** The part of an active stop that protects unowned coins. */
+    private static long walletLots(SyntheticOrder order) {
+        final boolean isSpotSale =
+                order.side() == Side.SELL && order.shard().instrument().kind().isSpot();
+        return isSpotSale && order.role() == OrderRole.STOP && isActive(order)
+                ? Math.min(order.leavesLots(), order.purpose().extraLots())
+                : 0;
     }
 
     private StopState stateOf(SyntheticOrder stop, long lots) {
