@@ -41,4 +41,10 @@ public record ApiView(EngineState state) implements UserView {
                                 each.state().isUnprotected() || each.backstop().state() == BackstopState.FAILING))
                         .toList();
     }
+
+    @Override
+    public boolean hasAlert(int shardId) {
+        return Stream.of(new Protection(state).monitored())
+                .anyMatch(each -> each.shardId() == shardId && each.state().isUnprotected());
+    }
 }

@@ -141,7 +141,7 @@ record BackstopRules(CellRecord cell) {
         if (holding.shard.isUnconfirmed()) {
             causes.add(Exemption.UNCONFIRMED);
         }
-        if (holding.shard.orders().anyMatch(Order::awaitsVenue)) {
+        if (holding.shard.orders().anyMatch(order -> order.mayDelay(holding, holding.exitSide()))) {
             causes.add(Exemption.AWAITS_VENUE);
         }
         return causes;

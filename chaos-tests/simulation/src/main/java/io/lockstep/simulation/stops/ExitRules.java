@@ -16,6 +16,7 @@ record ExitRules(CellRecord cell) {
     private static final Duty COVER =
             new Duty(Checker.PROTECTED, SOON_NS, "has no stop for its whole position (rule 6)");
     private static final Duty GROW = new Duty(Checker.PROTECTED, SOON_NS, "does not take its new quantity (rule 4)");
+    private static final Duty MOVE = new Duty(Checker.PROTECTED, SOON_NS, "is not at the requested price (rule 6)");
     private static final Duty ALERT =
             new Duty(Checker.PROTECTED, 2 * SOON_NS, "has a stop that cannot work, and no alert (rule 10)");
     private static final Duty EXECUTE = new Duty(Checker.EXITED, SOON_NS, "has triggered, but does not fill (rule 8)");
@@ -30,7 +31,7 @@ record ExitRules(CellRecord cell) {
             new Duty(Checker.OWNED, SOON_NS, "goes on offering another owner's coins (rule 3)");
     private static final Duty LEAVE = new Duty(Checker.HALT, SOON_NS, "rests at the venue despite a halt (rule 7)");
 
-    void review(Holding holding, List<UserView.Position> listed) {
+    void review(Holding holding, List<UserView.Position> listed, UserView view) {
         final int side = holding.exitSide();
         final long heldLots = holding.shard.inSteps(holding.against(side));
         boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
@@ -38,7 +39,13 @@ record ExitRules(CellRecord cell) {
             reviewEnd(order);
             checkGrowth(order);
             if (order.role == Role.STOP) {
-                needsAlert |= reviewStop(order) && holding.shard.inSteps(order.owedPositionLots()) > 0;
+                final boolean cannotWork = reviewStop(order);
+                needsAlert |= cannotWork && holding.shard.inSteps(order.owedPositionLots()) > 0;
+                if (cannotWork
+                        && holding.shard.inSteps(order.owedPositionLots()) == 0
+                        && !view.hasAlert(holding.shard.id)) {
+                    cell.verdicts.owe(order, ALERT, Set.of());
+                }
             }
         }
         if (holding.sum(side, each -> each.role == Role.STOP, each -> each.liveLots) == 0) {
@@ -115,6 +122,7 @@ record ExitRules(CellRecord cell) {
         final Holding holding = stop.holding;
         if (holding.isPortfolio) {
             stop.promisedLots = stop.leavesLots;
+            checkPrice(stop);
         } else if (stop.isReleased || (stop.expiresNs > 0 && cell.verdicts.nowNs() >= stop.expiresNs)) {
             stop.isReleased = true;
             stop.limitTo(stop.leavesLots);
@@ -135,6 +143,13 @@ record ExitRules(CellRecord cell) {
         }
         cell.verdicts.owe(stop, EXECUTE, causes);
         return holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
+    }
+
+    private void checkPrice(Order stop) {
+        final long ticks = -stop.side * stop.holding.requestedStopTicks;
+        if (ticks > 0 && stop.isArmed() && !stop.isEnded && stop.triggerTicks > 0 && stop.triggerTicks != ticks) {
+            cell.verdicts.owe(stop, MOVE, Set.of());
+        }
     }
 
     private void takeSpare(Order stop) {
@@ -198,7 +213,7 @@ record ExitRules(CellRecord cell) {
         if (shard.isUnconfirmed()) {
             causes.add(Exemption.UNCONFIRMED);
         }
-        if (shard.orders().anyMatch(Order::awaitsVenue)) {
+        if (shard.orders().anyMatch(order -> order.mayDelay(holding, side))) {
             causes.add(Exemption.AWAITS_VENUE);
         }
         cell.verdicts.addIfRecent(causes, holding, Exemption.FAILED_ATTEMPT);

@@ -25,6 +25,9 @@ final class Holding {
     long units;
     /** Whether a portfolio has requested a stop for this position. */
     boolean wantsStop;
+    /** The stop price of a bot's latest decision, negative for a short position; 0 once anything else may have set it. */
+    long requestedStopTicks;
+
     /** Whether that stop has been armed. It is not if the portfolio closes the position as soon as it opens. */
     boolean hadStop;
     /** Whether an operator has cancelled a portfolio's stop, which then may also be missing for the entry in progress. */
@@ -105,6 +108,7 @@ final class Holding {
     /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */
     private void onFlat(int side, boolean wasDust) {
         wantsStop = false;
+        requestedStopTicks = 0;
         hadStop = false;
         toCloseLots = 0;
         spareLots = 0;

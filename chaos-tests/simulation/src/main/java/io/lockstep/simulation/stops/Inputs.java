@@ -64,6 +64,7 @@ final class Inputs {
                         m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())));
             case BalanceReportDecoder.TEMPLATE_ID -> once(input, new BalanceReportDecoder(), this::onBalance);
             case LogLossReportDecoder.TEMPLATE_ID -> {
+                cell.holdings().forEach(holding -> holding.requestedStopTicks = 0); // a backstop can restore a nearer one
                 return () ->
                         cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS);
             }
@@ -160,6 +161,7 @@ final class Inputs {
     private static void amendExit(Order order, AmendOrderDecoder request) {
         if (request.triggerTicks() > 0 && order.trailingPpm == 0) {
             order.triggerTicks = request.triggerTicks();
+            order.holding.requestedStopTicks = 0;
         }
         order.isOvertaken |= request.quantityLots() > 0 && order.liveLots > request.quantityLots() - order.filledLots;
         if (request.quantityLots() > 0 && order.parent != null && (order.entryLots == 0 || !order.parent.isEnded)) {
@@ -190,6 +192,7 @@ final class Inputs {
 
     private void onSetStop(TradeStopSetDecoder request) {
         final Holding holding = holding(request.shardId(), request.strategyId());
+        holding.requestedStopTicks = 0;
         long coveredLots = 0;
         for (Order order : holding.orders) {
             if (order.role == Role.STOP

@@ -200,6 +200,7 @@ record Ownership(CellRecord cell, Division division) {
         final Holding from = shard.holding(request.fromStrategyId());
         final Holding to = shard.holding(request.toStrategyId());
         final long units = request.quantityLots() == 0 ? from.units : -from.exitSide() * request.quantityLots() * LOT;
+        to.requestedStopTicks = 0;
         if (from != to) {
             final int side = from.exitSide();
             final boolean hasStop = from.sum(

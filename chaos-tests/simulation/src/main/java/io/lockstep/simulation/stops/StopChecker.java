@@ -3,6 +3,7 @@ package io.lockstep.simulation.stops;
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
+import io.lockstep.codecs.outbox.BotLeaseInfoDecoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.FeedChangedDecoder;
 import io.lockstep.codecs.outbox.FeedState;
@@ -56,6 +57,7 @@ public final class StopChecker {
     private final Inputs inputs;
     private final NewOrders newOrders;
     private final Attempts attempts;
+    private final BotStops bots;
     private final ExitRules exits;
     private final BackstopRules backstops;
     private final List<Message> outputs = new ArrayList<>();
@@ -70,6 +72,7 @@ public final class StopChecker {
         inputs = new Inputs(cell, ownership);
         newOrders = new NewOrders(cell);
         attempts = new Attempts(cell);
+        bots = new BotStops(cell);
         exits = new ExitRules(cell);
         backstops = new BackstopRules(cell);
     }
@@ -99,6 +102,8 @@ public final class StopChecker {
             registerOrders(input, view);
             outputs.forEach(output -> apply(output, view));
         }
+        outputs(BotLeaseInfoDecoder.TEMPLATE_ID)
+                .forEach(each -> bots.onResponse(input, each.as(new BotLeaseInfoDecoder())));
         afterOutputs.run();
 
         if (!cell.setup.checksFromStart()
@@ -219,6 +224,7 @@ public final class StopChecker {
     }
 
     private void onStrategy(StrategyChangedDecoder change) {
+        bots.onStrategy(change);
         if (change.state() != StrategyState.RUNNING) {
             cell.holdings()
                     .filter(holding -> holding.owner == change.strategyId())
@@ -245,7 +251,7 @@ public final class StopChecker {
             ownership.division().compare(shard, listed);
             for (Holding holding : shard.holdings) {
                 if (holding.units != 0 || !holding.orders.isEmpty()) {
-                    exits.review(holding, listed);
+                    exits.review(holding, listed, view);
                     holding.orders.removeIf(order -> order.isEnded);
                     backstops.review(holding);
                     isCancellingBackstop |= holding.sum(

@@ -32,4 +32,7 @@ public interface UserView {
     Terms order(long orderId);
 
     List<Position> positions(int shardId);
+
+    /** Whether the condition of that alert holds for any position of a shard, or for its unowned coins. */
+    boolean hasAlert(int shardId);
 }
