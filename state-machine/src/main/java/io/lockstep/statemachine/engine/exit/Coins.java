@@ -78,7 +78,11 @@ final class Coins {
     private void cancelUncoveredSales(Shard shard) {
         long spareLots = shard.accounts().heldUnits() / shard.instrument().unitsPerLot();
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            spareLots -= order.side() == Side.SELL && !Claims.isLeaving(order) ? order.reservedLots() : 0;
+            // A sale that is being cancelled still claims its owner's coins, which therefore count as not withheld.
+            final long lots = Claims.isLeaving(order)
+                    ? Math.min(order.reservedLots(), Holdings.exactLots(shard, order.ownerId(), Side.SELL))
+                    : order.reservedLots();
+            spareLots -= order.side() == Side.SELL ? lots : 0;
         }
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order.side() == Side.SELL

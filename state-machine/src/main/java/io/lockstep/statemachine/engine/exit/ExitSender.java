@@ -60,6 +60,14 @@ final class ExitSender {
         }
     }
 
+    /** Rule 4: a stop that waits for its next attempt shrinks with its position, and so covers no later purchase. */
+    static void reviewPaused(SyntheticOrder stop) {
+        final long lots = Holdings.lots(stop);
+        if (lots > 0 && lots < stop.leavesLots() && stop.purpose().extraLots() == 0 && !Claims.awaitsEntry(stop)) {
+            OrderEdits.setQuantityLots(stop, stop.filledLots() + lots);
+        }
+    }
+
     void send(SyntheticOrder exit) {
         final Shard shard = exit.shard();
         final PortfolioLeg leg = shard.owners().isExit(exit) ? shard.owners().find(exit.ownerId()) : null;

@@ -102,20 +102,27 @@ final class Links {
         }
     }
 
-    /** A tick strategy has left a part of its position on a signal, so its oldest brackets end. */
+    /** A tick strategy has left a part of its position on a signal, so its oldest brackets end, first those without a stop. */
     void shrinkBrackets(Shard shard, int ownerId, Side side, long closedLots) {
         long excessLots = -Holdings.lots(shard, ownerId, side);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             excessLots += leadsBracket(order, ownerId, side) ? Claims.leavesLots(order) : 0;
         }
-        excessLots = Math.min(excessLots, closedLots);
+        final long restLots = shrinkOldest(shard, ownerId, side, Math.min(excessLots, closedLots), false);
+        shrinkOldest(shard, ownerId, side, restLots, true);
+    }
+
+    /** Returns the quantity that is left. */
+    private long shrinkOldest(Shard shard, int ownerId, Side side, long excessLots, boolean haveStops) {
+        long restLots = excessLots;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (excessLots > 0 && leadsBracket(order, ownerId, side)) {
-                final long lots = Math.min(excessLots, Claims.leavesLots(order));
-                excessLots -= lots;
+            if (restLots > 0 && order.isStop() == haveStops && leadsBracket(order, ownerId, side)) {
+                final long lots = Math.min(restLots, Claims.leavesLots(order));
+                restLots -= lots;
                 shrink(order, lots);
             }
         }
+        return restLots;
     }
 
     /** Selects one exit of each bracket. */

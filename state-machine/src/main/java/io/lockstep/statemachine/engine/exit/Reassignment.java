@@ -22,6 +22,7 @@ final class Reassignment {
     private final EngineState state;
     private final OrderDesk desk;
     private final NewExits exits;
+    private final Transfers transfers = new Transfers();
 
     Reassignment(ExitPolicies.Parts parts, NewExits exits) {
         state = parts.state();
@@ -84,16 +85,25 @@ final class Reassignment {
                 ? Protection.nearestStopTicks(state.orders(), shard, fromId)
                 : own.terms().triggerTicks();
         final boolean hadStop = shard.lostStops().signedTicks(fromId) != 0 || hasStop(shard, fromId);
+        final long remainderTicks = remainderTicks(shard, toId, side);
         move(shard, fromId, toId, units);
         if (ticks == 0 && hadStop) {
             shard.lostStops().put(toId, -side.sign() * LostStops.UNKNOWN_TICKS);
         }
         if (keepsStop) {
-            exits.stop(shard, toId, side, lots, ticks);
+            exits.stop(shard, toId, side, lots, Protection.isNearer(side, remainderTicks, ticks) ? remainderTicks : ticks);
         }
         if (own != null) {
             desk.cancel(own);
         }
+    }
+
+    /** The stop of a portfolio's remainder that was too small to be closed; 0 without one. */
+    private static long remainderTicks(Shard shard, int ownerId, Side side) {
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        return leg != null && leg.isExitFailing() && leg.side() == 0
+                ? Math.max(0, -side.sign() * shard.lostStops().signedTicks(ownerId))
+                : 0;
     }
 
     /** Includes a trailing stop that has no price yet, and a stop that has triggered. */
@@ -122,7 +132,7 @@ final class Reassignment {
     }
 
     /** The suspense account goes first. Each part moves at its entry price, and recovered fills bring their fees. */
-    private static void move(Shard shard, int fromId, int toId, long units) {
+    private void move(Shard shard, int fromId, int toId, long units) {
         final ShardOwners owners = shard.owners();
         final Owner from = owners.get(fromId);
         final Owner to = owners.get(toId);
@@ -138,7 +148,8 @@ final class Reassignment {
             final long ticks = Transfers.averageTicks(
                     shard, from.position().costUnits(), from.position().units());
             from.book(ticks, suspenseUnits - units, 0);
-            to.book(ticks, units - suspenseUnits, 0);
+            transfers.begin(units - suspenseUnits, ticks);
+            transfers.give(shard, toId, units - suspenseUnits, 0);
         }
     }
 }

@@ -90,6 +90,8 @@ final class Reconciler {
                     && Claims.rests(order)
                     && order.goal() == SyntheticOrder.Goal.FILL) {
                 sender.reviewResting(order);
+            } else if (order.role() == OrderRole.STOP && order.isReady() && !isDue(order)) {
+                ExitSender.reviewPaused(order);
             }
             hasDueExits |= isDue(order);
             backstops.onOrder(order);
