@@ -104,7 +104,9 @@ final class Invariants {
             while (entry != null) {
                 final Attempt attempt = entry.order().attempt();
                 final boolean isLive = entry.kind() == OutboxKind.PLACE
-                        ? attempt.state() == OrderState.PENDING || attempt.state() == OrderState.IN_DOUBT || (attempt.state() == OrderState.PARTIALLY_FILLED && entry.epoch() != account.epoch())
+                        ? attempt.state() == OrderState.PENDING
+                                || attempt.state() == OrderState.IN_DOUBT
+                                || (attempt.state() == OrderState.PARTIALLY_FILLED && entry.epoch() != account.epoch())
                         : attempt.cancelRequest() == RequestState.PENDING
                                 && !attempt.state().isFinal();
                 if (!isLive || entry.attempt() != attempt.number() || entry.sequence() <= last) {

@@ -30,6 +30,7 @@ public final class Users {
     private long elapsedNs;
     private int next;
     private boolean failsOverAtCancel;
+    private long withdrawnNs;
 
     /** @param busyShard where most tick strategies trade */
     public Users(World world, ClusterObserver observer, List<Action> script, int busyShard, SplittableRandom random) {
@@ -159,8 +160,10 @@ public final class Users {
         outside.trade(shardId, lots);
     }
 
+    /** At most one at a time: Binance identifies a transfer only by its time and amount. */
     private void withdraw(int shardId, long lots) {
-        if (TradedWorld.isSpot(shardId)) {
+        if (TradedWorld.isSpot(shardId) && world.time().nowNs() > withdrawnNs) {
+            withdrawnNs = world.time().nowNs();
             observer.onAction("outside: withdraw " + TradedWorld.quantity(outside.withdraw(shardId, lots)) + " "
                     + TradedWorld.base(shardId));
         }

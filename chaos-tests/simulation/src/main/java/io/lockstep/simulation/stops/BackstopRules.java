@@ -60,7 +60,7 @@ record BackstopRules(CellRecord cell) {
                 && holding.shard.holdings.stream().allMatch(each -> each == holding || each.units == 0);
     }
 
-    /** A backstop that fits its stops must stay while none of the shard's due orders can execute. */
+    /** A backstop that fits its stops must stay while none of the shard's due orders can execute. A trailing stop can move it. */
     void onCancel(Order backstop) {
         final Holding holding = backstop.holding;
         final ShardRecord shard = holding.shard;
@@ -71,7 +71,9 @@ record BackstopRules(CellRecord cell) {
                 || backstop.liveLots != wantedLots(holding, stops)
                 || backstop.liveLots > coverableLots(holding)
                 || Math.abs(backstop.sentTicks - ticks(stops.getFirst(), ppm)) > 1
-                || holding.sum(backstop.side, each -> each.role == Role.BACKSTOP, _ -> 1) > 1) {
+                || holding.sum(backstop.side, each -> each.role == Role.BACKSTOP, _ -> 1) > 1
+                || holding.sum(backstop.side, each -> each.trailingPpm > 0 && each.isArmed() && !each.isEnded, _ -> 1)
+                        > 0) {
             return;
         }
         if (shard.hasKillFile) {
@@ -141,7 +143,7 @@ record BackstopRules(CellRecord cell) {
         if (holding.shard.isUnconfirmed()) {
             causes.add(Exemption.UNCONFIRMED);
         }
-        if (holding.shard.orders().anyMatch(order -> order.mayDelay(holding, holding.exitSide()))) {
+        if (holding.awaitsVenue(holding.exitSide())) {
             causes.add(Exemption.AWAITS_VENUE);
         }
         return causes;

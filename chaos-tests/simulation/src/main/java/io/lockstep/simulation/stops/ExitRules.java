@@ -213,7 +213,7 @@ record ExitRules(CellRecord cell) {
         if (shard.isUnconfirmed()) {
             causes.add(Exemption.UNCONFIRMED);
         }
-        if (shard.orders().anyMatch(order -> order.mayDelay(holding, side))) {
+        if (holding.awaitsVenue(side)) {
             causes.add(Exemption.AWAITS_VENUE);
         }
         cell.verdicts.addIfRecent(causes, holding, Exemption.FAILED_ATTEMPT);

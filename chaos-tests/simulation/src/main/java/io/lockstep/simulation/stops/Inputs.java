@@ -64,7 +64,8 @@ final class Inputs {
                         m -> cell.ofAccount(m.accountId()).forEach(shard -> shard.onSample(cell.verdicts.nowNs())));
             case BalanceReportDecoder.TEMPLATE_ID -> once(input, new BalanceReportDecoder(), this::onBalance);
             case LogLossReportDecoder.TEMPLATE_ID -> {
-                cell.holdings().forEach(holding -> holding.requestedStopTicks = 0); // a backstop can restore a nearer one
+                cell.holdings()
+                        .forEach(holding -> holding.requestedStopTicks = 0); // a backstop can restore a nearer one
                 return () ->
                         cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS);
             }

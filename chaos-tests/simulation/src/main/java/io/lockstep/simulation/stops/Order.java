@@ -184,11 +184,6 @@ final class Order {
         return liveLots > 0 && (!isAccepted || isCancelling || sentTicks == 0);
     }
 
-    /** Whether an exit may wait for the response to this order: one of its owner, or one that offers the same side (rule 8). */
-    boolean mayDelay(Holding owner, int exitSide) {
-        return awaitsVenue() && (holding == owner || side == exitSide || terms.isForShard());
-    }
-
     /** What its owner holds against it. */
     long heldLots() {
         return holding.against(side);

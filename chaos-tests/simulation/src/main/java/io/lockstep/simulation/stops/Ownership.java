@@ -188,10 +188,12 @@ record Ownership(CellRecord cell, Division division) {
         cell.ofAccount(transfer.accountId())
                 .filter(shard -> shard.isSpot && TradedWorld.base(shard.id).equals(transfer.asset()))
                 .forEach(shard -> {
+                    final Holding operator = shard.holding(Holding.OPERATOR);
+                    final long unitsBefore = operator.units;
                     division.reduce(shard, Math.min(0, transfer.amountUnits() + shard.unownedUnits()), view);
                     shard.walletUnits += transfer.amountUnits();
                     overtakeWalletExits(shard, transfer.amountUnits());
-                    shard.suspenseUnits = Division.within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
+                    shard.suspenseUnits += Division.within(operator.units - unitsBefore, -shard.suspenseUnits);
                 });
     }
 

@@ -7,7 +7,7 @@ public enum Exemption {
     NO_GATEWAY("no gateway holds the lease", 10),
     NO_PRICES("the market data is stale", 10),
     UNCONFIRMED("the venue has not confirmed the position after a restore or a difference", 10),
-    AWAITS_VENUE("the venue has not answered a request of the owner, or on the exit's side", 2),
+    AWAITS_VENUE("the venue has not answered a request for which the exit must wait", 2),
     FAILED_ATTEMPT("an exit was rejected, not sent or not filled", 10),
     BELOW_MINIMUM("the quantity is below the venue's minimum order", 10),
     LIMIT_PASSED("the market has passed a stop's limit price", 10),

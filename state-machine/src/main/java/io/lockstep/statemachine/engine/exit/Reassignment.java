@@ -91,7 +91,8 @@ final class Reassignment {
             shard.lostStops().put(toId, -side.sign() * LostStops.UNKNOWN_TICKS);
         }
         if (keepsStop) {
-            exits.stop(shard, toId, side, lots, Protection.isNearer(side, remainderTicks, ticks) ? remainderTicks : ticks);
+            exits.stop(
+                    shard, toId, side, lots, Protection.isNearer(side, remainderTicks, ticks) ? remainderTicks : ticks);
         }
         if (own != null) {
             desk.cancel(own);

@@ -90,9 +90,7 @@ public final class Protection {
     }
 
     private static boolean isActive(SyntheticOrder order) {
-        return !order.isHeld()
-                && !order.awaitsActivation()
-                && order.goal() != SyntheticOrder.Goal.CANCEL;
+        return !order.isHeld() && !order.awaitsActivation() && order.goal() != SyntheticOrder.Goal.CANCEL;
     }
 
     /** The most that an exit takes from its owner's position. */
