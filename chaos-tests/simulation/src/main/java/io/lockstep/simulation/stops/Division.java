@@ -21,12 +21,8 @@ record Division(CellRecord cell) {
                         each == holding || each.isOperator() || side * each.units < 0 || each.enteringLots(side) > 0)
                 .sorted(Comparator.comparing(each -> each != holding))
                 .toList();
-        final Holding operator = holding.shard.holding(Holding.OPERATOR);
-        final long longUnits = Math.max(0, operator.units);
         final long rest = takeAsListed(affected, units - own, view);
-        if (holding.shard.isSpot) {
-            holding.shard.suspenseUnits += Math.max(0, operator.units - longUnits);
-        } else {
+        if (!holding.shard.isSpot) {
             holding.add(rest);
         }
     }

@@ -142,7 +142,8 @@ record ExitRules(CellRecord cell) {
             causes.add(Exemption.LIMIT_PASSED);
         }
         cell.verdicts.owe(stop, EXECUTE, causes);
-        return holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
+        final boolean canTrade = stop.liveLots > 0 && !isLimitPassed(stop);
+        return !canTrade && holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
     }
 
     private void checkPrice(Order stop) {

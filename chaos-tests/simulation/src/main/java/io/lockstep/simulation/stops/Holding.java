@@ -100,10 +100,9 @@ final class Holding {
             onFlat(side, wasDust);
         }
         for (Order order : orders) {
-            final long absorbed =
-                    order.isTriggered ? 0 : Math.clamp(against(order.side) - order.promisedLots, 0, order.entryLots);
-            order.entryLots -= absorbed;
-            order.promisedLots += absorbed;
+            if (order.parent == null || order.parent.isEnded) {
+                cover(order);
+            }
             if (!isOperator() && order.liveLots == 0) {
                 final long ofWallet =
                         Math.clamp(shard.inSteps(against(order.side)) - order.promisedLots, 0, order.walletLots);
@@ -111,6 +110,22 @@ final class Holding {
                 order.promisedLots += ofWallet;
             }
         }
+    }
+
+    /** The stop entry of an OTO is placed when its first order has ended. */
+    void coverWithReleasedStops() {
+        for (Order order : orders) {
+            if (order.parent != null && order.parent.isEnded && !order.isEnded) {
+                cover(order);
+            }
+        }
+    }
+
+    /** A waiting stop's entry part shrinks by the position that it now protects (rule 5). */
+    private void cover(Order stop) {
+        final long lots = stop.isTriggered ? 0 : Math.clamp(against(stop.side) - stop.promisedLots, 0, stop.entryLots);
+        stop.entryLots -= lots;
+        stop.promisedLots += lots;
     }
 
     /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */

@@ -23,6 +23,8 @@ record Ownership(CellRecord cell, Division division) {
         final long units = side * fill.quantityLots() * LOT - feeUnits;
         final Order lost = cell.lost.onFill(fill);
         final Order order = lost != null ? lost : cell.orders.get(fill.orderId());
+        final Holding operator = shard.holding(Holding.OPERATOR);
+        final long longUnits = Math.max(0, operator.units);
         if (lost != null) {
             onRecovered(lost, shard.holding(lost.holding.owner), units, view);
         } else if (order == null) {
@@ -41,6 +43,13 @@ record Ownership(CellRecord cell, Division division) {
                 onPlain(order, units, view);
             }
         }
+        if (shard.isSpot
+                && order != null
+                && order.isExit()
+                && order.terms.onlyReduces()
+                && order.terms.extraLots() == 0) {
+            shard.suspenseUnits += Math.max(0, operator.units - longUnits); // it has bought back more than was sold
+        }
         shard.fills++;
         shard.walletUnits += units;
         if (shard.isSpot
@@ -51,7 +60,7 @@ record Ownership(CellRecord cell, Division division) {
             division.reduce(shard, Math.max(0, shard.walletUnits) - shard.ownedUnits(), view);
         }
         overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
-        shard.suspenseUnits = Division.within(shard.suspenseUnits, shard.holding(Holding.OPERATOR).units);
+        shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units);
         if ((order == null
                         ? !shard.isSpot
                         : lost != null ? lost.terms.isForShard() : order.isShardClose() && !order.exceedsShard)

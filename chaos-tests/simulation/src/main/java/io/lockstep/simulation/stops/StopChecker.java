@@ -251,6 +251,7 @@ public final class StopChecker {
             ownership.division().compare(shard, listed);
             for (Holding holding : shard.holdings) {
                 if (holding.units != 0 || !holding.orders.isEmpty()) {
+                    holding.coverWithReleasedStops();
                     exits.review(holding, listed, view);
                     holding.orders.removeIf(order -> order.isEnded);
                     backstops.review(holding);

@@ -95,7 +95,10 @@ final class OwnerPlan extends BackstopPlan {
             cover.placedNs = owner.backstopPlacedNs();
             cover.backsOff = owner.hasBackstopFailed();
             cover.isPaused = owner.isBackstopPaused(clock.nowNs());
-            final boolean mayGrow = !cover.isPaused && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover));
+            final boolean awaitsRetry = cover.backsOff
+                    && clock.nowNs() - cover.placedNs < shard.backstops().pauseNs();
+            final boolean mayGrow =
+                    !cover.isPaused && !awaitsRetry && isPlaceable(shard, side, cover.lots, triggerTicks(shard, cover));
             final long usedLots = mayGrow ? cover.lots : Math.min(cover.lots, placedLots(shard, cover));
             freeLots -= usedLots;
             owners += usedLots > 0 ? 1 : 0;

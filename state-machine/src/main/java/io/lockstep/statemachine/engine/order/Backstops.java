@@ -68,11 +68,10 @@ public final class Backstops {
                 orders.cancel(backstop);
             }
         }
-        final long pauseNs = state.failures == 0 ? 0 : SECOND_NS << (state.failures - 1);
         for (int i = 0; i < plan.coverCount() && !plan.isClosing(); i++) {
             final BackstopPlan.Cover cover = plan.cover(i);
             final long coverAgeNs = clock.nowNs() - cover.placedNs;
-            if (!cover.backsOff || coverAgeNs >= pauseNs) {
+            if (!cover.backsOff || coverAgeNs >= state.pauseNs()) {
                 maintain(shard, plan, cover, coverAgeNs);
             }
         }

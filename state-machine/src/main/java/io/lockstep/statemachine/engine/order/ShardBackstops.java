@@ -57,4 +57,9 @@ public final class ShardBackstops {
         placedNs = newPlacedNs;
         deferredSinceNs = newDeferredSinceNs;
     }
+
+    /** How long after its placement an owner's failed backstop is retried. */
+    public long pauseNs() {
+        return failures == 0 ? 0 : 1_000_000_000L << (failures - 1);
+    }
 }
