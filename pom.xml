@@ -72,6 +72,7 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <nimbus-jwt.version>10.10</nimbus-jwt.version>
     <nimbus-oidc.version>11.39</nimbus-oidc.version>
+    <h2.version>2.3.232</h2.version>
     <zxing.version>3.5.4</zxing.version>
     <victools.version>4.38.0</victools.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -259,6 +260,7 @@
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jwt.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${nimbus-oidc.version}</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2-mvstore</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId><version>${victools.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId><version>${victools.version}</version></dependency>

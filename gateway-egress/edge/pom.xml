@@ -29,6 +29,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2-mvstore</artifactId></dependency>
     <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>gateway-ingress</artifactId><scope>test</scope></dependency>
