@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiskForecast {
     private static final int SPANS = 5;
-    private static final int WARNING_DAYS = 7;
+    private static final int WARNING_DAYS = 30;
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 

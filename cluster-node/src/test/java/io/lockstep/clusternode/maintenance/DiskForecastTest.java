@@ -20,12 +20,13 @@ final class DiskForecastTest {
     }
 
     @Test
-    void shouldWarnAWeekAheadUntilTheDiskIsEnlarged() {
+    void shouldWarnAMonthAheadUntilTheDiskIsEnlarged() {
+        spare = 33 * MINUTES_PER_DAY;
         pass(3 * MINUTES_PER_DAY, 1);
-        assertThat(forecast.daysLeft()).isEqualTo(7.0);
+        assertThat(forecast.daysLeft()).isEqualTo(30.0);
         assertThat(forecast.warning()).isEmpty();
         pass(1, 1);
-        assertThat(forecast.warning()).contains("6.9 days");
+        assertThat(forecast.warning()).contains("29.9 days");
         spare = 100 * MINUTES_PER_DAY + 1;
         pass(1, 1);
         assertThat(forecast.daysLeft()).isEqualTo(100.0);

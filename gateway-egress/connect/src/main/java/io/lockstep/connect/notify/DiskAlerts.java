@@ -25,7 +25,7 @@ final class DiskAlerts {
                 "forecast-" + memberId,
                 Severity.WARNING,
                 List.of(),
-                "The disk of member " + memberId + " will be full within a week",
+                "The disk of member " + memberId + " will be full within a month",
                 "./lockstep status shows the days left. Enlarge the disk, or set retain.cold-dir or retain.delete.");
     }
 

@@ -19,7 +19,7 @@ final class DiskAlertsTest {
         final DiskAlerts disks = new DiskAlerts();
         disks.update(status(true));
         disks.update(List.of());
-        assertThat(disks.addTo(List.of())).singleElement().asString().contains("member 2 will be full within a week");
+        assertThat(disks.addTo(List.of())).singleElement().asString().contains("member 2 will be full within a month");
 
         disks.update(status(false));
         assertThat(disks.addTo(List.of())).isEmpty();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param logBegin the first log position on the member's own disk
  * @param compressedEnd the position up to which the log is compressed
  * @param diskDaysLeft until the member's disk restricts trading; null in the first minute, and while its free space does not shrink
- * @param diskFillsSoon whether a reliable forecast has fallen below a week
+ * @param diskFillsSoon whether a reliable forecast has fallen below 30 days
  * @param disksOfCell the free disk space of a majority of members: ENOUGH, LITTLE or HARDLY_ANY
  * @param strategies the kinds and versions of the strategy jars that the member has
  * @param quarantines the log entries that operators have quarantined, which every replay must honour

@@ -49,6 +49,9 @@ final class OutageConditions {
     void addTo(List<Alert> alerts, Set<Integer> disconnectedAccounts) {
         final Map<Integer, List<Shard>> staleByInstrument = new TreeMap<>();
         for (final Shard shard : labels.shards()) {
+            if (shard.isRetired()) {
+                continue;
+            }
             if (isStale(shard)) {
                 staleByInstrument
                         .computeIfAbsent(shard.instrument().instrumentId(), _ -> new ArrayList<>())
@@ -73,6 +76,7 @@ final class OutageConditions {
         }
         addDisks(alerts);
         addBots(alerts);
+        new CapacityConditions(state).addTo(alerts);
     }
 
     /** A supervised bot that fails at its start has a deployment, but no strategy yet. */

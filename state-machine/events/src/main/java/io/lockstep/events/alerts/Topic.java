@@ -29,6 +29,7 @@ public enum Topic {
     DELISTING,
     ACCOUNT,
     MARGIN,
+    CAPACITY,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -16,6 +16,7 @@ const TOPICS = {
   backstop: 'Missing or cancelled backstop',
   'signal-rejected': 'Rejected signal',
   delisting: 'Delisting',
+  capacity: 'Capacity',
   margin: 'Leverage and liquidation',
   account: 'Account warning',
   'strategy-fault': 'Strategy fault',
