@@ -123,6 +123,9 @@ public final class EdgeMain implements Callable<Integer> {
                     throw new UncheckedIOException(e);
                 }
             }
+            if (running != null) {
+                running.followers.forEach(LogFollower::poll);
+            }
             return 0;
         }
 
@@ -182,7 +185,8 @@ public final class EdgeMain implements Callable<Integer> {
 
         private EdgeCell follow(FirmDirectory.Entry contents, EdgeConfig config) throws IOException {
             final CellHistory history = new CellHistory(config.sourceId());
-            final LogFollower follower = new LogFollower(config, history, followers.size());
+            final Path store = LogFollower.directory(config).resolve("history-" + contents.name() + ".db");
+            final LogFollower follower = new LogFollower(config, history, followers.size(), store);
             followers.add(follower);
 
             final ClusterDesk desk = new ClusterDesk(

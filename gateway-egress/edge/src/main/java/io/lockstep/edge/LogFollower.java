@@ -3,6 +3,7 @@ package io.lockstep.edge;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.edge.model.LogPoint;
 import io.lockstep.edge.view.CellHistory;
+import io.lockstep.edge.view.HistoryKeeper;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
@@ -36,26 +37,43 @@ final class LogFollower implements Replica, AutoCloseable {
     private final RuntimeDirectory runtime;
     private final MediaDriver driver;
     private final LiveEventStream stream;
+    private final @Nullable HistoryKeeper keeper;
 
+    /** Reads the whole log, and stores nothing. */
     LogFollower(EdgeConfig config, CellHistory history) throws IOException {
-        this(config, history, 0);
+        this(config, history, 0, null);
     }
 
-    /** @param index among the followers of this process */
-    LogFollower(EdgeConfig config, CellHistory history, int index) throws IOException {
+    /**
+     * @param index among the followers of this process
+     * @param store the file of the history. With one, the follower starts at the latest snapshot, and must be polled
+     */
+    LogFollower(EdgeConfig config, CellHistory history, int index, @Nullable Path store) throws IOException {
         final ObservedLog source = ObservedLog.of(config.cluster(), config.principals());
         runtime = new RuntimeDirectory(index == 0 ? "edge" : "edge-" + index);
         sleeper = bell.socketSleeper();
         driver = EmbeddedDriver.launchWaking(runtime, sleeper);
-        stream = new LiveEventStream(
-                source, driver.aeronDirectoryName(), strategies(config), StreamStart.BEGINNING, null);
-        stream.start(history, bell.sleeper());
+        final Function<StreamStart, LiveEventStream> streams =
+                start -> new LiveEventStream(source, driver.aeronDirectoryName(), strategies(config), start, null);
+        stream = streams.apply(store == null ? StreamStart.BEGINNING : StreamStart.LATEST_SNAPSHOT);
+        keeper = store == null ? null : new HistoryKeeper(history, this, store, streams::apply);
+        stream.start(keeper == null ? history : history.and(keeper), bell.sleeper());
+    }
+
+    /** The directory of the edge's own files. */
+    static Path directory(EdgeConfig config) {
+        return Objects.requireNonNull(config.people()).resolveSibling("edge");
+    }
+
+    void poll() {
+        if (keeper != null) {
+            keeper.poll();
+        }
     }
 
     /** The included strategies and those from jars, of which the edge keeps its own copies. */
     private static StrategyFactory strategies(EdgeConfig config) {
-        final Path kept = Objects.requireNonNull(config.people()).resolveSibling("edge");
-        return new StrategyFolder(config.strategies(), new KeptStrategies(kept), LOG::warn);
+        return new StrategyFolder(config.strategies(), new KeptStrategies(directory(config)), LOG::warn);
     }
 
     LiveEventStream stream() {
@@ -88,6 +106,6 @@ final class LogFollower implements Replica, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(stream, driver, sleeper, runtime);
+        CloseHelper.quietCloseAll(keeper, stream, driver, sleeper, runtime);
     }
 }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
@@ -54,6 +55,15 @@ final class PlayCell implements OutputSink, Replica, Desk {
         void onMessage(DirectBuffer buffer, int offset);
     }
 
+    /** A log entry, which another engine can apply too. */
+    record Entry(long position, long timeNs, BiConsumer<EngineHost, EventDecoder> effect) {
+        void applyTo(EngineHost host, EventDecoder decoder) {
+            decoder.beginEntry(position, timeNs);
+            effect.accept(host, decoder);
+            decoder.endEntry();
+        }
+    }
+
     private record Answer(int session, DirectBuffer message) {}
 
     private final List<FeedInstrument> instruments = new ArrayList<>(
@@ -71,6 +81,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
     private final PlayVenue venue;
     private final PlayDesk desk;
     private final Random random;
+    private final Consumer<Entry> log;
     private final LogWriter.Ingress feedIngress;
     private final long[] ticks = FIRST_TICKS.clone();
     private final List<byte[]> operatorInputs = new ArrayList<>();
@@ -85,13 +96,17 @@ final class PlayCell implements OutputSink, Replica, Desk {
     }
 
     PlayCell(long startNs, long seed, CellConfig config) throws IOException {
+        this(startNs, seed, config, _ -> {});
+    }
+
+    PlayCell(long startNs, long seed, CellConfig config, Consumer<Entry> log) throws IOException {
+        this.log = log;
         nowNs = startNs;
         random = new Random(seed);
-        position = 64;
-        decoder.beginEntry(position, startNs);
-        decoder.onNewTerm(0, 0);
-        host.onNewTerm(0, Levels.NEWEST);
-        decoder.endEntry();
+        append(0, (engine, events) -> {
+            events.onNewTerm(0, 0);
+            engine.onNewTerm(0, Levels.NEWEST);
+        });
         feedIngress = open("FEED:feed", (buffer, offset) -> feedWriter.onMessage(nowNs, buffer, offset));
         feedWriter.onSessionOpened(nowNs);
         send(feedWriter, feedIngress);
@@ -183,24 +198,32 @@ final class PlayCell implements OutputSink, Replica, Desk {
     synchronized LogWriter.Ingress open(String principal, Session session) {
         sessions.add(session);
         final int id = sessions.size();
-        position += 64;
-        decoder.beginEntry(position, nowNs);
-        host.onSessionOpened(position, nowNs, id, principal.getBytes(StandardCharsets.US_ASCII));
-        decoder.endEntry();
+        final long openedNs = nowNs;
+        append(
+                0,
+                (engine, events) -> engine.onSessionOpened(
+                        events.position(), openedNs, id, principal.getBytes(StandardCharsets.US_ASCII)));
         return (buffer, offset, length) -> {
-            position += 64 + length;
+            final byte[] input = new byte[length];
+            buffer.getBytes(offset, input);
             if (principal.startsWith("OPERATOR:")) {
-                final byte[] input = new byte[length];
-                buffer.getBytes(offset, input);
                 operatorInputs.add(input);
             }
-
-            decoder.beginEntry(position, nowNs);
-            decoder.onInput(buffer, offset, length);
-            host.onMessage(position, nowNs, id, buffer, offset, length);
-            decoder.endEntry();
+            final DirectBuffer message = new UnsafeBuffer(input);
+            final long timeNs = nowNs;
+            append(length, (engine, events) -> {
+                events.onInput(message, 0, length);
+                engine.onMessage(events.position(), timeNs, id, message, 0, length);
+            });
             return true;
         };
+    }
+
+    private void append(int length, BiConsumer<EngineHost, EventDecoder> effect) {
+        position += 64 + length;
+        final Entry entry = new Entry(position, nowNs, effect);
+        log.accept(entry);
+        entry.applyTo(host, decoder);
     }
 
     /** All that the writer has, and the answers to it. */
@@ -234,10 +257,7 @@ final class PlayCell implements OutputSink, Replica, Desk {
         }
         send(feedWriter, feedIngress);
         venue.tick();
-        position += 64;
-        decoder.beginEntry(position, nowNs);
-        host.onTimer(position, nowNs);
-        decoder.endEntry();
+        append(0, (engine, events) -> engine.onTimer(events.position(), newNowNs));
         deliver();
     }
 

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Routes that list the orders and events that the edge retains in memory, newest first, as JSON pages or as CSV. */
+/** Routes that list the orders and events that the edge retains, newest first, as JSON pages or as CSV. */
 public final class HistoryRoutes {
     private static final int DEFAULT_ROWS = 100;
     private static final int MAX_ROWS = 1_000;
@@ -140,6 +140,9 @@ public final class HistoryRoutes {
                     rows.size() < limit
                             ? null
                             : next(call, rows.getLast().details().id()),
+                    incomplete(
+                            rows.size() < limit && !Boolean.TRUE.equals(isOpen),
+                            history.orders().hasDropped()),
                     rows);
         });
     }
@@ -171,16 +174,25 @@ public final class HistoryRoutes {
                     "before", "must be an event cursor such as 1234.0, but is \"" + before + '"', PAGING_REMEDY);
         }
         final int limit = call.limit(DEFAULT_ROWS, MAX_ROWS);
-        return replica.ask(host -> {
-            final List<Entry<T>> rows = log.newest(cursor, filter, limit).stream()
-                    .map(event -> new Entry<>(
-                            new ResumeToken(event.at(), history.historyId()).toString(), row.apply(event.data())))
-                    .toList();
-            return new Page<>(
-                    LogPoint.of(host),
-                    rows.size() < limit ? null : next(call, rows.getLast().at()),
-                    rows);
-        });
+        final Head head = replica.ask(host -> new Head(LogPoint.of(host), Cursor.endOf(history.position())));
+        // A search of the store can take seconds, so it must not hold up the replica.
+        final List<EventLog.Event<S>> events =
+                log.newest(cursor == null || cursor.compareTo(head.end) > 0 ? head.end : cursor, filter, limit);
+        final List<Entry<T>> rows = events.stream()
+                .map(event -> new Entry<>(
+                        new ResumeToken(event.at(), history.historyId()).toString(), row.apply(event.data())))
+                .toList();
+        return new Page<>(
+                head.point,
+                rows.size() < limit ? null : next(call, rows.getLast().at()),
+                incomplete(rows.size() < limit, log.hasDropped()),
+                rows);
+    }
+
+    private record Head(LogPoint point, Cursor end) {}
+
+    private @Nullable Boolean incomplete(boolean isLastPage, boolean hasDropped) {
+        return (isLastPage && (hasDropped || history.since() != null)) ? Boolean.TRUE : null;
     }
 
     /** The URL of the following page, with the same query. */

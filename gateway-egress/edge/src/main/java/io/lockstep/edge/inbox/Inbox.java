@@ -1,5 +1,6 @@
 package io.lockstep.edge.inbox;
 
+import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The latest notifications. They are derived from the log again at each start, so the inbox stores nothing. Thread-safe. */
+/** The latest notifications. Thread-safe. */
 public final class Inbox implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
@@ -43,17 +44,19 @@ public final class Inbox implements EventListener {
             .thenComparingLong(Entry::sequence)
             .reversed();
 
-    private final AlertMonitor monitor = new AlertMonitor(
-            Thresholds.DEFAULT,
-            MonitorState.startingAt(Instant.EPOCH),
-            Set::of,
-            (notifications, _) -> add(notifications));
+    private record Row(MonitorState monitor, List<Entry> latest, List<Entry> firing) {}
+
+    private volatile AlertMonitor monitor = monitor(MonitorState.startingAt(Instant.EPOCH));
     private final Set<EventKind> kinds = monitor.kinds();
     private final ClusterWatch cluster = new ClusterWatch(Thresholds.DEFAULT.clusterTimeout(), null);
     private final Map<Topic, Deque<Entry>> byTopic = new EnumMap<>(Topic.class);
     private final Map<String, Entry> firing = new HashMap<>();
     private long sequence;
     private volatile long logTimeNs;
+
+    private AlertMonitor monitor(MonitorState state) {
+        return new AlertMonitor(Thresholds.DEFAULT, state, Set::of, (notifications, _) -> add(notifications));
+    }
 
     @Override
     public Set<EventKind> kinds() {
@@ -116,6 +119,40 @@ public final class Inbox implements EventListener {
                 firing.remove(notification.key());
             }
         }
+    }
+
+    /** To be called at the end of an entry. A lost cluster is left out, because the log does not record it. */
+    public synchronized void save(HistoryStore store, long position) {
+        store.write(
+                "inbox",
+                new Row(
+                        monitor.state(position, EpochNanos.toInstant(logTimeNs)),
+                        ofLog(byTopic.values().stream().flatMap(Deque::stream)),
+                        ofLog(firing.values().stream())));
+    }
+
+    private static List<Entry> ofLog(Stream<Entry> entries) {
+        return entries.filter(Inbox::isOfLog).toList();
+    }
+
+    private static boolean isOfLog(Entry entry) {
+        return entry.notification().topic() != Topic.CLUSTER_LOST;
+    }
+
+    public synchronized void restore(HistoryStore store, EventContext context) {
+        final Row row = store.read("inbox", Row.class);
+        final AlertMonitor restored = monitor(row.monitor);
+        restored.onStart(context);
+        monitor = restored;
+        logTimeNs = EpochNanos.of(row.monitor.time());
+        byTopic.values().forEach(entries -> entries.removeIf(Inbox::isOfLog));
+        firing.values().removeIf(Inbox::isOfLog);
+        for (final Entry entry : row.latest) {
+            byTopic.computeIfAbsent(entry.notification().topic(), _ -> new ArrayDeque<>())
+                    .addLast(entry);
+            sequence = Math.max(sequence, entry.sequence);
+        }
+        row.firing.forEach(entry -> firing.put(entry.notification().key(), entry));
     }
 
     /** Newest first. */

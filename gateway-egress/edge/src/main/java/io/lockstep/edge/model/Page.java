@@ -12,4 +12,9 @@ public record Page<T>(
         @Doc("URL of the following page; absent on the last one") @Nullable
         String next,
 
+        @Doc(
+                "Present on the last page if older rows are missing: the edge is still reading them from the log, or no longer retains them")
+        @Nullable
+        Boolean incomplete,
+
         List<T> data) {}

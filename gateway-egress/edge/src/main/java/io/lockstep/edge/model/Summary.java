@@ -6,7 +6,9 @@ import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.headline.Headline;
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 @Doc("An overview of the cell")
 public record Summary(
@@ -27,7 +29,12 @@ public record Summary(
         @Doc("Whether each strategy can open a trade, and if not, why")
         Headline headline,
 
-        @Doc("Whether a user may approve their own change") boolean singleOperator) {
+        @Doc("Whether a user may approve their own change") boolean singleOperator,
+
+        @Doc(
+                "Present while the history is incomplete before this time: the edge is still reading the log, or the log no longer has it")
+        @Nullable
+        Instant historySince) {
     public record Strategy(String name, StrategyState state) {}
 
     public record Restriction(String scope, TradingState state) {}

@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.store.Table;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -72,5 +73,21 @@ public final class Bars {
             }
         }
         return joined.reversed();
+    }
+
+    /** Whether it has no bar that is younger than the period that it retains. */
+    synchronized boolean isObsolete(long nowNs) {
+        return minutes.isEmpty() || nowNs - minutes.getLast().startNs() > MINUTES * MINUTE_NS;
+    }
+
+    /** The seconds are not saved. */
+    synchronized void save(Table<long[][]> table) {
+        HourlyRows.save(table, minutes, bar -> new long[] {bar.startNs, bar.open, bar.high, bar.low, bar.close});
+    }
+
+    synchronized void restore(Table<long[][]> table) {
+        final List<Bar> stored = HourlyRows.load(table, MINUTES, n -> new Bar(n[0], n[1], n[2], n[3], n[4]));
+        minutes.clear();
+        minutes.addAll(stored);
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.edge.view;
 import io.lockstep.edge.inbox.Inbox;
 import io.lockstep.edge.model.Fill;
 import io.lockstep.edge.model.JournalEntry;
+import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.OperationalEvent;
 import io.lockstep.edge.model.Order;
 import io.lockstep.edge.model.Rejection;
@@ -17,10 +18,12 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.statemachine.engine.session.Sources;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,9 +35,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class CellHistory implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(CellHistory.class);
+    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
     /** The number of source IDs under which edges write to the log, one for each principal. */
     public static final int SOURCES = 16;
+
+    /** The history's own fields in the store. */
+    record Origin(long sinceNs, int leader) {}
 
     private final int firstSource;
     private final EventLog<Order> orderUpdates = new EventLog<>(Channel.ORDERS.capacity());
@@ -60,6 +67,8 @@ public final class CellHistory implements EventListener {
     private volatile long historyId;
     private volatile long position;
     private volatile long timeNs;
+    private volatile long sinceNs;
+    private boolean isInEntry;
     private volatile Runnable onNews = () -> {};
 
     /** @param firstSource the first source ID under which edges write to the log */
@@ -88,9 +97,12 @@ public final class CellHistory implements EventListener {
         trades.onStart(started);
         recorded = new RecordedValues(started.state());
         started.addTrace(recorded);
+        position = started.position();
+        isInEntry = false;
         if (started.position() == 0) {
             return;
         }
+        sinceNs = started.state().clock().nowNs();
         for (final Channel channel : Channel.values()) {
             channel(channel).reset(started.position());
         }
@@ -111,12 +123,16 @@ public final class CellHistory implements EventListener {
 
     @Override
     public void onEntryStart(long position, long timeNs) {
+        isInEntry = true;
         attribution.onEntryStart(position, timeNs);
         inbox.onEntryStart(position, timeNs);
     }
 
     @Override
     public void onEvent(Event event) {
+        if (!isInEntry) {
+            return; // a description of the snapshot's state
+        }
         attribution.onEvent(event);
         inbox.onEvent(event);
         updateTrades(event);
@@ -140,6 +156,9 @@ public final class CellHistory implements EventListener {
     public void onEntryEnd(long position, long timeNs) {
         final EventContext current = Objects.requireNonNull(context);
         historyId = current.state().orders().firstSafeId();
+        if (timeNs / HOUR_NS != this.timeNs / HOUR_NS) {
+            recorded().dropRetired();
+        }
         this.position = position;
         this.timeNs = timeNs;
         if (!entryEvents.isEmpty()) {
@@ -194,6 +213,26 @@ public final class CellHistory implements EventListener {
     public boolean isUnreachable(ResumeToken token, long presentedNs) {
         return timeNs > presentedNs + StreamStart.CLOCK_TOLERANCE_NS
                 && (token.historyId() > historyId || token.cursor().position() > position);
+    }
+
+    /** The end of the last entry that was applied. */
+    public long position() {
+        return position;
+    }
+
+    /** Null if the history is complete; otherwise it lacks events from before this time. */
+    public @Nullable Instant since() {
+        return sinceNs == 0 ? null : Json.time(sinceNs);
+    }
+
+    Origin origin() {
+        return new Origin(sinceNs, leader);
+    }
+
+    void restore(Origin origin) {
+        sinceNs = origin.sinceNs;
+        leader = origin.leader;
+        onNews.run();
     }
 
     /** The member that was elected last; -1 before the first election. */

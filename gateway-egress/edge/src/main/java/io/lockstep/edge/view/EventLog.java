@@ -1,48 +1,112 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.store.StoreException;
+import io.lockstep.edge.store.Table;
 import io.lockstep.events.Cursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** A ring buffer of a channel's latest events. The observer's thread writes it, and any thread may read it. */
+/**
+ * A channel's latest events. Once it has been saved to a table, only the most recent ones stay in memory. The observer's thread writes
+ * it, and any thread may read it.
+ */
 public final class EventLog<T> {
     /** @param before the channel's previous event, so that a reader can detect a gap */
     public record Event<T>(Cursor at, Cursor before, T data) {}
 
+    /** The range of indexes that is retained, and the cursor of the last event. */
+    record Extent(long first, long count, Cursor last) {}
+
     /** Precedes all events of a channel. */
     public static final Cursor START = new Cursor(0, 0);
 
-    private final List<Event<T>> ring = new ArrayList<>();
+    /** The saved events that stay in memory, for the live stream's clients. */
+    private static final int CACHED = 1_000;
+    /** A search reads so many events at a time, so that it does not hold up the observer. */
+    private static final int CHUNK = 256;
+
+    private final List<Event<T>> recent = new ArrayList<>();
     private final int capacity;
+    private final int storedCapacity;
+    private @Nullable Table<Event<T>> table;
+    private long first;
     private long count;
+    private long savedCount;
     private Cursor last = START;
-    private Cursor lastEvicted = START;
 
     EventLog(int capacity) {
+        this(capacity, capacity);
+    }
+
+    EventLog(int capacity, int storedCapacity) {
         this.capacity = capacity;
+        this.storedCapacity = storedCapacity;
     }
 
     synchronized void append(long position, T data) {
         final Cursor at = new Cursor(position, position == last.position() ? last.index() + 1 : 0);
-        final Event<T> event = new Event<>(at, last, data);
-        if (count < capacity) {
-            ring.add(event);
-        } else {
-            lastEvicted = ring.set((int) (count % capacity), event).at();
-        }
+        recent.add(new Event<>(at, last, data));
         last = at;
         count++;
+        first = Math.max(first, count - (table == null ? capacity : storedCapacity));
+        if (first - firstInMemory() > capacity / 4) {
+            evictBefore(first);
+        }
+    }
+
+    private long firstInMemory() {
+        return count - recent.size();
+    }
+
+    private void evictBefore(long index) {
+        recent.subList(0, (int) Math.max(0, index - firstInMemory())).clear();
     }
 
     /** Marks all events up to a log position as unavailable, as after a start from a snapshot. */
     synchronized void reset(long position) {
-        ring.clear();
-        count = 0;
-        last = Cursor.endOf(position);
-        lastEvicted = last;
+        restore(null, new Extent(0, 0, position == 0 ? START : Cursor.endOf(position)));
+    }
+
+    synchronized void restore(@Nullable Table<Event<T>> from, Extent extent) {
+        recent.clear();
+        table = from;
+        first = extent.first;
+        count = extent.count;
+        savedCount = count;
+        last = extent.last;
+    }
+
+    /** Adds the new events to a table, which must be empty at the first call. */
+    synchronized Extent save(Table<Event<T>> to) {
+        for (long index = Math.max(savedCount, first); index < count; index++) {
+            to.put(index, get(index));
+        }
+        to.removeBefore(first);
+        table = to;
+        savedCount = count;
+        evictBefore(count - CACHED);
+        return new Extent(first, count, last);
+    }
+
+    synchronized long unsaved() {
+        return count - savedCount;
+    }
+
+    /** Continues with the events that are in memory. */
+    synchronized void detach() {
+        table = null;
+        first = Math.max(first, firstInMemory());
+        savedCount = 0;
+    }
+
+    /** Whether older events than the retained ones have been dropped. */
+    public synchronized boolean hasDropped() {
+        return first > 0;
     }
 
     /**
@@ -50,8 +114,12 @@ public final class EventLog<T> {
      *
      * @return null if some of them are no longer retained
      */
-    public synchronized @Nullable List<Event<T>> after(Cursor cursor, int max) {
-        return cursor.compareTo(lastEvicted) < 0 ? null : range(indexAfter(cursor), max);
+    public @Nullable List<Event<T>> after(Cursor cursor, int max) {
+        return read(() -> {
+            final long index = indexAfter(cursor);
+            final Cursor previous = index < count ? get(index).before() : last;
+            return cursor.compareTo(previous) < 0 ? null : range(index, max);
+        });
     }
 
     /**
@@ -59,27 +127,46 @@ public final class EventLog<T> {
      *
      * @param before only events before this one; null starts at the newest
      */
-    public synchronized List<Event<T>> newest(@Nullable Cursor before, Predicate<T> filter, int max) {
+    public List<Event<T>> newest(@Nullable Cursor before, Predicate<T> filter, int max) {
         final List<Event<T>> events = new ArrayList<>();
-        for (long i = (before == null ? count : indexAfter(before)) - 1; i >= first() && events.size() < max; i--) {
-            final Event<T> event = get(i);
-            if (!event.at().equals(before) && filter.test(event.data())) {
-                events.add(event);
-            }
+        List<Event<T>> chunk = chunkBefore(before);
+        while (!chunk.isEmpty()) {
+            chunk.reversed().stream()
+                    .filter(event -> filter.test(event.data()))
+                    .limit(max - events.size())
+                    .forEachOrdered(events::add);
+            chunk = events.size() < max ? chunkBefore(chunk.getFirst().at()) : List.of();
         }
         return events;
     }
 
+    private List<Event<T>> chunkBefore(@Nullable Cursor before) {
+        return read(() -> {
+            long end = before == null ? count : indexAfter(before);
+            end -= end > first && get(end - 1).at().equals(before) ? 1 : 0;
+            final long from = Math.max(first, end - CHUNK);
+            return range(from, (int) (end - from));
+        });
+    }
+
     /** The data of the latest events, oldest first. */
-    public synchronized List<T> latest(int max) {
-        return range(Math.max(first(), count - max), max).stream()
-                .map(Event::data)
-                .toList();
+    public List<T> latest(int max) {
+        return newest(null, _ -> true, max).reversed().stream().map(Event::data).toList();
     }
 
     /** The cursor of the latest event. */
     public synchronized Cursor last() {
         return last;
+    }
+
+    /** A table that fails is given up; its store is then rebuilt. */
+    private synchronized <R extends @Nullable Object> R read(Supplier<R> query) {
+        try {
+            return query.get();
+        } catch (StoreException _) {
+            detach();
+            return query.get();
+        }
     }
 
     private List<Event<T>> range(long from, int max) {
@@ -88,16 +175,18 @@ public final class EventLog<T> {
                 .toList();
     }
 
-    private long first() {
-        return Math.max(0, count - capacity);
-    }
-
     private Event<T> get(long index) {
-        return ring.get((int) (index % capacity));
+        return index < firstInMemory()
+                ? Objects.requireNonNull(table).get(index)
+                : recent.get((int) (index - firstInMemory()));
     }
 
     private long indexAfter(Cursor cursor) {
-        long low = first();
+        if (last.compareTo(cursor) <= 0) {
+            return count;
+        }
+        final boolean isRecent = !recent.isEmpty() && recent.getFirst().before().compareTo(cursor) <= 0;
+        long low = isRecent ? Math.max(first, firstInMemory()) : first;
         long high = count;
         while (low < high) {
             final long middle = (low + high) >>> 1;

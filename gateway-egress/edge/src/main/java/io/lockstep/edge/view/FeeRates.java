@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.Fill;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.Money;
@@ -13,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Fee rates as the latest fills show them. Fees depend on the account, so most venues do not list them with the instrument. */
 public final class FeeRates {
     private record Key(int shardId, boolean isMaker) {}
+
+    private record Row(int shardId, boolean maker, long ppm) {}
 
     private final Map<Key, Long> latestPpm = new ConcurrentHashMap<>();
 
@@ -39,5 +42,19 @@ public final class FeeRates {
         final long listed =
                 isMaker ? shard.instrument().makerFeePpm() : shard.instrument().takerFeePpm();
         return listed == 0 ? OptionalLong.empty() : OptionalLong.of(listed);
+    }
+
+    void save(HistoryStore store) {
+        store.write(
+                "fee-rates",
+                latestPpm.entrySet().stream()
+                        .map(each -> new Row(each.getKey().shardId, each.getKey().isMaker, each.getValue()))
+                        .toList());
+    }
+
+    void restore(HistoryStore store) {
+        for (final Row row : store.read("fee-rates", Row[].class)) {
+            latestPpm.put(new Key(row.shardId, row.maker), row.ppm);
+        }
     }
 }

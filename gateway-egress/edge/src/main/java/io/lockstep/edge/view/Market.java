@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.MarketTrade;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.EngineState;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** The candles and volumes of the traded instruments. */
 public final class Market {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final String PRICES = "prices-";
+    private static final String VOLUMES = "volumes-";
 
     private static final class Watched {
         private final Book book;
@@ -60,12 +63,19 @@ public final class Market {
         final Map<Integer, Watched> traded = new TreeMap<>();
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
-            if (shard != null) {
+            if (shard != null && !shard.isRetired()) {
                 final int instrumentId = shard.instrument().instrumentId();
                 traded.computeIfAbsent(
                         instrumentId,
                         i -> new Watched(shard.book(), byInstrument.computeIfAbsent(i, key -> new Bars())));
             }
+        }
+        if (traded.size() < byInstrument.size()) {
+            byInstrument
+                    .entrySet()
+                    .removeIf(each -> !traded.containsKey(each.getKey())
+                            && each.getValue().isObsolete(secondNs));
+            volumes.keySet().retainAll(byInstrument.keySet());
         }
         return new ArrayList<>(traded.values());
     }
@@ -86,5 +96,27 @@ public final class Market {
 
     public Volumes volumes(int instrumentId) {
         return volumes.computeIfAbsent(instrumentId, id -> new Volumes());
+    }
+
+    void save(HistoryStore store) {
+        byInstrument.forEach((id, bars) -> {
+            bars.save(store.table(PRICES + id, long[][].class));
+            volumes(id).save(store.table(VOLUMES + id, long[][].class));
+        });
+        for (final String id : store.tables(PRICES)) {
+            if (!byInstrument.containsKey(Integer.valueOf(id))) {
+                store.drop(PRICES + id);
+                store.drop(VOLUMES + id);
+            }
+        }
+    }
+
+    void restore(HistoryStore store) {
+        for (final String id : store.tables(PRICES)) {
+            byInstrument
+                    .computeIfAbsent(Integer.valueOf(id), _ -> new Bars())
+                    .restore(store.table(PRICES + id, long[][].class));
+            volumes(Integer.parseInt(id)).restore(store.table(VOLUMES + id, long[][].class));
+        }
     }
 }

@@ -44,6 +44,18 @@ final class OrderTracker {
                 new Progress(OrderState.PENDING, 0, 0, 0, RequestState.PENDING, RequestState.NONE);
     }
 
+    /** An order in the history store. */
+    record Row(
+            long openedNs,
+            BigInteger filledTickLots,
+            long filledLots,
+            @Nullable Order order,
+            boolean open,
+            List<AttemptRow> attempts) {}
+
+    /** An attempt in the history store. */
+    record AttemptRow(int number, Progress progress, long priceTicks, long quantityLots) {}
+
     private static final class TrackedAttempt {
         private final int number;
         private Progress progress = Progress.PENDING;
@@ -79,6 +91,35 @@ final class OrderTracker {
 
     OrderTracker(long openedNs) {
         this.openedNs = openedNs;
+    }
+
+    OrderTracker(Row row) {
+        this(row.openedNs);
+        filledTickLots = row.filledTickLots;
+        filledLots = row.filledLots;
+        order = row.order;
+        isOpen = row.open;
+        final List<Order.Attempt> published = row.order == null ? List.of() : row.order.attempts();
+        for (final AttemptRow each : row.attempts) {
+            final TrackedAttempt attempt = new TrackedAttempt(each.number);
+            attempt.progress = each.progress;
+            attempt.priceTicks = each.priceTicks;
+            attempt.quantityLots = each.quantityLots;
+            attempt.published = attempts.size() < published.size() ? published.get(attempts.size()) : null;
+            attempts.add(attempt);
+        }
+    }
+
+    Row row() {
+        return new Row(
+                openedNs,
+                filledTickLots,
+                filledLots,
+                order,
+                isOpen,
+                attempts.stream()
+                        .map(each -> new AttemptRow(each.number, each.progress, each.priceTicks, each.quantityLots))
+                        .toList());
     }
 
     private TrackedAttempt touch(int number) {

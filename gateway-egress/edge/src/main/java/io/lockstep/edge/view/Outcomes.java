@@ -1,11 +1,13 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.session.Refusals;
 import io.lockstep.statemachine.engine.session.Sources;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ public final class Outcomes {
      * @param orderId of the order that was opened; 0 is none
      */
     public record Outcome(long position, RejectReason reason, long changeId, long orderId) {}
+
+    private record Row(long writerId, Outcome outcome) {}
 
     private final Map<Long, CompletableFuture<Outcome>> byWriter = new LinkedHashMap<>();
 
@@ -65,5 +69,30 @@ public final class Outcomes {
     /** Said again where the input came again: the first time counts. */
     public void onAnswer(long writerId, Outcome outcome) {
         of(writerId).complete(outcome);
+    }
+
+    synchronized void save(HistoryStore store) {
+        store.write(
+                "outcomes",
+                byWriter.entrySet().stream()
+                        .filter(each -> each.getValue().state() == Future.State.SUCCESS)
+                        .map(each -> new Row(each.getKey(), each.getValue().resultNow()))
+                        .toList());
+    }
+
+    /** A stored outcome replaces one from a snapshot, which lacks the order. Commands that await their outcome stay. */
+    synchronized void restore(HistoryStore store) {
+        final Row[] rows = store.read("outcomes", Row[].class);
+        final Map<Long, CompletableFuture<Outcome>> known = new LinkedHashMap<>(byWriter);
+        byWriter.clear();
+        for (final Row row : rows) {
+            onAnswer(row.writerId, row.outcome);
+            final CompletableFuture<Outcome> awaited = known.remove(row.writerId);
+            if (awaited != null) {
+                awaited.complete(row.outcome);
+            }
+        }
+        known.values().removeIf(CompletableFuture::isDone);
+        byWriter.putAll(known);
     }
 }

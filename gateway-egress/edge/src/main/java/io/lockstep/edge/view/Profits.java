@@ -5,9 +5,10 @@ import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.PnlAmounts;
 import io.lockstep.edge.model.TotalPnl;
+import io.lockstep.edge.store.HistoryStore;
+import io.lockstep.edge.store.Table;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.pnl.PnlAttribution;
-import io.lockstep.events.pnl.PnlKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,13 +16,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Presents the shared PnL attribution by day and in total, and samples it once a second for the PnL curves. */
 public final class Profits {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final String CURVE = "curve-";
 
     private final PnlAttribution attribution;
     private final Map<String, Bars> curves = new ConcurrentHashMap<>();
@@ -42,17 +44,7 @@ public final class Profits {
 
     /** Like the other queries, it must be called between two log entries. */
     public Map<String, Pnl> byAsset() {
-        return byAsset(_ -> true);
-    }
-
-    private Map<String, Pnl> byAsset(Predicate<PnlKey> filter) {
-        final Map<String, Pnl> sums = new TreeMap<>();
-        attribution.totals().forEach((key, pnl) -> {
-            if (filter.test(key)) {
-                sums.merge(key.asset(), pnl, Pnl::plus);
-            }
-        });
-        return sums;
+        return attribution.totalsByAsset();
     }
 
     /** The newest day first. */
@@ -71,7 +63,8 @@ public final class Profits {
 
     /** One row for each asset. */
     public List<TotalPnl> totals() {
-        final Map<String, Pnl> today = byAsset(key -> key.day().equals(attribution.today()));
+        final Map<String, Pnl> today = new TreeMap<>();
+        attribution.totalsSince(attribution.today()).forEach((key, pnl) -> today.merge(key.asset(), pnl, Pnl::plus));
         final List<TotalPnl> rows = new ArrayList<>();
         byAsset()
                 .forEach((asset, pnl) -> rows.add(new TotalPnl(
@@ -104,5 +97,26 @@ public final class Profits {
                 : bars.latest(MINUTE_NS, Integer.MAX_VALUE).stream()
                         .mapToLong(Bars.Bar::high)
                         .reduce(0, Math::max);
+    }
+
+    void save(HistoryStore store) {
+        final Table<List<PnlAttribution.Row>> days = days(store);
+        attribution.rowsSince(days.lastKey()).forEach(days::put);
+        store.write("pnl", attribution.state());
+        curves.forEach((asset, bars) -> bars.save(store.table(CURVE + asset, long[][].class)));
+    }
+
+    void restore(HistoryStore store) {
+        final Table<List<PnlAttribution.Row>> days = days(store);
+        attribution.restore(
+                store.read("pnl", PnlAttribution.State.class),
+                days.keys().stream().collect(Collectors.toMap(day -> day, days::get)));
+        for (final String asset : store.tables(CURVE)) {
+            curves.computeIfAbsent(asset, _ -> new Bars()).restore(store.table(CURVE + asset, long[][].class));
+        }
+    }
+
+    private static Table<List<PnlAttribution.Row>> days(HistoryStore store) {
+        return store.table("pnl-days", List.class, PnlAttribution.Row.class);
     }
 }

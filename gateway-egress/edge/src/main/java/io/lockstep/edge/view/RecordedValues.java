@@ -1,6 +1,8 @@
 package io.lockstep.edge.view;
 
 import io.lockstep.edge.model.RecordedSeries;
+import io.lockstep.edge.store.HistoryStore;
+import io.lockstep.edge.store.Table;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -10,6 +12,7 @@ import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.hosting.Relation;
 import io.lockstep.statemachine.hosting.SignalTrace;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 /** The values that strategies record with {@code because}, for charts. Queries must run between two log entries. */
 public final class RecordedValues implements SignalTrace {
@@ -49,6 +53,10 @@ public final class RecordedValues implements SignalTrace {
             }
         }
 
+        Row row(String name) {
+            return new Row(name, Arrays.copyOf(seconds, size), Arrays.copyOf(values, size));
+        }
+
         RecordedSeries describe(String name) {
             return new RecordedSeries(
                     name,
@@ -58,8 +66,12 @@ public final class RecordedValues implements SignalTrace {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Row(String name, long[] seconds, double[] values) {}
+
     private final EngineState state;
     private final Long2ObjectHashMap<Map<String, Series>> byStrategyAndShard = new Long2ObjectHashMap<>();
+    private final LongHashSet unsaved = new LongHashSet();
     private int count;
 
     RecordedValues(EngineState state) {
@@ -93,7 +105,45 @@ public final class RecordedValues implements SignalTrace {
         }
         if (series != null) {
             series.add(TimeUnit.NANOSECONDS.toSeconds(state.clock().nowNs()), value);
+            unsaved.add(Hashing.compoundKey(strategyId, shardId));
         }
+    }
+
+    /** Drops the series of retired shards and strategies, so that new ones have room. */
+    void dropRetired() {
+        byStrategyAndShard.keySet().removeIf(key -> {
+            final StrategySlot slot = state.strategies().find((int) (key >>> Integer.SIZE));
+            final Shard shard = state.shards().find(key.intValue());
+            return (slot != null && slot.isRetired()) || (shard != null && shard.isRetired());
+        });
+        count = byStrategyAndShard.values().stream().mapToInt(Map::size).sum();
+    }
+
+    void save(HistoryStore store) {
+        final Table<Row[]> table = store.table("recorded", Row[].class);
+        for (final long key : unsaved) {
+            table.put(
+                    key,
+                    byStrategyAndShard.getOrDefault(key, Map.of()).entrySet().stream()
+                            .map(each -> each.getValue().row(each.getKey()))
+                            .toArray(Row[]::new));
+        }
+        table.retain(byStrategyAndShard::containsKey);
+        unsaved.clear();
+    }
+
+    void restore(HistoryStore store) {
+        final Table<Row[]> table = store.table("recorded", Row[].class);
+        for (final long key : table.keys()) {
+            final Map<String, Series> named = new LinkedHashMap<>();
+            for (final Row row : table.get(key)) {
+                final Series series = new Series();
+                IntStream.range(0, row.seconds.length).forEach(i -> series.add(row.seconds[i], row.values[i]));
+                named.put(row.name, series);
+            }
+            byStrategyAndShard.put(key, named);
+        }
+        dropRetired();
     }
 
     /** A tick strategy records engine units, which the name's suffix gives. */

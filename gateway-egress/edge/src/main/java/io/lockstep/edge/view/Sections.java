@@ -38,11 +38,13 @@ public final class Sections {
     private final Profits profits;
     private final Members members;
     private final Trades trades;
+    private final CellHistory history;
 
     /** @param mode the setting of that name; see {@link Badge} */
     public Sections(CellHistory history, Members members, String mode) {
         this.mode = mode;
         this.members = members;
+        this.history = history;
         trades = history.trades();
         profits = history.profits();
         current("summary", "Get an overview of the cell", new TypeReference<Summary>() {}, this::summary);
@@ -167,7 +169,8 @@ public final class Sections {
                 Accounts.leases(state),
                 members.latest(),
                 Headline.of(Badge.of(state, mode), Obstacles.of(state), members.blockedAccounts()),
-                state.scopes().allows(RiskLimit.SINGLE_OPERATOR));
+                state.scopes().allows(RiskLimit.SINGLE_OPERATOR),
+                history.since());
     }
 
     public List<OpenTrade> openTrades(EngineState state) {

@@ -211,4 +211,9 @@ final class ShardTrades {
         }
         return Objects.requireNonNull(open.get(ownerId));
     }
+
+    /** The open trades by owner. */
+    Map<Integer, TradeRecord> open() {
+        return open;
+    }
 }

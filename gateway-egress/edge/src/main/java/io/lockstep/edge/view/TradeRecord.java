@@ -31,6 +31,10 @@ public final class TradeRecord {
         }
     }
 
+    /** A trade in the history store. */
+    record Row(
+            String shard, int instrumentId, String strategy, Execution entry, List<Execution> exits, List<Long> sums) {}
+
     private final String shard;
     private final Instrument instrument;
     private final String strategy;
@@ -48,6 +52,27 @@ public final class TradeRecord {
         this.instrument = instrument;
         this.strategy = strategy;
         this.entry = entry;
+    }
+
+    TradeRecord(Row row, Instrument instrument) {
+        this(row.shard, instrument, row.strategy, row.entry);
+        exits.addAll(row.exits);
+        units = row.sums.get(0);
+        costUnits = row.sums.get(1);
+        enteredUnits = row.sums.get(2);
+        entryValueUnits = row.sums.get(3);
+        exitValueUnits = row.sums.get(4);
+        chargesUnits = row.sums.get(5);
+    }
+
+    Row row() {
+        return new Row(
+                shard,
+                instrument.instrumentId(),
+                strategy,
+                entry,
+                exits,
+                List.of(units, costUnits, enteredUnits, entryValueUnits, exitValueUnits, chargesUnits));
     }
 
     /** Quantities have the sign of the position. */

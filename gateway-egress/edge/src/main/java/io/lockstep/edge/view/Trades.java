@@ -2,11 +2,15 @@ package io.lockstep.edge.view;
 
 import io.lockstep.edge.model.OpenTrade;
 import io.lockstep.edge.model.OpenTrades;
+import io.lockstep.edge.store.HistoryStore;
+import io.lockstep.edge.store.Table;
 import io.lockstep.events.Event;
 import io.lockstep.events.Fill;
 import io.lockstep.events.PositionUpdated;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.wire.Names;
@@ -14,17 +18,25 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The open trades and the latest closed ones. Queries must run between two log entries. */
 public final class Trades {
     private static final int MAX_CLOSED = 100_000;
+    private static final int MAX_STORED = 1_000_000;
 
     private record Holder(int shardId, int ownerId) {}
 
+    private record OpenRow(Holder holder, TradeRecord.Row trade) {}
+
     private final Map<Integer, ShardTrades> shards = new HashMap<>();
-    private final EventLog<TradeRecord> closed = new EventLog<>(MAX_CLOSED);
+    private final EventLog<TradeRecord> closed = new EventLog<>(MAX_CLOSED, MAX_STORED);
+    /** For stored trades, which are read while the engine runs. */
+    private final Map<Integer, Instrument> instruments = new ConcurrentHashMap<>();
+
     private long position;
     private @Nullable Fill fill;
 
@@ -47,8 +59,11 @@ public final class Trades {
     }
 
     private ShardTrades of(EngineState state, int shardId) {
-        return shards.computeIfAbsent(
-                shardId, id -> new ShardTrades(state, state.shards().get(id), trade -> closed.append(position, trade)));
+        return shards.computeIfAbsent(shardId, id -> {
+            final Shard shard = state.shards().get(id);
+            instruments.put(shard.instrument().instrumentId(), shard.instrument());
+            return new ShardTrades(state, shard, trade -> closed.append(position, trade));
+        });
     }
 
     public EventLog<TradeRecord> closed() {
@@ -79,5 +94,35 @@ public final class Trades {
         final Names names = new Names(state);
         return new OpenTrades(
                 trades.stream().map(trade -> trade.describe(names)).toList(), TradeRisk.totals(trades));
+    }
+
+    void save(HistoryStore store) {
+        final List<OpenRow> rows = new ArrayList<>();
+        shards.forEach((shardId, trades) -> trades.open()
+                .forEach((ownerId, trade) -> rows.add(new OpenRow(new Holder(shardId, ownerId), trade.row()))));
+        store.write("open-trades", rows);
+        store.write("closed-trades-extent", closed.save(closedRows(store)));
+    }
+
+    void restore(HistoryStore store, EngineState state) {
+        final OpenRow[] rows = store.read("open-trades", OpenRow[].class);
+        shards.values().forEach(trades -> trades.open().clear());
+        for (final OpenRow row : rows) {
+            of(state, row.holder.shardId).open().put(row.holder.ownerId, trade(row.trade));
+        }
+        closed.restore(closedRows(store), store.read("closed-trades-extent", EventLog.Extent.class));
+    }
+
+    private Table<EventLog.Event<TradeRecord>> closedRows(HistoryStore store) {
+        return store.<EventLog.Event<TradeRecord.Row>>table(
+                        "closed-trades", EventLog.Event.class, TradeRecord.Row.class)
+                .as(
+                        row -> new EventLog.Event<>(row.at(), row.before(), trade(row.data())),
+                        event -> new EventLog.Event<>(
+                                event.at(), event.before(), event.data().row()));
+    }
+
+    private TradeRecord trade(TradeRecord.Row row) {
+        return new TradeRecord(row, Objects.requireNonNull(instruments.get(row.instrumentId())));
     }
 }

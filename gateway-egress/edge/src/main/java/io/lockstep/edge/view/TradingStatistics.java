@@ -3,11 +3,13 @@ package io.lockstep.edge.view;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.Statistics;
+import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -22,6 +24,11 @@ final class TradingStatistics {
     }
 
     private record Key(String strategy, String asset) {}
+
+    private record CountsRow(Key key, long orders, long filledOrders, long fills, long makerFills, long volumeUnits) {}
+
+    private record Row(
+            long sinceNs, List<CountsRow> counts, Map<RejectReason, Long> rejections, Map<String, Long> events) {}
 
     private final Map<Key, Counts> byStrategy =
             new TreeMap<>(Comparator.comparing(Key::strategy).thenComparing(Key::asset));
@@ -81,5 +88,28 @@ final class TradingStatistics {
                 (reason, n) -> all.refused().add(new Statistics.RejectionCount(reason, reason.meaning(), n)));
         events.forEach((type, n) -> all.events().add(new Statistics.EventCount(type, n)));
         return all;
+    }
+
+    void save(HistoryStore store) {
+        final List<CountsRow> counts = new ArrayList<>();
+        byStrategy.forEach((key, n) ->
+                counts.add(new CountsRow(key, n.orders, n.filledOrders, n.fills, n.makerFills, n.volumeUnits)));
+        store.write("statistics", new Row(sinceNs, counts, rejections, events));
+    }
+
+    void restore(HistoryStore store) {
+        final Row row = store.read("statistics", Row.class);
+        reset(row.sinceNs);
+        rejections.putAll(row.rejections);
+        events.putAll(row.events);
+        for (final CountsRow each : row.counts) {
+            final Counts counts = new Counts();
+            counts.orders = each.orders;
+            counts.filledOrders = each.filledOrders;
+            counts.fills = each.fills;
+            counts.makerFills = each.makerFills;
+            counts.volumeUnits = each.volumeUnits;
+            byStrategy.put(each.key, counts);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.edge.view;
 
+import io.lockstep.edge.store.Table;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -49,5 +50,17 @@ public final class Volumes {
         final TreeMap<Long, Volume> joined = new TreeMap<>();
         (lengthNs % MINUTE_NS == 0 ? minutes : seconds).values().forEach(volume -> add(joined, lengthNs, max, volume));
         return List.copyOf(joined.values());
+    }
+
+    /** The seconds are not saved. */
+    synchronized void save(Table<long[][]> table) {
+        HourlyRows.save(
+                table, minutes.sequencedValues(), v -> new long[] {v.startNs, v.marketLots, v.boughtLots, v.soldLots});
+    }
+
+    synchronized void restore(Table<long[][]> table) {
+        final List<Volume> stored = HourlyRows.load(table, MINUTES, n -> new Volume(n[0], n[1], n[2], n[3]));
+        minutes.clear();
+        stored.forEach(volume -> minutes.put(volume.startNs, volume));
     }
 }

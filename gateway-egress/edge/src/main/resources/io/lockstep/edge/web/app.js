@@ -125,6 +125,13 @@ function FullDisks() {
     <span>Only orders that reduce a position are accepted until space is freed. Each member's /health names the disk.</span></div>`;
 }
 
+/** @param {{page: string}} props */
+function IncompleteHistory({ page }) {
+  const since = cell.figures.summary?.data.historySince;
+  return since && ['overview', 'trades', 'orders', 'ledger', 'report', 'inbox'].includes(page) && html`<div class="banner" role="status"><b>The history before ${since.slice(0, 16).replace('T', ' ')} UTC is incomplete.</b>
+    <span>The edge is still reading it from the log, or the log no longer has it. Positions and open orders are current. Reload the page when this notice disappears.</span></div>`;
+}
+
 function ExpiredBudget() {
   return cell.figures.budget?.data.isExpired && html`<div class="banner" role="status"><b>The budget from the firm's risk service has expired.</b>
     <span>Only orders that reduce a position are accepted until the service renews it.</span></div>`;
@@ -228,7 +235,7 @@ function App() {
   return html`<${Top} /><nav class="pages" aria-label="pages">${listed().map(
     (each) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${BY_KEY.includes(each) ? `${each.name} ( ${BY_KEY.indexOf(each)} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
   )}</nav>
-  <main><${OldData} /><${Election} /><${FullDisks} /><${ExpiredBudget} /><${Halted} />${chosen.page === overview && html`<${Headline} />`}
+  <main><${OldData} /><${Election} /><${FullDisks} /><${ExpiredBudget} /><${IncompleteHistory} page=${chosen.id} /><${Halted} />${chosen.page === overview && html`<${Headline} />`}
     <h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
   <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}`;
 }

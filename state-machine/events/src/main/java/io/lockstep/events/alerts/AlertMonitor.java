@@ -206,7 +206,8 @@ public final class AlertMonitor implements EventListener {
         return outcomes;
     }
 
-    private MonitorState state(long position, Instant now) {
+    /** To be called at the end of an entry, with its position and time. */
+    public MonitorState state(long position, Instant now) {
         return new MonitorState(
                 rules().context().cell(),
                 Cursor.endOf(position),

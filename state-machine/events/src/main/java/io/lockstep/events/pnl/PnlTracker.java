@@ -30,6 +30,12 @@ public final class PnlTracker implements EventListener {
         void onChange(Shard shard, String strategy, String asset, Pnl change);
     }
 
+    /** What a snapshot of the engine lacks, by shard id. */
+    public record State(Map<Integer, ShardState> shards, Map<Integer, String> lastTraders) {}
+
+    /** @param unrealised the unrealised PnL that has been reported, by owner */
+    public record ShardState(@Nullable String sharedTrader, Map<Integer, Long> unrealised) {}
+
     private static final class Tracked {
         private final Shard shard;
         private ShardParts parts;
@@ -173,6 +179,25 @@ public final class PnlTracker implements EventListener {
     public boolean hasUnknownTrader() {
         return shards.values().stream()
                 .anyMatch(tracked -> tracked.parts.units(ShardParts.SHARED) != 0 && tracked.sharedTrader == null);
+    }
+
+    State save() {
+        final Map<Integer, ShardState> saved = new TreeMap<>();
+        shards.forEach((id, tracked) -> saved.put(id, new ShardState(tracked.sharedTrader, tracked.unrealised)));
+        return new State(saved, new TreeMap<>(lastTraders));
+    }
+
+    void restore(State saved) {
+        shards.clear();
+        saved.shards.forEach((id, each) -> {
+            final Tracked tracked = new Tracked(state().shards().get(id));
+            tracked.parts = ShardParts.of(tracked.shard);
+            tracked.sharedTrader = each.sharedTrader;
+            tracked.unrealised = each.unrealised;
+            shards.put(id, tracked);
+        });
+        lastTraders.clear();
+        lastTraders.putAll(saved.lastTraders);
     }
 
     private Names names() {

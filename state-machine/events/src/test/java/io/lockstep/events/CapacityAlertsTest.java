@@ -1,0 +1,79 @@
+package io.lockstep.events;
+
+import static io.lockstep.events.ScriptedLog.FEED;
+import static io.lockstep.events.ScriptedLog.OPERATOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.FeedStatusEncoder;
+import io.lockstep.codecs.log.LimitSetEncoder;
+import io.lockstep.codecs.log.Scope;
+import io.lockstep.codecs.log.ScopeRetiredEncoder;
+import io.lockstep.codecs.log.StrategyDefinedEncoder;
+import io.lockstep.events.alerts.AlertMonitor;
+import io.lockstep.events.alerts.MonitorState;
+import io.lockstep.events.alerts.Notification;
+import io.lockstep.events.alerts.Thresholds;
+import io.lockstep.events.alerts.Topic;
+import io.lockstep.events.stream.StreamStart;
+import io.lockstep.statemachine.engine.Limit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The alerts about capacities and retired shards, on a real engine. */
+final class CapacityAlertsTest {
+    private final ScriptedLog log = new ScriptedLog();
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            log.elapse(Duration.ofSeconds(1));
+        }
+    }
+
+    private List<Notification> notifications(Topic topic) {
+        final List<Notification> all = new ArrayList<>();
+        final MonitorState start = MonitorState.startingAt(Instant.EPOCH);
+        log.replay(
+                new AlertMonitor(Thresholds.DEFAULT, start, Set::of, (found, _) -> all.addAll(found)),
+                StreamStart.BEGINNING,
+                0);
+        return all.stream().filter(each -> each.topic() == topic).toList();
+    }
+
+    @Test
+    void shouldWarnOfANearlyFullCapacityUntilItIsRaised() {
+        log.send(
+                OPERATOR,
+                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                        .strategyId(204)
+                        .otherShardId(65_535)
+                        .kind("momentum")
+                        .name("late"));
+        pass(2);
+        log.send(
+                OPERATOR,
+                log.begin(OPERATOR, new LimitSetEncoder())
+                        .limitId((short) Limit.STRATEGIES.ordinal())
+                        .value(512));
+        pass(2);
+
+        final List<Notification> warnings = notifications(Topic.CAPACITY);
+        assertThat(warnings)
+                .extracting(Notification::status)
+                .containsExactly(Notification.Status.FIRING, Notification.Status.RESOLVED);
+        assertThat(warnings.getFirst().text()).contains("room for 51 more", "command retire");
+    }
+
+    @Test
+    void shouldNotReportTheStaleFeedOfARetiredShard() {
+        log.send(OPERATOR, log.begin(OPERATOR, new ScopeRetiredEncoder()).scopeKind(Scope.SHARD));
+        log.send(FEED, log.begin(FEED, new FeedStatusEncoder()).state(FeedState.STALE));
+        pass(60);
+
+        assertThat(notifications(Topic.STALE_FEED)).isEmpty();
+    }
+}
