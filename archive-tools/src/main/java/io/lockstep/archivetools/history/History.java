@@ -85,12 +85,15 @@ public final class History {
         if (begin == 0) {
             return 0;
         }
-        final List<Snapshot> snapshots = Snapshot.find(archive);
-        if (snapshots.isEmpty() || !snapshots.getLast().load(replay)) {
+        final Snapshot first = Snapshot.find(archive).reversed().stream()
+                .filter(Snapshot::isOfLog)
+                .findFirst()
+                .orElse(null);
+        if (first == null || !first.load(replay)) {
             throw new IOException("the log in " + archive + " begins at position " + begin
                     + ", and its first snapshot is missing or damaged");
         }
-        return snapshots.getLast().position();
+        return first.position();
     }
 
     /** Is told now and then how far a long replay has come. */
@@ -117,7 +120,7 @@ public final class History {
     @Nullable
     Snapshot snapshot(long position) {
         return snapshots.stream()
-                .filter(snapshot -> snapshot.position() <= position)
+                .filter(snapshot -> snapshot.position() <= position && snapshot.isOfLog())
                 .findFirst()
                 .orElse(null);
     }
@@ -130,10 +133,10 @@ public final class History {
 
     /** The position of the first snapshot after a position, or {@link Long#MAX_VALUE}. */
     long nextSnapshotPosition(long position) {
-        return snapshots.stream()
+        return snapshots.reversed().stream()
+                .filter(snapshot -> snapshot.position() > position && snapshot.isOfLog())
                 .mapToLong(Snapshot::position)
-                .filter(each -> each > position)
-                .min()
+                .findFirst()
                 .orElse(Long.MAX_VALUE);
     }
 
@@ -235,7 +238,8 @@ public final class History {
         int later = 0;
         int earlier = nearer.size(); // the latest comes first
         while (later < earlier) {
-            final int middle = (later + earlier) >>> 1;
+            // The search widens from the latest snapshot, so a recent order costs the same in a log of any age.
+            final int middle = Math.min(2 * later, (later + earlier) >>> 1);
             final Playhead at = before(nearer.get(middle).position(), new Watcher() {});
             if (at.state().orders().nextOrderId() <= orderId) {
                 earlier = middle;

@@ -86,10 +86,14 @@ public final class ReplayIndex {
 
     /** The index in the user's cache directory, where verification, backups and retention never see it. */
     public static ReplayIndex ofUser(Function<LongConsumer, Watcher> mentions) {
+        return new ReplayIndex(userDirectory(), SPACING, MAX_BYTES, mentions);
+    }
+
+    public static Path userDirectory() {
         final String xdg = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
         final Path cache = xdg.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(xdg);
         final String standard = cache.resolve("lockstep").resolve("index").toString();
-        return new ReplayIndex(Path.of(System.getProperty(DIRECTORY_PROPERTY, standard)), SPACING, MAX_BYTES, mentions);
+        return Path.of(System.getProperty(DIRECTORY_PROPERTY, standard));
     }
 
     public Path directory() {

@@ -10,27 +10,49 @@ import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.archivetools.log.SegmentFiles.Segment;
 import io.lockstep.archivetools.log.WholeMessages;
+import io.lockstep.codecs.segment.SegmentNames;
 import io.lockstep.statemachine.wire.CorruptSnapshotException;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The engine's state as a member kept it beside its log: a recording that begins with what the cluster knows of its sessions.
- *
- * @param position of the log, just behind the entry that asked for it
  */
-record Snapshot(long position, List<Segment> recording) {
+final class Snapshot {
     private static final int STREAM = ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
 
     /** The log's entry that asks for a snapshot has one frame of this length. */
     static final int REQUEST_LENGTH = 96;
 
-    /** Those of a member's log, the latest first. What is left of another log, or of one that could not be written, is none. */
+    private final long position;
+    private final List<Segment> recording;
+    private final List<Segment> log;
+    private @Nullable Boolean isOfLog;
+
+    private Snapshot(long position, List<Segment> recording, List<Segment> log) {
+        this.position = position;
+        this.recording = recording;
+        this.log = log;
+    }
+
+    /** Of the log, just behind the entry that asked for it. */
+    long position() {
+        return position;
+    }
+
+    List<Segment> recording() {
+        return recording;
+    }
+
+    /** Those in a member's directory, the latest first. Some may fail {@link #isOfLog}. */
     static List<Snapshot> find(Path archive) throws IOException {
         final List<Segment> log = SegmentFiles.find(archive);
         final List<Snapshot> found = new ArrayList<>();
@@ -45,18 +67,33 @@ record Snapshot(long position, List<Segment> recording) {
                                 .logPosition();
                     }
                 }));
-                if (position[0] >= log.getFirst().begin() + REQUEST_LENGTH && isAskedFor(position[0], log)) {
-                    found.add(new Snapshot(position[0], recording));
-                }
+                found.add(new Snapshot(position[0], recording, log));
             } catch (DamagedLogException _) {
                 // there may be others
             }
         }
+        final Path compressed = archive.resolveSibling(SegmentNames.OLD_SNAPSHOTS);
+        if (Files.isDirectory(compressed)) {
+            SegmentNames.list(compressed).forEach((position, files) -> {
+                final List<Segment> recording = new ArrayList<>();
+                files.forEach((start, file) -> recording.add(new Segment(file, start, start)));
+                found.add(new Snapshot(position, recording, log));
+            });
+        }
+        found.removeIf(each -> each.position < log.getFirst().begin() + REQUEST_LENGTH);
         found.sort(Comparator.comparingLong(Snapshot::position).reversed());
         return found;
     }
 
-    private static boolean isAskedFor(long position, List<Segment> log) throws IOException {
+    /** False for what is left of another log. It is checked on first use, because each check decompresses a block of the log. */
+    boolean isOfLog() {
+        if (isOfLog == null) {
+            isOfLog = isAskedFor();
+        }
+        return isOfLog;
+    }
+
+    private boolean isAskedFor() {
         final boolean[] isAskedFor = {false};
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         try {
@@ -66,6 +103,8 @@ record Snapshot(long position, List<Segment> recording) {
             });
         } catch (DamagedLogException _) {
             return false; // no entry begins there
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return isAskedFor[0];
     }
@@ -76,6 +115,9 @@ record Snapshot(long position, List<Segment> recording) {
      * @return whether it is whole; if not, the engine must not be used
      */
     boolean load(Replay replay) throws IOException {
+        if (!isOfLog()) {
+            return false;
+        }
         final SnapshotReader state = new SnapshotReader(replay.host());
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         try {

@@ -1,7 +1,6 @@
 package io.lockstep.archivetools.profit;
 
 import io.lockstep.archivetools.ArchiveMain;
-import io.lockstep.archivetools.history.FileEventStream;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
@@ -10,21 +9,14 @@ import io.lockstep.archivetools.log.MemberLog;
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
-import io.lockstep.events.Event;
-import io.lockstep.events.EventKind;
 import io.lockstep.events.pnl.Pnl;
-import io.lockstep.events.pnl.PnlAttribution;
 import io.lockstep.events.pnl.PnlKey;
-import io.lockstep.events.stream.EventListener;
-import io.lockstep.events.stream.EventStream;
-import io.lockstep.events.stream.StreamStart;
 import io.lockstep.strategies.MissingStrategyError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -108,48 +100,18 @@ public final class PnlMain implements Callable<Integer> {
         final CellLogs cell = new CellLogs(MemberDirectories.find(dataDir));
         final MemberLog log = cell.require(null);
         final History history = new History(log.directory().resolve("archive"), cell.readableEnd(log));
-        final PnlAttribution pnl = new PnlAttribution();
-        final Period period = new Period();
-        try (EventStream stream = new FileEventStream(history, StreamStart.BEGINNING)) {
-            stream.run(period.and(pnl));
-        }
+        final PnlReplay pnl = PnlReplay.of(history);
         final Map<PnlKey, Pnl> profits = pnl.totals().entrySet().stream()
                 .filter(each -> isWanted(each.getKey().day()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         final PrintWriter out = spec.commandLine().getOut();
-        final ProfitTables tables = new ProfitTables(profits, period.firstNs, period.lastNs);
+        final ProfitTables tables = new ProfitTables(profits, pnl.firstNs(), pnl.lastNs());
         if (isJson) {
             out.println(tables.json());
         } else {
             tables.print(out);
         }
         out.flush();
-    }
-
-    /** The times of the first and last entry. */
-    private static final class Period implements EventListener {
-        private long firstNs;
-        private long lastNs;
-
-        @Override
-        public Set<EventKind> kinds() {
-            return Set.of();
-        }
-
-        @Override
-        public void onEvent(Event event) {}
-
-        @Override
-        public void onGap(long from, long to) {
-            throw new IllegalArgumentException("the log begins at position " + to
-                    + ", but PnL by day needs the whole log: pass a member's directory with its cold storage");
-        }
-
-        @Override
-        public void onEntryStart(long position, long timeNs) {
-            firstNs = firstNs == 0 ? timeNs : firstNs;
-            lastNs = Math.max(lastNs, timeNs);
-        }
     }
 
     private boolean isWanted(LocalDate day) {

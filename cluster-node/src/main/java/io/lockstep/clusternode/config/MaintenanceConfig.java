@@ -22,7 +22,8 @@ public record MaintenanceConfig(
         List<String> readers,
         long readerLagBytes,
         boolean compresses,
-        boolean deletes) {
+        boolean deletes,
+        boolean thinsSnapshots) {
     public MaintenanceConfig {
         if (deletes && !coldDir.isEmpty()) {
             throw new IllegalArgumentException(
@@ -47,6 +48,7 @@ public record MaintenanceConfig(
                 node.getStringList("retain.readers"),
                 node.getBytes("retain.reader-lag"),
                 node.getBoolean("retain.compress"),
-                node.getBoolean("retain.delete"));
+                node.getBoolean("retain.delete"),
+                node.getBoolean("retain.thin-snapshots"));
     }
 }

@@ -75,7 +75,8 @@ public final class Retention {
         logBegin = log == null ? 0 : log.segments().firstKey();
         final boolean deletes = config.upkeep().deletes();
         if (!deletes && config.upkeep().coldDir().isEmpty()) {
-            return false;
+            return config.upkeep().thinsSnapshots()
+                    && new SnapshotThinning(data, archive, config.upkeep().compresses()).thin(ofSnapshots, recordings);
         }
         // Without the log's beginning, a replay must start at a snapshot, so those within the remaining log are kept.
         final List<Recording> old = ofSnapshots.recordings().entrySet().stream()
@@ -117,7 +118,7 @@ public final class Retention {
     }
 
     /** The archive forgets first and deletes then: after a kill or a power cut there may be files that it does not know. */
-    private static void removeSnapshot(AeronArchive local, Recording snapshot) throws IOException {
+    static void removeSnapshot(AeronArchive local, Recording snapshot) throws IOException {
         try {
             local.purgeRecording(snapshot.id());
         } catch (ArchiveException e) {

@@ -6,8 +6,10 @@ import io.lockstep.clusternode.config.MaintenanceConfig;
 import io.lockstep.process.ProcessClock;
 import java.io.File;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -30,8 +32,9 @@ public final class Snapshots implements AutoCloseable {
      * @param end position in the log behind it
      * @param recordings the log positions of snapshots, by recording id
      * @param logRecording as {@link #logRecording} says
+     * @param engineParts the snapshots of the engine by recording id, oldest first, including those that were removed
      */
-    record Old(long end, Map<Long, Long> recordings, long logRecording) {}
+    record Old(long end, Map<Long, Long> recordings, long logRecording, SequencedMap<Long, Taken> engineParts) {}
 
     private final RecordingLog log;
     private final MaintenanceConfig config;
@@ -71,8 +74,7 @@ public final class Snapshots implements AutoCloseable {
     public static String list(File cluster) {
         try (RecordingLog log = new RecordingLog(cluster, false)) {
             return log.entries().stream()
-                    .filter(entry ->
-                            entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == 0)
+                    .filter(Snapshots::isOfEngine)
                     .map(entry -> entry.logPosition + " " + entry.recordingId + "\n")
                     .collect(Collectors.joining());
         }
@@ -100,7 +102,12 @@ public final class Snapshots implements AutoCloseable {
                 .max()
                 .orElse(0);
         final long floor = Math.min(floor(retained), readerFloor);
-        return new Old(floor, recordingsBefore(floor), logRecording());
+        final SequencedMap<Long, Taken> engineParts = new LinkedHashMap<>();
+        log.entries().stream()
+                .filter(Snapshots::isOfEngine)
+                .sorted(Comparator.comparingLong(entry -> entry.logPosition))
+                .forEach(entry -> engineParts.put(entry.recordingId, new Taken(entry.logPosition, entry.timestamp)));
+        return new Old(floor, recordingsBefore(floor), logRecording(), engineParts);
     }
 
     /** Where the last but so many was taken; 0 where there are fewer. */
@@ -120,6 +127,10 @@ public final class Snapshots implements AutoCloseable {
         return log.entries().stream()
                 .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.logPosition < position)
                 .collect(Collectors.toMap(entry -> entry.recordingId, entry -> entry.logPosition, Math::max));
+    }
+
+    private static boolean isOfEngine(RecordingLog.Entry entry) {
+        return entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == 0;
     }
 
     /** The consensus module writes its own part last. */

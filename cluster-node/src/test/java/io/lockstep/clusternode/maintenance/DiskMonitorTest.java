@@ -20,7 +20,7 @@ final class DiskMonitorTest {
     void shouldBeWellAgainALittleLater() {
         final DiskMonitor watch = new DiskMonitor(
                 new FreeSpace(directory, 4_000, () -> left),
-                new MaintenanceConfig(0, 0, 4_000, 1_000, 200, "", 0, 1, List.of(), 0, true, false));
+                new MaintenanceConfig(0, 0, 4_000, 1_000, 200, "", 0, 1, List.of(), 0, true, false, false));
         final long[] steps = {5_000, 1_000, 999, 1_000, 1_099, 1_100, 199, 219, 220, 1_099, 2_000};
         final DiskSpace enough = DiskSpace.ENOUGH;
         final DiskSpace little = DiskSpace.LITTLE;

@@ -24,7 +24,7 @@ final class SnapshotsTest {
         try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
                 Snapshots snapshots = new Snapshots(
                         cluster.toFile(),
-                        new MaintenanceConfig(HOUR_NS, 1_000, 0, 0, 0, "", 0, 1, List.of(), 0, true, false))) {
+                        new MaintenanceConfig(HOUR_NS, 1_000, 0, 0, 0, "", 0, 1, List.of(), 0, true, false, false))) {
             snapshots.look(0);
             assertThat(snapshots.isDue(BEGIN_NS, 999)).isFalse();
             log.appendTerm(5, 0, 0, BEGIN_NS);
@@ -56,7 +56,7 @@ final class SnapshotsTest {
         try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
                 Snapshots snapshots = new Snapshots(
                         cluster.toFile(),
-                        new MaintenanceConfig(HOUR_NS, 0, 0, 0, 0, "", 0, 1, List.of(), 0, true, false))) {
+                        new MaintenanceConfig(HOUR_NS, 0, 0, 0, 0, "", 0, 1, List.of(), 0, true, false, false))) {
             log.appendTerm(0, 0, 0, -1);
             snapshots.look(0);
             assertThat(snapshots.isDue(ProcessClock.epochNs(), 999)).isFalse();

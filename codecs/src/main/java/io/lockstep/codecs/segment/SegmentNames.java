@@ -15,6 +15,9 @@ public final class SegmentNames {
     /** A file in the archive of a log without its beginning. Readers start at its position, or at the first segment if that is later. */
     public static final String BEGIN = "begins-at";
 
+    /** A directory beside the archive, with compressed snapshots. Their names have the log position in place of the recording. */
+    public static final String OLD_SNAPSHOTS = "old-snapshots";
+
     private static final Pattern NAME = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})\\.recz?");
 
     private SegmentNames() {}

@@ -26,6 +26,10 @@ public final class SafeDefaults {
                     "false",
                     "Log only the market data that the cell uses: ops/docs/operations/storage.md."),
             new Setting(
+                    "node.retain.thin-snapshots",
+                    "true",
+                    "Keep only one snapshot a day after two days: ops/docs/operations/storage.md."),
+            new Setting(
                     "venue",
                     "{ check-spot-balances = true, spot-buy-fee-in-base = true }",
                     "The paper venue keeps accounts as the exchanges do: ops/docs/concepts/paper-venue.md."),
