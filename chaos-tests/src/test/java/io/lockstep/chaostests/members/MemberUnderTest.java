@@ -1,6 +1,7 @@
 package io.lockstep.chaostests.members;
 
 import io.aeron.AeronCounters;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
@@ -41,6 +42,7 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
     private boolean isCrashing;
     private final SettableClock clock = new SettableClock();
     private final WatchedEngine.EngineThread engineThread = new WatchedEngine.EngineThread();
+    private final OlderAeron olderAeron = new OlderAeron();
     private @Nullable Member member;
 
     MemberUnderTest(List<String> settings, FaultyNetwork network, Witness witness, Errors errors) {
@@ -61,6 +63,10 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
 
     WatchedEngine.EngineThread engineThread() {
         return engineThread;
+    }
+
+    OlderAeron olderAeron() {
+        return olderAeron;
     }
 
     Path directory() {
@@ -182,6 +188,10 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
         return running().counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID) == state.code();
     }
 
+    boolean isIn(ConsensusModule.State state) {
+        return running().counter(AeronCounters.CLUSTER_CONSENSUS_MODULE_STATE_TYPE_ID) == state.code();
+    }
+
     private List<ElectionState> election() {
         return Arrays.stream(ElectionState.values()).filter(this::isIn).toList();
     }
@@ -232,7 +242,7 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
 
     @Override
     public MediaDriver.Context network(MediaDriver.Context driver, PacketCheck check) {
-        return network.connect(driver, check, id());
+        return network.connect(driver, olderAeron.around(check), id());
     }
 
     @Override

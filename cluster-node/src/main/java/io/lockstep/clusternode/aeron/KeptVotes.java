@@ -44,6 +44,7 @@ final class KeptVotes {
 
     private long newestTerm;
     private long newestLeaderTerm = VoteFile.NONE;
+    private int newestLeaderId = Aeron.NULL_VALUE;
 
     /** Makes the file where there is none: a member must be able to vote when its disk is full. */
     KeptVotes(VoteFile file) throws IOException {
@@ -92,7 +93,10 @@ final class KeptVotes {
     void onLeader(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
         leader.wrap(packet, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         final long term = leader.leadershipTermId();
-        newestLeaderTerm = Math.max(newestLeaderTerm, term);
+        if (term > newestLeaderTerm) {
+            newestLeaderTerm = term;
+            newestLeaderId = leader.leaderMemberId();
+        }
         if (term < newestTerm) {
             final long logTerm = leader.logLeadershipTermId();
             final int member = leader.leaderMemberId();
@@ -109,7 +113,10 @@ final class KeptVotes {
     void onCommit(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         committed.wrap(packet, body, header.blockLength(), header.version());
-        if (committed.leadershipTermId() < newestTerm) {
+        // Before Aeron 1.50, a winner reports its previous term until it has replicated and replayed its log. Terms never go back,
+        // so a member that has announced a term that this one may follow is not an outdated leader, whichever term it reports.
+        final boolean isFromNewLeader = newestLeaderTerm >= newestTerm && committed.leaderMemberId() == newestLeaderId;
+        if (committed.leadershipTermId() < newestTerm && !isFromNewLeader) {
             nobody.wrap(packet, body)
                     .leadershipTermId(ConsensusMessages.NO_TERM)
                     .leaderMemberId(Aeron.NULL_VALUE);

@@ -81,13 +81,17 @@ final class KeptVotesTest {
     }
 
     private CommitPositionDecoder commits(long term) {
+        return commits(2, term);
+    }
+
+    private CommitPositionDecoder commits(int member, long term) {
         frame(
                 packet,
                 new CommitPositionEncoder()
                         .wrapAndApplyHeader(packet, MESSAGE, header)
                         .leadershipTermId(term)
                         .logPosition(4_096)
-                        .leaderMemberId(2)
+                        .leaderMemberId(member)
                         .encodedLength());
         messages.check(packet, LENGTH);
         return new CommitPositionDecoder().wrapAndApplyHeader(packet, MESSAGE, new MessageHeaderDecoder());
@@ -119,6 +123,19 @@ final class KeptVotesTest {
         assertThat(heard.leadershipTermId())
                 .as("older than the term of a member that has just started")
                 .isLessThan(Aeron.NULL_VALUE);
+    }
+
+    /** As a winner on Aeron 1.49 or older sends it. */
+    @Test
+    void shouldAcceptACommitOfAnOlderTermOnlyFromTheAnnouncedLeader() {
+        leads(6);
+        assertThat(commits(6).leaderMemberId()).isEqualTo(Aeron.NULL_VALUE);
+        leads(7);
+        assertThat(commits(6).leaderMemberId()).isEqualTo(2);
+        assertThat(commits(1, 6).leaderMemberId()).isEqualTo(Aeron.NULL_VALUE);
+        vote(10, BooleanType.TRUE);
+        assertThat(commits(6).leaderMemberId()).isEqualTo(Aeron.NULL_VALUE);
+        assertThat(commits(7).leaderMemberId()).isEqualTo(Aeron.NULL_VALUE);
     }
 
     @Test
