@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "  ./lockstep archive what-if --set my-dips.buyBelowBp=20 --from -1h",
+            "  ./lockstep archive what-if --param my-dips.buyBelowBp=20 --from -1h",
             "  ./lockstep archive what-if --limit BTCUSDT.spot#0.MAX_POSITION_LOTS=0.05",
             "  ./lockstep archive what-if --grid my-dips.buyBelowBp=10..50..10 --html grid.html",
             "  ./lockstep archive what-if --build ../lockstep-next",
@@ -58,7 +58,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     private final LogSource source = new LogSource();
 
     @Option(
-            names = "--set",
+            names = {"--param", "--set"},
             paramLabel = "STRATEGY.PARAMETER=VALUE",
             description = "A strategy's parameter, as in ./lockstep command set. May be repeated.")
     private Map<String, String> parameters = new LinkedHashMap<>();
@@ -155,7 +155,7 @@ public final class WhatIfCommand implements Callable<Integer> {
         if (all.axes().isEmpty()) {
             throw new IllegalArgumentException("--grid needs several values, such as "
                     + grid.keySet().iterator().next()
-                    + "=10,20,40 or 10..50..10. For a single value, use --set or --limit");
+                    + "=10,20,40 or 10..50..10. For a single value, use --param or --limit");
         }
         final Variants variants;
         try (CountLine line = new CountLine("variants")) {

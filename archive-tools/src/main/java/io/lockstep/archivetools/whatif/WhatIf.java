@@ -43,7 +43,7 @@ public final class WhatIf implements Watcher {
         for (final Changes changes : each) {
             if (!changes.unknown().isEmpty()) {
                 throw new IllegalArgumentException("no parameter or limit matches " + changes.unknown()
-                        + " in the selected period. Use --set STRATEGY.PARAMETER=VALUE or --limit SCOPE.LIMIT=VALUE;"
+                        + " in the selected period. Use --param STRATEGY.PARAMETER=VALUE or --limit SCOPE.LIMIT=VALUE;"
                         + " ./lockstep archive state lists the names");
             }
         }

@@ -78,7 +78,7 @@ final class Arguments {
     Integer legs;
 
     @Option(
-            names = "--set",
+            names = {"--param", "--set"},
             paramLabel = "NAME=VALUE",
             description =
                     "A strategy parameter, in the unit that its name ends with: quantityLots=0.01 (base asset), cooldownNs=1s, thresholdPpm=0.1%%. A list or range starts a parameter search: 10,20,40 or 10..50..10. Repeatable.")

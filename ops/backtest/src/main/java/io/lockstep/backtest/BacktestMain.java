@@ -52,14 +52,14 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ./lockstep backtest --strategy my.jar --symbol BTCUSDT,ETHUSDT --from 2024-01-01",
-            "  ./lockstep backtest --bot cross.py --source candles --set fast=20",
+            "  ./lockstep backtest --bot cross.py --source candles --param fast=20",
             "  ./lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
             "  ./lockstep backtest --strategy momentum --source recordings \\",
-            "      --symbol BTCUSDT.usdm --set thresholdPpm=20",
+            "      --symbol BTCUSDT.usdm --param thresholdPpm=20",
             "  ./lockstep backtest --strategy my.jar --source candles \\",
             "      --from 2021-06-01 --warm-up 30d --report result",
             "  ./lockstep backtest --cell my-cell.conf --strategy my.jar --source candles",
-            "  ./lockstep backtest --source data --from 2026-12-23 --set my-dips.buyBelowBp=10..50..10",
+            "  ./lockstep backtest --source data --from 2026-12-23 --param my-dips.buyBelowBp=10..50..10",
             "",
             "Exit codes: 0 at least one fill, 1 no fill, 2 invalid options, unreadable data, or an error in the bot."
         })

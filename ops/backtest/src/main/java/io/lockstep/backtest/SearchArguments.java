@@ -45,7 +45,7 @@ final class SearchArguments {
         if (grid.axes().isEmpty()) {
             if (rankBy != null || sample != null || seed != null) {
                 throw new IllegalArgumentException("--rank-by, --sample and --seed apply to a parameter search:"
-                        + " give a parameter several values, for example --set NAME=10..50..10");
+                        + " give a parameter several values, for example --param NAME=10..50..10");
             }
             return null;
         }

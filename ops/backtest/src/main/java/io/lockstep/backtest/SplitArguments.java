@@ -46,7 +46,7 @@ final class SplitArguments {
     void check(Search.@Nullable Options search, boolean hasReport) {
         if (search == null && (part != null || merged != null)) {
             throw new IllegalArgumentException("--part and --merge apply to a parameter search: give a parameter"
-                    + " several values, for example --set NAME=10..50..10");
+                    + " several values, for example --param NAME=10..50..10");
         }
         if (part != null && (merged != null || hasReport)) {
             throw new IllegalArgumentException(

@@ -67,7 +67,7 @@ final class Parameters {
             final Set<String> names = new TreeSet<>();
             strategies.forEach(
                     each -> all(each.context).forEach(parameter -> names.add(Unit.plainName(parameter.name()))));
-            throw new IOException("--set " + name + ": unknown parameter; the strategy has "
+            throw new IOException("unknown parameter " + name + "; the strategy has "
                     + (names.isEmpty() ? "none" : String.join(", ", names)));
         }
     }

@@ -159,6 +159,6 @@ public final class BacktestTest {
     @Test
     void shouldNameTheParametersThatThereAre() {
         assertThatThrownBy(() -> play(plan("market-maker").with(Map.of("spread", "1")), Backtest.Span.ALL))
-                .hasMessageContaining("--set spread: unknown parameter; the strategy has halfSpreadPpm");
+                .hasMessageContaining("unknown parameter spread; the strategy has halfSpreadPpm");
     }
 }

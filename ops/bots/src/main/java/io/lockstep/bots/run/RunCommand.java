@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "Example: lockstep bot run cross.py --set fast=20 --set capital=5000",
+            "Example: lockstep bot run cross.py --param fast=20 --param capital=5000",
             "",
             "Exit codes: 0 stopped on request, 1 an error in the bot's code, 2 it could not start, 3 fenced by another copy,"
                     + " 4 Python or the connection was lost."

@@ -87,7 +87,7 @@ public final class DemoMain implements Callable<Integer> {
     private @Nullable Path strategyJar;
 
     @Option(
-            names = "--set",
+            names = {"--param", "--set"},
             paramLabel = "NAME=VALUE",
             description = "With --strategy-jar or --bot: sets a parameter, as in cell.conf; may be repeated.")
     private Map<String, String> parameters = new LinkedHashMap<>();
@@ -199,7 +199,7 @@ public final class DemoMain implements Callable<Integer> {
         } else if (strategy != null && strategyJar != null) {
             throw new IOException("--strategy and --strategy-jar cannot be combined");
         } else if (!parameters.isEmpty() && strategyJar == null && !python.hasBot()) {
-            throw new IOException("--set needs --strategy-jar or --bot");
+            throw new IOException("--param needs --strategy-jar or --bot");
         }
         if (strategy != null && cellOptions.hasFile()) {
             throw new IOException("--strategy and --cell cannot be combined");
