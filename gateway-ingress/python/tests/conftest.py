@@ -45,7 +45,7 @@ def user() -> Iterator[UserEnvironment]:
 
 @pytest.fixture
 def real_candles() -> Path:
-    folder = Path(os.environ.get("LOCKSTEP_DATA", ROOT.parent / "shared" / "data")) / "candles"
-    if not folder.is_dir():
-        pytest.skip(f"{folder} is missing: set LOCKSTEP_DATA to the folder above candles")
+    folder = Path(os.environ.get("LOCKSTEP_DATA", "")) / "candles"
+    if not (os.environ.get("LOCKSTEP_DATA") and folder.is_dir()):
+        pytest.skip("needs candles in LOCKSTEP_DATA")
     return folder.resolve()

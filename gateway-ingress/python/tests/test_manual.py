@@ -1,6 +1,5 @@
 """Runs the examples of the manual."""
 
-import os
 import re
 import shlex
 import subprocess
@@ -75,11 +74,9 @@ def test_research_on_market_data(engine: Engine) -> None:
 
 @pytest.mark.slow
 def test_research_on_a_log(engine: Engine) -> None:
-    stored = Path(os.environ.get("LOCKSTEP_STORED", ROOT.parent / "shared" / "compat"), "7392738b", "cell.tgz")
-    if not stored.is_file():
-        pytest.skip(f"needs the stored cell {stored}")
+    stored = ROOT / "ops/compatibility/src/test/stored/7392738b/cell.tar.xz"
     Path("data/cell").mkdir(parents=True)
-    subprocess.run(["tar", "-xzf", stored, "-C", "data/cell"], check=True, timeout=120)
+    subprocess.run(["tar", "-xf", stored, "-C", "data/cell"], check=True, timeout=120)
     names: dict[str, Any] = {"lockstep": lockstep}
 
     exec(python_blocks("research/python-research.md")[-1], names)

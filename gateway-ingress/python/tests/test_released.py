@@ -53,9 +53,7 @@ def test_the_api_only_grows():
 
 @pytest.mark.slow
 def test_a_released_bot_trades(engine):
-    bot = Path(os.environ.get("LOCKSTEP_STORED", ROOT.parent / "shared/compat")) / "c04bf2de/strategies/keeper.py"
-    if not bot.exists():
-        pytest.skip(f"{bot} is missing: set LOCKSTEP_STORED to the folder of stored cells")
+    bot = ROOT / "ops/compatibility/src/test/stored/c04bf2de/strategies/keeper.py"
     rows = [f"2024-01-01T00:00:{second:02}Z,40000,40010,39990,40000,100" for second in range(30)]
     Path("BTCUSDT-1s.csv").write_text("\n".join(["time,open,high,low,close,volume", *rows]))
     result = json.loads(engine.run("backtest", "--json", "--bot", bot, "--source", "BTCUSDT-1s.csv").stdout)

@@ -22,10 +22,16 @@ import org.xml.sax.SAXException;
 public final class TestSummary {
     private static final int SLOWEST = 15;
 
-    private final Map<String, Double> secondsByClass = new TreeMap<>();
-    private final Map<String, String> skipReasonByClass = new TreeMap<>();
+    /** Names the folder of real market data. A test that needs it has this name in its reason to skip. */
+    private static final String DATA_VARIABLE = "LOCKSTEP_DATA";
 
-    /** Exits with 1 if LOCKSTEP_ALLOWED_SKIPS names a file, and a skipped class is not a line of it. */
+    private final Map<String, Double> secondsByClass = new TreeMap<>();
+    private final Map<String, List<String>> skipReasonsByClass = new TreeMap<>();
+
+    /**
+     * Exits with 1 if LOCKSTEP_ALLOWED_SKIPS names a file, and a skipped class is not a line of it. Tests on real market data may be
+     * skipped unless LOCKSTEP_DATA is set.
+     */
     public static void main(String[] reports) throws IOException, ParserConfigurationException, SAXException {
         final TestSummary summary = new TestSummary();
         for (String report : reports) {
@@ -33,8 +39,9 @@ public final class TestSummary {
         }
         summary.lines().forEach(System.out::println);
         final String allowed = System.getenv("LOCKSTEP_ALLOWED_SKIPS");
+        final boolean hasData = !System.getenv().getOrDefault(DATA_VARIABLE, "").isEmpty();
         final List<String> unlisted =
-                allowed == null ? List.of() : summary.skippedExcept(Files.readAllLines(Path.of(allowed)));
+                allowed == null ? List.of() : summary.skippedExcept(Files.readAllLines(Path.of(allowed)), hasData);
         if (!unlisted.isEmpty()) {
             System.err.println("Skipped, but not listed in " + allowed + ": " + String.join(", ", unlisted));
             System.exit(1);
@@ -56,7 +63,9 @@ public final class TestSummary {
             if (!isOneClass) {
                 secondsByClass.merge(name, seconds(test), Double::sum);
             }
-            descendants(test, "skipped").forEach(skipped -> skipReasonByClass.putIfAbsent(name, reason(skipped)));
+            for (Element skipped : descendants(test, "skipped")) {
+                skipReasonsByClass.computeIfAbsent(name, _ -> new ArrayList<>()).add(reason(skipped));
+            }
         }
     }
 
@@ -66,13 +75,15 @@ public final class TestSummary {
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .limit(SLOWEST)
                 .forEach(each -> lines.add(String.format(Locale.ROOT, "%5.0f s  %s", each.getValue(), each.getKey())));
-        lines.add("Classes with skipped tests: " + skipReasonByClass.size());
-        skipReasonByClass.forEach((name, reason) -> lines.add("  " + name + ": " + reason));
+        lines.add("Classes with skipped tests: " + skipReasonsByClass.size());
+        skipReasonsByClass.forEach((name, reasons) -> lines.add("  " + name + ": " + reasons.getFirst()));
         return lines;
     }
 
-    List<String> skippedExcept(List<String> allowed) {
-        return skipReasonByClass.keySet().stream()
+    List<String> skippedExcept(List<String> allowed, boolean hasData) {
+        return skipReasonsByClass.entrySet().stream()
+                .filter(skips -> hasData || !skips.getValue().stream().allMatch(why -> why.contains(DATA_VARIABLE)))
+                .map(Map.Entry::getKey)
                 .filter(name -> !allowed.contains(name))
                 .toList();
     }

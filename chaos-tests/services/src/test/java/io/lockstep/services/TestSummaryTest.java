@@ -20,7 +20,7 @@ final class TestSummaryTest {
               </testcase>
               <testcase name="reads" classname="DataTest" time="0">
                 <skipped>org.opentest4j.TestAbortedException:
-                  assumption was not met due to: [no data]</skipped>
+                  assumption was not met due to: [set LOCKSTEP_DATA]</skipped>
               </testcase>
             </testsuite>"""));
         summary.read(Files.writeString(directory.resolve("pytest.xml"), """
@@ -35,8 +35,9 @@ final class TestSummaryTest {
                         "    7 s  tests.test_bot",
                         "    4 s  BrowserTest",
                         "  BrowserTest: no chromium",
-                        "  DataTest: [no data]",
+                        "  DataTest: [set LOCKSTEP_DATA]",
                         "  tests.test_optimize: no optuna");
-        assertThat(summary.skippedExcept(List.of("BrowserTest", "DataTest"))).containsExactly("tests.test_optimize");
+        assertThat(summary.skippedExcept(List.of("BrowserTest"), false)).containsExactly("tests.test_optimize");
+        assertThat(summary.skippedExcept(List.of("BrowserTest"), true)).containsExactly("DataTest", "tests.test_optimize");
     }
 }

@@ -14,15 +14,9 @@ public final class Fixtures {
 
     /** Of the fixtures; the test is skipped where it is absent. */
     public static Path folder(String name) {
-        final Path path = Optional.ofNullable(System.getProperty("lockstep.data"))
-                .or(() -> Optional.ofNullable(System.getenv("LOCKSTEP_DATA")))
-                .map(Path::of)
-                .orElse(Path.of(System.getProperty("lockstep.root", "."), "../shared/data"))
-                .resolve("fixtures")
-                .resolve(name);
-        Assumptions.assumeTrue(
-                Files.isDirectory(path),
-                () -> "there is no " + path + ": set -Dlockstep.data or LOCKSTEP_DATA to the folder of the fixtures");
+        final String data = System.getenv().getOrDefault("LOCKSTEP_DATA", "");
+        final Path path = Path.of(data, "fixtures", name);
+        Assumptions.assumeTrue(!data.isEmpty() && Files.isDirectory(path), "needs fixtures/" + name + " in LOCKSTEP_DATA");
         return path;
     }
 

@@ -173,11 +173,7 @@ final class BotBacktestTest {
 
     @Test
     void shouldTradeLikeItsJavaTwinOnRealCandles() throws IOException {
-        final Path candles = Path.of(
-                Objects.requireNonNullElse(
-                        System.getenv("LOCKSTEP_DATA"), System.getProperty("lockstep.root", ".") + "/../shared/data"),
-                "candles");
-        assumeTrue(Files.isDirectory(candles), "needs real candles in LOCKSTEP_DATA");
+        final Path candles = TestData.file("candles");
 
         assertSameTrades(run(0, CROSS, "--source", candles.toString()), javaTwin(candles));
     }

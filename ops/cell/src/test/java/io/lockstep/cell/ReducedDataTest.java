@@ -215,7 +215,7 @@ final class ReducedDataTest {
     @ValueSource(strings = {"spot_btcusdt", "spot_ethusdt", "usdm_btcusdt", "usdm_ethusdt"})
     void shouldGetTheSameBarsAndStopsAsWithFullData(String name) throws IOException {
         final Path file = Path.of(
-                System.getenv().getOrDefault("LOCKSTEP_DATA", System.getProperty("lockstep.root") + "/../shared/data"),
+                System.getenv().getOrDefault("LOCKSTEP_DATA", ""),
                 "recordings/binance",
                 name + "_20240808.gz");
         assumeThat(file).as("set LOCKSTEP_DATA to the folder of the recordings").exists();

@@ -60,7 +60,7 @@ final class OwnedPositionsUpgradeTest {
 
     @Test
     void shouldKeepEveryStopAndBackstop() throws IOException, InterruptedException {
-        StoredFolder.extract(StoredFolder.file("32803a2b/cell.tgz"), directory);
+        StoredFolder.extract(StoredFolder.file("32803a2b/cell.tar.xz"), directory);
         final Map<String, String> released = JsonFields.of(Files.readString(StoredFolder.file("32803a2b/verify.json")))
                 .values();
         final Path archive = directory.resolve("node-0/archive");

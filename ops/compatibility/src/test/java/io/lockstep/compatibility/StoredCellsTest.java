@@ -41,16 +41,16 @@ final class StoredCellsTest {
     @ParameterizedTest
     @ValueSource(strings = {"c04bf2de/portfolio", "c04bf2de/bot"})
     void shouldReplayOpenStopsToTheirHashes(String name) throws IOException, InterruptedException {
-        StoredFolder.extract(StoredFolder.file(name + ".tgz"), directory);
+        StoredFolder.extract(StoredFolder.file(name + ".tar.xz"), directory);
         assertReplay(directory, StoredFolder.file(name + "-verify.json"));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "a7f802b/cell.tgz, a7f802b/verify.json",
-        "7392738b/cell.tgz, 7392738b/verify.json",
-        "c04bf2de/portfolio.tgz, c04bf2de/portfolio-verify.json",
-        "c04bf2de/bot.tgz, c04bf2de/bot-verify.json"
+        "a7f802b/cell.tar.xz, a7f802b/verify.json",
+        "7392738b/cell.tar.xz, 7392738b/verify.json",
+        "c04bf2de/portfolio.tar.xz, c04bf2de/portfolio-verify.json",
+        "c04bf2de/bot.tar.xz, c04bf2de/bot-verify.json"
     })
     void shouldReplayToTheSameHashesWhenCompressed(String cell, String result)
             throws IOException, InterruptedException {
@@ -66,7 +66,7 @@ final class StoredCellsTest {
 
     @Test
     void shouldPairEveryFillOfAStoredJarWithItsBacktest() throws IOException, InterruptedException {
-        StoredFolder.extract(StoredFolder.file("c04bf2de/portfolio.tgz"), directory);
+        StoredFolder.extract(StoredFolder.file("c04bf2de/portfolio.tar.xz"), directory);
         assertThat(Programs.run(ReportsMain.class, 0, "drift", "hold", "--data-dir", directory))
                 .containsPattern("backtest PnL +−1.18 +3\n")
                 .containsPattern("decisions +0\n")

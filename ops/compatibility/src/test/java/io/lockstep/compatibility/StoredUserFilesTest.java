@@ -76,7 +76,7 @@ final class StoredUserFilesTest {
 
     @Test
     void shouldReportTheSamePnl() throws IOException, InterruptedException {
-        StoredFolder.extract(stored("cell.tgz"), directory);
+        StoredFolder.extract(stored("cell.tar.xz"), directory);
         final Map<String, String> expected = new HashMap<>(values(Files.readString(stored("pnl.json"))));
         expected.putAll(CORRECTED_ATTRIBUTION);
         assertThat(values(Programs.run(PnlMain.class, 0, "--json", "--data-dir", directory)))
@@ -85,7 +85,7 @@ final class StoredUserFilesTest {
 
     @Test
     void shouldReplayACellWithAUsersJar() throws IOException, InterruptedException {
-        StoredFolder.extract(stored("own-strategy.tgz"), directory);
+        StoredFolder.extract(stored("own-strategy.tar.xz"), directory);
         assertThat(values(Programs.archive(0, "verify", "--json", "--data-dir", directory)))
                 .containsAllEntriesOf(values(Files.readString(stored("own-strategy-verify.json"))));
     }
@@ -107,8 +107,8 @@ final class StoredUserFilesTest {
                 .containsEntry("series[0].symbol", "BTCUSDT")
                 .containsEntry("series[0].events", "8003")
                 .containsEntry("series[0].first", "2021-01-01T00:00:00Z")
-                .containsEntry("series[0].last", "2021-12-01T00:00:00Z");
-        assertThat(check.get("firstEvents[0]")).contains("28923.63 29031.34 28690.17 28995.13", "2311.811445");
+                .containsEntry("series[0].last", "2021-12-01T01:00:00Z");
+        assertThat(check.get("firstEvents[0]")).contains("30000 30486.5 29992.04 30310.76", "2486.305261");
     }
 
     @ParameterizedTest

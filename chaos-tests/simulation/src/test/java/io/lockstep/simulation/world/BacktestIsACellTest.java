@@ -103,9 +103,7 @@ final class BacktestIsACellTest {
 
     /** Where recordings are, which are not part of the project. */
     private static Path data() {
-        final String variable = Objects.requireNonNullElse(
-                System.getenv("LOCKSTEP_DATA"), System.getProperty("lockstep.root", ".") + "/../shared/data");
-        return Path.of(System.getProperty("lockstep.data", variable));
+        return Path.of(System.getenv().getOrDefault("LOCKSTEP_DATA", ""));
     }
 
     private void compare(

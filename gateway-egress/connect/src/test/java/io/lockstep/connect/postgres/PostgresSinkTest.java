@@ -327,10 +327,7 @@ final class PostgresSinkTest {
     @Test
     void shouldContinueInTheTablesOfRelease030(@TempDir Path directory) throws Exception {
         final Path dump = Path.of(
-                Objects.requireNonNullElse(
-                        System.getenv("LOCKSTEP_STORED"), System.getProperty("lockstep.root") + "/../shared/compat"),
-                "c04bf2de/postgres.sql.gz");
-        assumeTrue(Files.exists(dump), "there is no " + dump + ": set LOCKSTEP_STORED to the folder of stored cells");
+                System.getProperty("lockstep.root"), "ops/compatibility/src/test/stored/c04bf2de/postgres.sql.gz");
         final Path script = directory.resolve("dump.sql");
         try (InputStream sql = new GZIPInputStream(Files.newInputStream(dump))) {
             Files.copy(sql, script);

@@ -7,6 +7,7 @@ import io.lockstep.backtest.cell.ReferenceBacktest.RoundTrip;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.backtest.TestData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +29,7 @@ final class CandleReferenceTest {
     @ParameterizedTest
     @ValueSource(strings = {"ADA", "BNB", "BTC", "DOGE", "ETH", "LINK", "LTC", "SOL", "XRP"})
     void shouldAgreeTradeByTrade(String coin) throws IOException {
-        final String data = Objects.requireNonNullElse(
-                System.getenv("LOCKSTEP_DATA"), System.getProperty("lockstep.root", ".") + "/../shared/data");
-        final Path file = Path.of(data, "candles", "spot", coin + "USDT-1h.csv.gz");
-        assumeTrue(Files.isReadable(file), () -> file + " is missing: set LOCKSTEP_DATA to the folder of real data");
+        final Path file = TestData.file("candles/spot/" + coin + "USDT-1h.csv.gz");
         // Outside a folder named "spot" the file is traded as a perpetual, which can be sold short.
         final CandleRun run = new CandleRun(Files.copy(file, folder.resolve(file.getFileName())));
         final FeedInstrument instrument = run.market().instruments().getFirst();

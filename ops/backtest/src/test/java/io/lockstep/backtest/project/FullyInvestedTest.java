@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.backtest.BacktestMain;
 import io.lockstep.strategies.JarBuilder;
+import io.lockstep.backtest.TestData;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,8 +32,7 @@ import picocli.CommandLine;
 @Tag("long")
 final class FullyInvestedTest {
     private static final Path ROOT = Path.of(System.getProperty("lockstep.root", "../.."));
-    private static final Path DATA = Path.of(
-            Objects.requireNonNullElse(System.getenv("LOCKSTEP_DATA"), ROOT + "/../shared/data"), "candles", "spot");
+    private static final String CANDLES = "candles/spot";
     private static final Pattern BLOCK = Pattern.compile("```(?:java|python)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern CLASS =
             Pattern.compile("(?m)^(?:public final )?class (\\w+)(?: implements|\\(.*Bot\\))");
@@ -47,7 +47,7 @@ final class FullyInvestedTest {
 
     @BeforeEach
     void requireData() {
-        assumeTrue(Files.isDirectory(DATA), () -> DATA + " is missing: set LOCKSTEP_DATA to the folder of real data");
+        TestData.file(CANDLES);
     }
 
     static List<Arguments> examples() throws IOException {
@@ -132,7 +132,7 @@ final class FullyInvestedTest {
 
     private static void check(boolean isPair, String... options) throws IOException {
         final List<String> words = new ArrayList<>(List.of(options));
-        words.addAll(List.of("--json", "--source=" + DATA, isPair ? "--market=linear" : "--capital=" + CAPITAL));
+        words.addAll(List.of("--json", "--source=" + TestData.file(CANDLES), isPair ? "--market=linear" : "--capital=" + CAPITAL));
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
         final int exitCode = new CommandLine(new BacktestMain())

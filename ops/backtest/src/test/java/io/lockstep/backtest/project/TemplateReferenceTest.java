@@ -9,6 +9,7 @@ import io.lockstep.backtest.BacktestMain;
 import io.lockstep.backtest.project.ReferenceStrategies.Fill;
 import io.lockstep.marketfiles.command.DataMain;
 import io.lockstep.strategies.JarBuilder;
+import io.lockstep.backtest.TestData;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,18 +42,14 @@ final class TemplateReferenceTest {
     /** The default. Much more would exceed the volume of some candles. */
     private static final double CAPITAL = 10_000;
 
-    private final Path data = Path.of(
-            Objects.requireNonNullElse(
-                    System.getenv("LOCKSTEP_DATA"), System.getProperty("lockstep.root", ".") + "/../shared/data"),
-            "candles",
-            "spot");
+    private Path data;
 
     @TempDir
     private Path folder;
 
     @BeforeEach
     void requireData() {
-        assumeTrue(Files.isDirectory(data), () -> data + " is missing: set LOCKSTEP_DATA to the folder of real data");
+        data = TestData.file("candles/spot");
     }
 
     @Test
