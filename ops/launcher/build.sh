@@ -52,14 +52,19 @@ build() {
     ) 9>"$home/target/.building"
 }
 
-compile() {
-    local log="$home/target/build.log" jar
-    require_maven
-    echo "lockstep: building (about a minute the first time) …" >&2
-    # Maven overwrites these jars in place. A running process keeps the original file, from which it still loads classes.
+# Maven overwrites these jars in place. A running process keeps the original file, from which it still loads classes.
+detach_jars() {
+    local jar
     for jar in "$home"/{*,*/*}/target/*-"$version".jar; do
         [ ! -f "$jar" ] || { cp -p "$jar" "$jar.new" && mv -f "$jar.new" "$jar"; }
     done
+}
+
+compile() {
+    local log="$home/target/build.log"
+    require_maven
+    echo "lockstep: building (about a minute the first time) …" >&2
+    detach_jars
     # The build is too short for the optimising compiler to pay off.
     if ! MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" maven -q package -T 2 -pl '!ops/lint' \
         -DskipTests -Dmaven.test.skip=true >"$log" 2>&1; then

@@ -22,10 +22,20 @@ lint_java() (
         io.lockstep.lint.JavaLint target/linted-files.txt && return "$status"
 )
 
-# Prints the Java files that differ from the upstream branch, or from HEAD if there is none. Fails outside a Git repository.
-changed_java_files() {
-    local base sources=(':(glob)'{'*','*/*'}'/src/*/java/**/*.java')
+# changed_files PATHSPEC…   prints the files that differ from the upstream branch, or from HEAD if there is none.
+# Fails outside a Git repository.
+changed_files() {
+    local base
     base=$(git merge-base HEAD '@{upstream}' 2>/dev/null || git rev-parse HEAD 2>/dev/null) || return
-    git diff --name-only --relative --diff-filter=d "$base" -- "${sources[@]}"
-    git ls-files --others --exclude-standard -- "${sources[@]}"
+    git diff --name-only --relative --no-renames "$base" -- "$@"
+    git ls-files --others --exclude-standard -- "$@"
+}
+
+# Leaves out deleted files.
+changed_java_files() {
+    local files file
+    files=$(changed_files ':(glob)'{'*','*/*'}'/src/*/java/**/*.java') || return
+    for file in $files; do
+        [ ! -f "$file" ] || echo "$file"
+    done
 }

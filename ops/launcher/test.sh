@@ -4,43 +4,61 @@
 
 # shellcheck source=ops/launcher/lint.sh
 . "$home/ops/launcher/lint.sh"
+# shellcheck source=ops/launcher/test-selected.sh
+. "$home/ops/launcher/test-selected.sh"
 
+list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
 long_parts=(components cells demos members recovery simulation benchmarks python drills wheels package month upgrade)
 
 test_usage() {
     cat <<EOF
-Usage: lockstep test [--quick | --long [PART]] [MAVEN_OPTIONS...]
+Usage: lockstep test [CLASS... | --changed | --quick | --long [PART]] [MAVEN_OPTIONS...]
 Builds everything, runs the linters and tests, and lists the slowest and the skipped test classes. Options that select modules or
 tests leave out Python and Error Prone. See ops/docs/development/testing.md.
 
+  CLASS          Compiles what has changed, and runs only this class: StoryTest, 'TimersTest#should*', or a source file.
+  --changed      Like --quick, but only for the modules that differ from the upstream branch and those that depend on them. Also
+                 runs the slow test classes that have changed themselves.
   --quick        Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
                  differ from the upstream branch.
   --long [PART]  Instead, runs repetitions and drills. PART is all (the default), or one of:
                  ${long_parts[*]}
+  --list         Lists those parts.
 
 Exit codes: 0 everything passed, 1 something failed, 2 invalid options.
 EOF
 }
 
 test_command() {
-    local is_quick='' part='' options=() status=0
+    local is_quick='' is_changed='' part='' classes=() options=() status=0
     while [ $# -gt 0 ]; do
         case $1 in
             --help | -h) test_usage; return ;;
+            --list) printf '%s\n' "${long_parts[@]}"; return ;;
             --quick) is_quick=1 ;;
+            --changed) is_quick=1 is_changed=1 ;;
             --long) part=all; [[ ${2:--} = -* ]] || { part=$2; shift; } ;;
+            [A-Z]* | [!-]*[./][A-Z]*Test*) classes+=("$1") ;;
             *) options+=("$1") ;;
         esac
         shift
     done
     [[ -z $part || " all ${long_parts[*]} " = *" $part "* ]] || fail "test --long has no part $part. Its parts: ${long_parts[*]}"
-    [[ -z $part || -z $is_quick ]] || fail "test takes either --quick or --long"
+    [[ ${part:+1}$is_quick${classes[0]:+1} != 11* ]] || fail "test takes only one of CLASS, --changed, --quick and --long"
     require_maven
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" # the build is too short for the optimising compiler to pay off
     # Members and gateways that tests start run on the class path that they have in production.
     export LOCKSTEP_CORE_CLASSPATH="$home/ops/cli/target/cli-$version.jar:$home/ops/cli/target/lib/*" JAVA_HOME=$jdk
     rm -rf "$home"/{*,*/*}/target/surefire-reports
-    if [ -n "$part" ]; then run_long_part "$part"; else run_regular_tests; fi || status=1
+    if [ -n "$part" ]; then
+        run_long_part "$part"
+    elif [ -n "$is_changed" ]; then
+        test_changed
+    elif [ ${#classes[@]} != 0 ]; then
+        test_classes "${classes[@]}"
+    else
+        run_regular_tests
+    fi || status=1
     print_test_summary || status=1
     return "$status"
 }
@@ -54,8 +72,7 @@ run_regular_tests() {
         return
     fi
     echo Building
-    run_maven -q -T 2 verify -DskipTests -Dspotless.check.skip -Dcyclonedx.skip \
-        dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt || return
+    run_maven -q -T 2 verify -DskipTests -Dspotless.check.skip -Dcyclonedx.skip "${list_class_paths[@]}" || return
     if [[ $given = *' -DskipTests'* ]]; then
         lint_java
     elif [ -n "$is_quick" ]; then

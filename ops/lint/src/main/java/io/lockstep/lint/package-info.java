@@ -1,4 +1,4 @@
-/** Static analysis of the Java sources, for {@code ./lockstep test}. */
+/** The build's own tools: static analysis, incremental compilation and license notices. */
 @NullMarked
 package io.lockstep.lint;
 
