@@ -46,7 +46,26 @@ add_python() {
     # The image is read-only, so this is the only chance to cache the byte code. Its file times change, so it must not depend on them.
     "$prefix/bin/python3" -m compileall -q -x '/(tests|pip|idlelib)/' --invalidation-mode unchecked-hash -s "$1" -p / \
         "$prefix"/lib/python3.??
+    add_python_licenses "$prefix"
     make_readable "$prefix"
+}
+
+# conda-forge keeps each package's license files in its cache, outside the environment.
+add_python_licenses() {
+    "$1/bin/python3" -B - "$1" <<'EOF'
+import json, pathlib, shutil, sys
+
+prefix = pathlib.Path(sys.argv[1])
+for file in prefix.glob("conda-meta/*.json"):
+    package = json.loads(file.read_text())
+    texts = pathlib.Path(package["extracted_package_dir"], "info/licenses")
+    if package["files"] and not package.get("license"):
+        sys.exit(f"lockstep: the license of the conda-forge package {package['name']} is unknown")
+    if texts.is_dir():
+        shutil.copytree(texts, prefix / "share/licenses" / package["name"], dirs_exist_ok=True)
+EOF
+    # GCC's runtime libraries bring only their exception to this license.
+    cp /usr/share/common-licenses/GPL-3 "$1/share/licenses/"
 }
 
 add_system() {

@@ -32,6 +32,7 @@ ENGINE = "lockstep/_engine"
 LIB = f"{ENGINE}/lib-{VERSION}"
 # The engine modules of each extra. ops/launcher/wheel.sh names the extras in its error message.
 EXTRAS = {"connectors": ["connect", "offsite"], "bench": ["benchmarks"]}
+NOTICES = "THIRD-PARTY-NOTICES.txt"
 MAX_BYTES = 100_000_000  # PyPI's default limit is 100 MiB
 OLDEST_ZIP_TIME = 315_532_800
 OLDEST_MANYLINUX = 17
@@ -142,13 +143,14 @@ def write(folder: Path, files: Files, info: dict[str, str], distribution: str = 
 
 
 def release(folder: Path, installation: Path) -> Iterator[Path]:
-    info = main_info(has_separate_extras=True)
+    notices = {NOTICES: (installation / NOTICES).read_text("utf-8")}
+    info = main_info(has_separate_extras=True) | notices
     yield write(folder, package_files() | engine_files(installation), info)
     if (installation / "runtime").is_dir():
         files = package_files() | engine_files(installation, has_runtime=True)
         yield write(folder, files, info, platform=platform_of(installation / "runtime"))
     for extra in EXTRAS:
-        yield write(folder, extra_files(installation, extra), extra_info(extra), f"{NAME}-{extra}")
+        yield write(folder, extra_files(installation, extra), extra_info(extra) | notices, f"{NAME}-{extra}")
 
 
 if __name__ == "__main__":

@@ -27,6 +27,10 @@ BACKTEST = ("lockstep", "backtest", "--bot", "cross.py", "--source", "candles", 
 def test_the_wheel_replaces_the_old_distribution_and_names_its_extras(engine: Engine, user: UserEnvironment) -> None:
     engine.run("package", "--directory", "installation")
     main, connectors, bench = wheels.release(user.home, Path("installation"))
+    for wheel in (main, connectors, bench):
+        with zipfile.ZipFile(wheel) as files:
+            [notices] = (name for name in files.namelist() if name.endswith(".dist-info/THIRD-PARTY-NOTICES.txt"))
+            assert b"Eclipse Public License" in files.read(notices)
     stale = {f"{wheels.ENGINE}/lib/cli-0.3.0.jar": "", f"{wheels.ENGINE}/runtime/bin/java": ""}
     info = {"METADATA": wheels.metadata("lockstep", "", [], "")}
     user.pip("install", wheels.write(user.home, {"lockstep/engine.py": "", **stale}, info, "lockstep"))
