@@ -1,0 +1,12 @@
+name: Set up
+description: Installs the JDK and micromamba, which the scripts in .ci need.
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: 25
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
