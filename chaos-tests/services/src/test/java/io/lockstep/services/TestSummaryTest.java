@@ -38,6 +38,7 @@ final class TestSummaryTest {
                         "  DataTest: [set LOCKSTEP_DATA]",
                         "  tests.test_optimize: no optuna");
         assertThat(summary.skippedExcept(List.of("BrowserTest"), false)).containsExactly("tests.test_optimize");
-        assertThat(summary.skippedExcept(List.of("BrowserTest"), true)).containsExactly("DataTest", "tests.test_optimize");
+        assertThat(summary.skippedExcept(List.of("BrowserTest"), true))
+                .containsExactly("DataTest", "tests.test_optimize");
     }
 }

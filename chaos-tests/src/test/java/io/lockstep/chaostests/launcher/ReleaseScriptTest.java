@@ -37,8 +37,10 @@ final class ReleaseScriptTest {
         repository.run(0, "ops/package/release 0.10.0");
 
         assertThat(repository.run(0, "git status --porcelain && git log --format=%s%d"))
-                .matches("\\[release] Begin 0.10.0 .*\n\\[release] Release 0.9.0 \\(tag: v0.9.0\\)\ntest \\(tag: v0.8.0\\)\n");
-        final String commit = repository.run(0, "git rev-parse --short=8 HEAD~1").strip();
+                .matches(
+                        "\\[release] Begin 0.10.0 .*\n\\[release] Release 0.9.0 \\(tag: v0.9.0\\)\ntest \\(tag: v0.8.0\\)\n");
+        final String commit =
+                repository.run(0, "git rev-parse --short=8 HEAD~1").strip();
         assertThat(repository.run(0, "tail -qn 1 ops/compatibility/releases.txt pom.xml"))
                 .isEqualTo("0.9.0 " + commit + "\n  <version>0.10.0</version>\n");
         assertThat(repository.run(0, "tar -tf ops/compatibility/src/test/stored/" + commit + "/cell.tar.xz"))

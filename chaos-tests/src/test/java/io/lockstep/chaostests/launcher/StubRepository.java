@@ -35,7 +35,9 @@ record StubRepository(Path home) {
 
     void commit() throws IOException, InterruptedException {
         write(".gitignore", "target/\n");
-        run(0, "git init -q && git config user.name test && git config user.email test && git add . && git commit -qm test");
+        run(
+                0,
+                "git init -q && git config user.name test && git config user.email test && git add . && git commit -qm test");
     }
 
     /** Runs a shell command with the stubs in {@code bin} first on the PATH, and returns its output. */

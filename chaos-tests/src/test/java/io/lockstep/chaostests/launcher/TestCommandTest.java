@@ -45,8 +45,8 @@ final class TestCommandTest {
 
     @Test
     void shouldRunOneClassWithoutAMavenBuild() throws Exception {
-        for (String name :
-                List.of("UserTest", "io.lockstep.user.UserTest", "ops/user/src/test/java/io/lockstep/user/UserTest.java")) {
+        for (String name : List.of(
+                "UserTest", "io.lockstep.user.UserTest", "ops/user/src/test/java/io/lockstep/user/UserTest.java")) {
             assertThat(repository.run(0, "./lockstep test " + name + "#should -Drewrite=true"))
                     .contains("IncrementalBuild.java ops/user\n", "-Dtest=io/lockstep/user/UserTest.java#should,")
                     .contains("-pl ops/user -Drewrite=true")
@@ -87,6 +87,7 @@ final class TestCommandTest {
     void shouldRunEveryStageByDefault() throws Exception {
         assertThat(repository.run(0, "./lockstep test"))
                 .contains("verify -DskipTests", "dependency:build-classpath", "JavaLint", "python\n", "TestSummary")
-                .contains("io/lockstep/simulation/**", "-Dtest=io/lockstep/cell/**", "-Dtest=io/lockstep/chaostests/**");
+                .contains(
+                        "io/lockstep/simulation/**", "-Dtest=io/lockstep/cell/**", "-Dtest=io/lockstep/chaostests/**");
     }
 }

@@ -38,7 +38,8 @@ final class AeronVersionTest {
 
     @BeforeEach
     void start() throws IOException {
-        cluster = new MemberCluster(directory, 1, "session-timeout=20s", "stall-timeout=30s"); // the tests hold back commits
+        cluster = new MemberCluster(
+                directory, 1, "session-timeout=20s", "stall-timeout=30s"); // the tests hold back commits
         trade();
     }
 
@@ -52,7 +53,8 @@ final class AeronVersionTest {
     void shouldNotShowAnUncommittedTailToAnObserver() throws IOException {
         final MemberUnderTest leader = cluster.awaitLeader();
         final List<MemberUnderTest> followers = cluster.followersOf(leader);
-        cluster.await("all to join", () -> followers.stream().allMatch(each -> !each.isInElection() && each.replays() == 0));
+        cluster.await(
+                "all to join", () -> followers.stream().allMatch(each -> !each.isInElection() && each.replays() == 0));
         try (ReaderProcess reader = new ReaderProcess(cluster);
                 LiveEventStream observer = reader.observe(StreamStart.BEGINNING, EventListener.of(Set.of(), _ -> {}))) {
             cluster.await("a replay", () -> observer.position() > 0);
@@ -116,7 +118,8 @@ final class AeronVersionTest {
         cluster.client().requestSnapshot();
         cluster.await(
                 "an uncommitted snapshot",
-                () -> deposed.isIn(ConsensusModule.State.SNAPSHOT) && cluster.client().snapshots() > 0);
+                () -> deposed.isIn(ConsensusModule.State.SNAPSHOT)
+                        && cluster.client().snapshots() > 0);
         runClocks();
         cluster.awaitLeaderOtherThan(List.of(deposed));
         assertThat(deposed.recordedSnapshots()).isEmpty();
@@ -150,7 +153,8 @@ final class AeronVersionTest {
         voter.start();
         cluster.await(
                 "the voter to join, or to give up",
-                () -> (winner.leads() && !voter.isInElection()) || !commitTimeouts().isEmpty());
+                () -> (winner.leads() && !voter.isInElection())
+                        || !commitTimeouts().isEmpty());
         assertThat(commitTimeouts()).isEmpty();
         voter.olderAeron().stopRewriting();
         cluster.startAll();

@@ -113,8 +113,10 @@ final class KeptVotes {
     void onCommit(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         committed.wrap(packet, body, header.blockLength(), header.version());
-        // Before Aeron 1.50, a winner reports its previous term until it has replicated and replayed its log. Terms never go back,
-        // so a member that has announced a term that this one may follow is not an outdated leader, whichever term it reports.
+        // Before Aeron 1.50, a winner reports its previous term until it has replicated and replayed its log. Terms
+        // never go back,
+        // so a member that has announced a term that this one may follow is not an outdated leader, whichever term it
+        // reports.
         final boolean isFromNewLeader = newestLeaderTerm >= newestTerm && committed.leaderMemberId() == newestLeaderId;
         if (committed.leadershipTermId() < newestTerm && !isFromNewLeader) {
             nobody.wrap(packet, body)

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -16,7 +15,8 @@ public final class Fixtures {
     public static Path folder(String name) {
         final String data = System.getenv().getOrDefault("LOCKSTEP_DATA", "");
         final Path path = Path.of(data, "fixtures", name);
-        Assumptions.assumeTrue(!data.isEmpty() && Files.isDirectory(path), "needs fixtures/" + name + " in LOCKSTEP_DATA");
+        Assumptions.assumeTrue(
+                !data.isEmpty() && Files.isDirectory(path), "needs fixtures/" + name + " in LOCKSTEP_DATA");
         return path;
     }
 

@@ -214,10 +214,8 @@ final class ReducedDataTest {
     @ParameterizedTest
     @ValueSource(strings = {"spot_btcusdt", "spot_ethusdt", "usdm_btcusdt", "usdm_ethusdt"})
     void shouldGetTheSameBarsAndStopsAsWithFullData(String name) throws IOException {
-        final Path file = Path.of(
-                System.getenv().getOrDefault("LOCKSTEP_DATA", ""),
-                "recordings/binance",
-                name + "_20240808.gz");
+        final Path file =
+                Path.of(System.getenv().getOrDefault("LOCKSTEP_DATA", ""), "recordings/binance", name + "_20240808.gz");
         assumeThat(file).as("set LOCKSTEP_DATA to the folder of the recordings").exists();
         try (Run full = new Run("file:" + file, true, Trader::new);
                 Run reduced = new Run("file:" + file, false, Trader::new)) {

@@ -118,7 +118,16 @@ final class ClassFolder {
                 + Path.of("").toAbsolutePath().relativize(output));
         Files.createDirectories(to);
         final List<String> arguments = new ArrayList<>(List.of(
-                "-g", "-nowarn", "-proc:none", "-implicit:none", "-encoding", "UTF-8", "-cp", classPath, "-d", to + ""));
+                "-g",
+                "-nowarn",
+                "-proc:none",
+                "-implicit:none",
+                "-encoding",
+                "UTF-8",
+                "-cp",
+                classPath,
+                "-d",
+                to + ""));
         files.forEach(file -> arguments.add(file.toString()));
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)) != 0) {
             throw new CompilerError();
@@ -158,7 +167,8 @@ final class ClassFolder {
             return Map.of();
         }
         try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().endsWith(extension) && !file.endsWith("package-info" + extension))
+            return files.filter(
+                            file -> file.toString().endsWith(extension) && !file.endsWith("package-info" + extension))
                     .collect(Collectors.groupingBy(
                             file -> root.relativize(file).toString().split("[.$]", 2)[0]));
         }

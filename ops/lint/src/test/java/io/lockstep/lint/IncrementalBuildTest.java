@@ -91,7 +91,9 @@ final class IncrementalBuildTest {
     }
 
     private void engine(String limit, String members) throws IOException {
-        write(ENGINE, "package e; public class Engine { public static final int LIMIT = " + limit + ";" + members + "}");
+        write(
+                ENGINE,
+                "package e; public class Engine { public static final int LIMIT = " + limit + ";" + members + "}");
     }
 
     private void write(String name, String text) throws IOException {

@@ -24,7 +24,8 @@ final class LicenseNoticesTest {
         jar("zstd-jni-1.5.7-28.jar", "META-INF/NOTICE.txt");
         jar("edge-0.5.0.jar", "io/lockstep/", "io/lockstep/vendor/chart.license.txt");
         assertThat(new LicenseNotices(LICENSES).of(directory))
-                .contains("QOS.ch", "Eclipse Public License - v 2.0", "Luben Karavelov", "Redistributions in binary form")
+                .contains(
+                        "QOS.ch", "Eclipse Public License - v 2.0", "Luben Karavelov", "Redistributions in binary form")
                 .contains("text of META-INF/NOTICE.txt", "text of io/lockstep/vendor/chart.license.txt")
                 .doesNotContain("License.class", "Bouncy Castle");
     }

@@ -2,7 +2,6 @@ package io.lockstep.connect.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.connect.ConnectConfig;
 import io.lockstep.connect.SampleEvents;

@@ -80,7 +80,10 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--cell", paramLabel = "FILE", description = "A cell file that names the jar's strategies.")
     private @Nullable String cell;
 
-    @Option(names = {"--param", "--set"}, paramLabel = "NAME=VALUE", description = "A strategy parameter. Repeatable.")
+    @Option(
+            names = {"--param", "--set"},
+            paramLabel = "NAME=VALUE",
+            description = "A strategy parameter. Repeatable.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Spec

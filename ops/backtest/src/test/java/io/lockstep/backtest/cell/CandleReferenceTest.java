@@ -1,20 +1,18 @@
 package io.lockstep.backtest.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lockstep.backtest.TestData;
 import io.lockstep.backtest.cell.ReferenceBacktest.RoundTrip;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.backtest.TestData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,13 +1,12 @@
 package io.lockstep.backtest.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.backtest.BacktestMain;
-import io.lockstep.strategies.JarBuilder;
 import io.lockstep.backtest.TestData;
+import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,7 +130,8 @@ final class FullyInvestedTest {
 
     private static void check(boolean isPair, String... options) throws IOException {
         final List<String> words = new ArrayList<>(List.of(options));
-        words.addAll(List.of("--json", "--source=" + TestData.file(CANDLES), isPair ? "--market=linear" : "--capital=" + CAPITAL));
+        words.addAll(List.of(
+                "--json", "--source=" + TestData.file(CANDLES), isPair ? "--market=linear" : "--capital=" + CAPITAL));
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
         final int exitCode = new CommandLine(new BacktestMain())

@@ -1,15 +1,14 @@
 package io.lockstep.backtest.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.backtest.BacktestMain;
+import io.lockstep.backtest.TestData;
 import io.lockstep.backtest.project.ReferenceStrategies.Fill;
 import io.lockstep.marketfiles.command.DataMain;
 import io.lockstep.strategies.JarBuilder;
-import io.lockstep.backtest.TestData;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
