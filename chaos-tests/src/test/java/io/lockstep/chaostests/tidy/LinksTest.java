@@ -47,7 +47,8 @@ final class LinksTest {
     @Test
     void shouldCiteOnlyPagesThatExist() throws IOException {
         final List<String> broken = new ArrayList<>();
-        for (String file : tree.files()) {
+        // Files that earlier releases wrote cite their own manual.
+        for (String file : tree.files(path -> !path.startsWith("ops/compatibility/src/test/stored/"))) {
             for (MatchResult page :
                     CITED_PAGE.matcher(tree.text(file)).results().toList()) {
                 if (!exists(tree.path(page.group(1)), page.group(2))) {
