@@ -223,6 +223,16 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="PairsSelected" id="84" sinceVersion="6" description="The result of a portfolio strategy's pair list. Its other shards get no new trade.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+        <field name="candidates" id="3" type="uint16" description="The number of pairs that the rule has examined; 0 ends the pair list."/>
+        <field name="rule" id="4" type="Reason" description="For people; a long rule is abbreviated."/>
+        <group name="shards" id="5" dimensionType="groupSizeEncoding" description="In the order of rank.">
+            <field name="shardId" id="1" type="ShardId"/>
+        </group>
+    </sbe:message>
+
     <sbe:message name="SignalReceived" id="97" sinceVersion="5" description="Sets a hook's target and exits on one shard.">
         <field name="origin" id="1" type="origin"/>
         <field name="strategyId" id="2" type="StrategyId"/>

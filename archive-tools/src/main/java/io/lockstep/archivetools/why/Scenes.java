@@ -5,6 +5,7 @@ import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.archivetools.state.Part;
 import io.lockstep.archivetools.state.StrategyView;
+import io.lockstep.archivetools.why.Story.Because;
 import io.lockstep.archivetools.why.Story.Cause;
 import io.lockstep.archivetools.why.Story.Decider;
 import io.lockstep.archivetools.why.Story.Market;
@@ -12,14 +13,20 @@ import io.lockstep.archivetools.why.Story.Quote;
 import io.lockstep.archivetools.why.Story.Remembered;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.portfolio.PairSelection;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at books and strategies just before a decision and just behind it: for that the log is replayed once more. */
@@ -138,7 +145,22 @@ final class Scenes {
                 remembered.add(new Remembered(name, before.get(name) instanceof Long old ? old : after, after));
             }
         });
-        return new Decider(slot.name(), slot.kind(), parameters, remembered, story.because);
+        return new Decider(slot.name(), slot.kind(), parameters, remembered, because(story, slot));
+    }
+
+    private List<Because> because(StoryBuilder story, StrategySlot slot) {
+        final Shard shard = playhead.state().shards().find(story.shardId);
+        final PortfolioLeg leg = shard == null ? null : shard.owners().find(story.strategyId);
+        final StrategyPortfolio portfolio = slot.portfolio();
+        if (leg == null || portfolio == null || !portfolio.rules().pairs().exists()) {
+            return story.because;
+        }
+        final PairSelection pairs = portfolio.rules().pairs();
+        final String selection = "the pair list selected " + pairs.count() + " of " + pairs.candidates() + " pairs at "
+                + Instant.ofEpochSecond(0, pairs.timeNs()).truncatedTo(ChronoUnit.SECONDS)
+                + (pairs.rank(leg) == 0 ? ", without this one" : ", and this one has rank " + pairs.rank(leg));
+        return Stream.concat(story.because.stream(), Stream.of(new Because(selection, "", "", true)))
+                .toList();
     }
 
     private static Map<String, Object> facts(Part strategy, String part) {

@@ -247,6 +247,10 @@ public enum Behaviour {
             9,
             "A pending change expires after 24 hours, and a request to resume is accepted even if PENDING_CHANGES is reached.",
             "Forgotten requests could be approved months later, and could block a resumption."),
+    PAIR_LISTS(
+            9,
+            "A pair list selects the shards on which a portfolio may open trades. A removed shard's PnL, and a remainder that is too small to close, stay with the portfolio.",
+            "Pairs could change only by hand, and the equity then forgot their PnL."),
     RETIREMENT(
             9,
             "A shard or strategy without a position or order can be retired, and then no longer counts towards its capacity.",

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.portfolio.HistoryBars;
+import io.lockstep.statemachine.engine.portfolio.PairSelection;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.LimitValidator;
@@ -225,6 +226,15 @@ final class ConfigurationHandler implements ConfigurationInputs {
             return portfolio == null ? RejectReason.UNKNOWN_STRATEGY : RejectReason.UNKNOWN_SHARD;
         }
         return portfolio.onHistory(shard, history);
+    }
+
+    @Override
+    public RejectReason onSelection(PairSelection.Selected selected) {
+        final StrategySlot slot = strategies.find(selected.strategyId());
+        final StrategyPortfolio portfolio = slot == null ? null : slot.portfolio();
+        return portfolio == null
+                ? RejectReason.UNKNOWN_STRATEGY
+                : portfolio.rules().pairs().replace(selected, clock.nowNs());
     }
 
     private RejectReason define(int strategyId, String kind, String name, Slots<Shard> legs) {

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.InstrumentDefinition;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.portfolio.HistoryBars;
+import io.lockstep.statemachine.engine.portfolio.PairSelection;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskLimitsView;
@@ -43,6 +44,9 @@ public interface ConfigurationInputs {
 
     /** Past bars with which a portfolio strategy warms up. */
     RejectReason onHistory(HistoryBars history);
+
+    /** The shards on which a portfolio strategy may open trades. */
+    RejectReason onSelection(PairSelection.Selected selected);
 
     RejectReason onStrategyParameter(int strategyId, String parameter, long value);
 }

@@ -106,6 +106,12 @@ final class HostedInstrument implements Instrument {
     }
 
     @Override
+    public int rank() {
+        portfolio.requireCallback("rank");
+        return portfolio.engine().rules().pairs().rank(leg);
+    }
+
+    @Override
     public double price() {
         return knownPrice("price", leg.priceTicks());
     }

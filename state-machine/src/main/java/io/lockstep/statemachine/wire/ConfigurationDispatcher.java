@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.HistorySuppliedDecoder;
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
 import io.lockstep.codecs.log.LimitSetDecoder;
 import io.lockstep.codecs.log.MarginBracketsSetDecoder;
+import io.lockstep.codecs.log.PairsSelectedDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.ReportingAssetSetDecoder;
 import io.lockstep.codecs.log.RiskLimitSetDecoder;
@@ -42,6 +43,7 @@ final class ConfigurationDispatcher {
     private final StrategyDefinedDecoder strategyDefined = new StrategyDefinedDecoder();
     private final StrategyParameterSetDecoder strategyParameterSet = new StrategyParameterSetDecoder();
     private final InstrumentView instrument = new InstrumentView();
+    private final SelectionView selection = new SelectionView();
     private final RiskLimitsMessage riskLimits = new RiskLimitsMessage();
 
     ConfigurationDispatcher(ConfigurationInputs inputs, Targets targets) {
@@ -88,6 +90,10 @@ final class ConfigurationDispatcher {
             case PortfolioDefinedDecoder.TEMPLATE_ID ->
                 portfolios.onDefined(buffer, body, length, blockLength, version);
             case HistorySuppliedDecoder.TEMPLATE_ID -> portfolios.onHistory(buffer, body, length, blockLength, version);
+            case PairsSelectedDecoder.TEMPLATE_ID ->
+                selection.wrap(buffer, body, length, blockLength, version)
+                        ? inputs.onSelection(selection)
+                        : RejectReason.MALFORMED;
             default -> dispatchRisk(sessionId, templateId, buffer, body, length, blockLength, version);
         };
     }

@@ -52,6 +52,7 @@ import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
 import io.lockstep.codecs.log.OrderFiltersSetDecoder;
 import io.lockstep.codecs.log.OutboxResumeDecoder;
+import io.lockstep.codecs.log.PairsSelectedDecoder;
 import io.lockstep.codecs.log.ParametersQueryDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
@@ -117,6 +118,7 @@ final class InputTable {
         add(ToleranceSetDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(PortfolioDefinedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(HistorySuppliedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
+        add(PairsSelectedDecoder.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(DeploymentMessages.TEMPLATE_ID, CONFIGURATION, OPERATOR);
         add(RetirementMessages.TEMPLATE_ID, CONFIGURATION, OPERATOR);
 
@@ -187,7 +189,7 @@ final class InputTable {
      * same, so a new message takes an id that is reserved for its role.
      */
     private static void addReservedIds() {
-        reserve(CONFIGURATION, OPERATOR, 84, 85);
+        reserve(CONFIGURATION, OPERATOR, 85);
         reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
         reserve(GATEWAYS, GATEWAY, 60, 63, 64, 66, 69);
     }
@@ -221,6 +223,7 @@ final class InputTable {
                     PortfolioQueryDecoder.TEMPLATE_ID,
                     PortfolioDefinedDecoder.TEMPLATE_ID,
                     HistorySuppliedDecoder.TEMPLATE_ID -> Behaviour.PORTFOLIOS.level();
+            case PairsSelectedDecoder.TEMPLATE_ID -> Behaviour.PAIR_LISTS.level();
             case SignalMessages.TEMPLATE_ID -> Behaviour.HOOKS.level();
             case FillIdsReportDecoder.TEMPLATE_ID -> Behaviour.TEXT_IDS.level();
             case SpotFundsReportDecoder.TEMPLATE_ID -> Behaviour.SHARED_WALLETS.level();

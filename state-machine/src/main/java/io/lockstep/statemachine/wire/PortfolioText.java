@@ -4,6 +4,7 @@ import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.HistorySuppliedDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
+import io.lockstep.codecs.log.PairsSelectedDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
@@ -42,6 +43,8 @@ final class PortfolioText {
                                 + Unit.NANOSECONDS.format(m.lengthNs()) + " on " + names.shard(m.shardId())
                                 + ", the last from " + Instant.ofEpochSecond(0, m.lastOpenNs()));
             }
+            case PairsSelectedDecoder.TEMPLATE_ID ->
+                selected(new PairsSelectedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SignalMessages.TEMPLATE_ID -> SignalMessages.text(names, buffer, offset, header);
             case PortfolioQueryDecoder.TEMPLATE_ID -> {
                 final var m = new PortfolioQueryDecoder().wrapAndApplyHeader(buffer, offset, header);
@@ -57,6 +60,18 @@ final class PortfolioText {
             }
             default -> null;
         };
+    }
+
+    private LogLine selected(PairsSelectedDecoder m) {
+        final List<String> shards = new ArrayList<>();
+        m.shards().forEach(each -> shards.add(names.shard(each.shardId())));
+        return LogLine.other(
+                "PairsSelected",
+                "the pair list of " + names.strategy(m.strategyId())
+                        + (m.candidates() == 0
+                                ? " has ended"
+                                : " (" + m.rule() + ") selects " + shards.size() + " of " + m.candidates() + " pairs: "
+                                        + String.join(", ", shards)));
     }
 
     private LogLine defined(PortfolioDefinedDecoder m) {

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.story;
 
 import io.lockstep.codecs.log.CancelEntriesEncoder;
 import io.lockstep.codecs.log.HistorySuppliedEncoder;
+import io.lockstep.codecs.log.PairsSelectedEncoder;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.PortfolioQueryEncoder;
 import io.lockstep.codecs.log.PositionAssignedEncoder;
@@ -56,6 +57,7 @@ final class StoryPortfolios {
             case "three-markets" -> THREE_MARKETS.forEach(world::run);
             case "portfolio" -> portfolio(w);
             case "history" -> history(w);
+            case "select" -> select(w);
             case "legs" -> send(log.begin(new PortfolioQueryEncoder()).strategyId(Integer.parseInt(w[1])));
             case "shard-status" -> send(log.begin(new ShardStatusQueryEncoder()).shardId(Integer.parseInt(w[1])));
             case "positions" -> send(log.begin(new PositionsQueryEncoder()));
@@ -109,6 +111,19 @@ final class StoryPortfolios {
             shards.next().shardId(Integer.parseInt(w[i]));
         }
         send(defined);
+    }
+
+    /** {@code select 1 5 2 0}: strategy, number of candidates, and the shards by rank. */
+    private void select(String[] w) {
+        final PairsSelectedEncoder selected = log.begin(new PairsSelectedEncoder())
+                .strategyId(Integer.parseInt(w[1]))
+                .candidates(Integer.parseInt(w[2]))
+                .rule("spot USDT");
+        final PairsSelectedEncoder.ShardsEncoder shards = selected.shardsCount(w.length - 3);
+        for (int i = 3; i < w.length; i++) {
+            shards.next().shardId(Integer.parseInt(w[i]));
+        }
+        send(selected);
     }
 
     /** {@code history 1 0 1 -2 100 90:120:80:110}: strategy, shard, length and last opening time in seconds, and the bars. */

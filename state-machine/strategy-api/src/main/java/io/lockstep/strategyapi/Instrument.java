@@ -45,6 +45,14 @@ public interface Instrument extends Explainer {
     /** {@return whether every time frame has its warm-up bars} Until then, orders that would add to the position are ignored. */
     boolean isWarm();
 
+    /**
+     * {@return its place in the strategy's pair list, from 1; 0 if it is not selected} An instrument that is not selected gets no new
+     * trade. Without a pair list, all are selected.
+     */
+    default int rank() {
+        return 1;
+    }
+
     /** {@return the last trade price, kept between the best bid and ask; NaN without market data} */
     double price();
 

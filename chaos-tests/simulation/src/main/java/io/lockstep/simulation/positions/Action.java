@@ -49,6 +49,7 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         WITHDRAWAL(2),
         LIQUIDATION(1),
         GAP(8),
+        PAIR_LIST(2),
         FAILOVER_AT_CANCEL(1);
 
         private final int weight;

@@ -22,6 +22,7 @@ public final class PositionTrading {
     private final DecisionWatch decisions;
     private final SignalWatch signals;
     private final FaultWatch faults;
+    private final SelectionWatch selections;
 
     /** @param isLevelFixed whether the cell stays at its first level, where today's rules are then checked */
     public PositionTrading(World world, ClusterObserver observer, Users users, boolean isLevelFixed) {
@@ -34,6 +35,7 @@ public final class PositionTrading {
         decisions = new DecisionWatch(observer);
         signals = new SignalWatch(observer);
         faults = new FaultWatch(observer);
+        selections = new SelectionWatch(observer);
     }
 
     public void start(SplittableRandom random) throws IOException {
@@ -60,6 +62,7 @@ public final class PositionTrading {
         trades.onApplied(state);
         decisions.onApplied(entry, state);
         signals.onApplied(entry, state);
+        selections.onApplied(entry, state);
         faults.onApplied(state, quarantine);
     }
 

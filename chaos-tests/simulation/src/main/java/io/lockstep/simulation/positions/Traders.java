@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.codecs.log.PairsSelectedEncoder;
 import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
@@ -13,6 +14,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.hook.HookStrategy;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** The strategies of a position world. They share all shards and both wallets with each other and with the operator. */
 final class Traders {
@@ -27,6 +29,9 @@ final class Traders {
     static final List<Integer> TICK_STRATEGIES = List.of(MOMENTUM, MARKET_MAKER, BRACKETS);
     static final long MAX_SIGNAL_AGE_NS = 5 * VirtualTime.SECOND;
     static final long MAX_SIGNAL_UNITS = 1_000 * RandomLimits.USDT;
+
+    private static final List<Integer> ALL_SHARDS =
+            IntStream.range(0, TradedWorld.SHARDS).boxed().toList();
 
     private final Voice desk;
     private final int[] tickShards;
@@ -69,21 +74,47 @@ final class Traders {
     }
 
     void definePortfolios() {
-        PORTFOLIOS.forEach(id -> definePortfolio(
-                id, id == MANAGED ? SimulatedStrategies.MANAGED_PORTFOLIO : SimulatedStrategies.RANDOM_PORTFOLIO));
-        definePortfolio(BOT, "bot:");
-        definePortfolio(HOOK, HookStrategy.KIND);
+        PORTFOLIOS.forEach(id -> definePortfolio(id, ALL_SHARDS));
+        definePortfolio(BOT, ALL_SHARDS);
+        definePortfolio(HOOK, ALL_SHARDS);
     }
 
-    private void definePortfolio(int id, String kind) {
+    /** Selects or drops a shard for a portfolio or the bot, or ends its pair list. A dropped shard is then removed, if it is free. */
+    String selectPairs(int shardId, SplittableRandom random) {
+        final int id = random.nextBoolean() ? BOT : PORTFOLIOS.get(random.nextInt(PORTFOLIOS.size()));
+        final boolean ends = random.nextInt(5) == 0;
+        final List<Integer> selected = ends ? List.of() : random.nextBoolean() ? ALL_SHARDS : without(shardId);
+        definePortfolio(id, ALL_SHARDS);
+        final PairsSelectedEncoder message = desk.begin(new PairsSelectedEncoder())
+                .strategyId(id)
+                .candidates(ends ? 0 : TradedWorld.SHARDS)
+                .rule("simulated");
+        final var shards = message.shardsCount(selected.size());
+        selected.forEach(each -> shards.next().shardId(each));
+        desk.say(message);
+        if (!ends && random.nextBoolean()) {
+            definePortfolio(id, selected);
+        }
+        return "the pair list of owner-" + id + (ends ? " ends" : " selects the shards " + selected);
+    }
+
+    private static List<Integer> without(int shardId) {
+        return ALL_SHARDS.stream().filter(each -> each != shardId).toList();
+    }
+
+    private void definePortfolio(int id, List<Integer> shardIds) {
+        final String kind = switch (id) {
+            case MANAGED -> SimulatedStrategies.MANAGED_PORTFOLIO;
+            case BOT -> "bot:";
+            case HOOK -> HookStrategy.KIND;
+            default -> SimulatedStrategies.RANDOM_PORTFOLIO;
+        };
         final PortfolioDefinedEncoder message = desk.begin(new PortfolioDefinedEncoder())
                 .strategyId(id)
                 .kind(kind)
                 .name("owner-" + id);
-        final var shards = message.shardsCount(TradedWorld.SHARDS);
-        for (int shardId = 0; shardId < TradedWorld.SHARDS; shardId++) {
-            shards.next().shardId(shardId);
-        }
+        final var shards = message.shardsCount(shardIds.size());
+        shardIds.forEach(each -> shards.next().shardId(each));
         desk.say(message);
     }
 

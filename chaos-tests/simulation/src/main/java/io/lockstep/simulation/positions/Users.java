@@ -131,6 +131,7 @@ public final class Users {
                         () -> world.venue()
                                 .squeeze(SQUEEZED_SHARD, world.market().bidTicks(SQUEEZED_SHARD)));
             case GAP -> gap(shardId, random.nextLong(-GAP_PPM, GAP_PPM));
+            case PAIR_LIST -> observer.onAction(traders.selectPairs(shardId, random));
             case FAILOVER_AT_CANCEL -> failsOverAtCancel = true;
         }
     }

@@ -9,7 +9,12 @@ package io.lockstep.statemachine.engine.bot;
  */
 public final class BotKind {
     /** @param keep the number of closed bars that the engine keeps */
-    public record Frame(long lengthNs, int warmup, int keep) {}
+    public record Frame(long lengthNs, int warmup, int keep) {
+        /** Keeps the default number of bars. */
+        public static Frame of(long lengthNs, int warmup) {
+            return new Frame(lengthNs, warmup, Math.max(warmup, DEFAULT_KEEP));
+        }
+    }
 
     public static final int MAX_LENGTH = 32;
 

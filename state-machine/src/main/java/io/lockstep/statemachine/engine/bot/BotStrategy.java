@@ -117,6 +117,9 @@ public final class BotStrategy implements Strategy, PortfolioListener {
 
     /** Executes the staged intents of a running bot. A signal from before its start is stale too. */
     void execute(long eventTimeNs) {
+        if (portfolio.rules().pairs().exists()) {
+            staged.retain(legsByShard); // the bot may have decided before its pair list removed a shard
+        }
         executor.validate();
         final boolean isStale = eventTimeNs < Math.max(startedNs[0], context.nowNs() - maxSignalAgeNs.get());
         final boolean hasDropped = executor.execute(isStale);

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.engine.bot;
 
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StateBlocks;
 
 /** Collects the messages of a decision, so that a process that dies between two of them leaves no trace. */
@@ -58,6 +60,17 @@ final class StagedDecision {
         if (bytes != DecisionPart.SAME_CHECKPOINT) {
             checkpoint.replace(words, bytes);
         }
+    }
+
+    /** Drops the intents for other shards than these. */
+    void retain(Slots<PortfolioLeg> legsByShard) {
+        int kept = 0;
+        for (int i = 0; i < size(); i++) {
+            if (kind(i) == IntentKind.CANCEL || legsByShard.find(shardId(i)) != null) {
+                System.arraycopy(intents, FIELDS * i, intents, FIELDS * kept++, FIELDS);
+            }
+        }
+        counts[INTENT_COUNT] = kept;
     }
 
     void clear() {

@@ -24,7 +24,9 @@ final class LimitOrders {
         SyntheticOrder order = leg.firstLimitOrder();
         while (order != null) {
             final SyntheticOrder next = leg.nextLimitOrder(order);
-            if (leg.target().supersedes(order) && order.goal() != SyntheticOrder.Goal.CANCEL) {
+            final boolean isDeselected =
+                    !order.isHeld() && leg.portfolio().rules().pairs().forbidsEntry(leg);
+            if ((isDeselected || leg.target().supersedes(order)) && order.goal() != SyntheticOrder.Goal.CANCEL) {
                 desk.cancel(order);
             }
             order = next;

@@ -30,6 +30,12 @@ public final class OwnPosition {
         state[REALISED] = realisedUnits;
     }
 
+    /** Moves the quantity with its cost. The realised PnL stays. */
+    void moveTo(OwnPosition other) {
+        other.set(other.units() + units(), other.costUnits() + costUnits(), other.realisedUnits());
+        set(0, 0, realisedUnits());
+    }
+
     /** @param units the change of the position, after any fee in the base asset */
     void book(long priceTicks, long units, long feeUnits) {
         final Instrument instrument = shard.instrument();

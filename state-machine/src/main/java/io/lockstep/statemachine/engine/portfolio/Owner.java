@@ -67,6 +67,18 @@ public final class Owner {
         position = newLeg == null ? own : newLeg.position();
     }
 
+    /** The leg is being removed. What was too small to be closed stays the strategy's own, instead of becoming unassigned. */
+    void keepRemainder() {
+        position.moveTo(own);
+    }
+
+    /** The leg is new, and takes over what an earlier one has left. */
+    void returnRemainder() {
+        if (own.units() != 0) {
+            own.moveTo(position);
+        }
+    }
+
     /** The operator's does not include the suspense account. */
     public OwnPosition position() {
         return position;

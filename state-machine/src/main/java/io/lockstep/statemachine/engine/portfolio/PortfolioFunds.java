@@ -41,7 +41,9 @@ public final class PortfolioFunds {
     }
 
     public long equityUnits() {
-        long sum = capital.get();
+        long sum = capital.get() == 0
+                ? 0
+                : capital.get() + portfolio.rules().pairs().removedPnlUnits();
         for (int i = 0; capital.get() == 0 && i < wallets.end(); i++) {
             final ShardAccounts accounts = wallets.get(i).accounts();
             if (!accounts.isWalletKnown()) {

@@ -112,6 +112,9 @@ public final class ShardOwners {
     void put(int strategyId, PortfolioLeg leg) {
         legs.put(strategyId, leg);
         get(strategyId).setLeg(leg);
+        if (levels.has(Behaviour.PAIR_LISTS)) {
+            get(strategyId).returnRemainder();
+        }
     }
 
     void remove(int strategyId) {

@@ -126,6 +126,11 @@ public final class StrategyPortfolio {
             for (BarPeriod period : periods) {
                 inheritBars(period, previous);
             }
+            for (PortfolioLeg old : previous.legs) {
+                if (indexOf(old.shard()) < 0) {
+                    rules.onRemoved(old);
+                }
+            }
             previous.uninstall();
         }
         for (PortfolioLeg leg : legs) {

@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for all trades of a portfolio: a limit on open positions, a cooldown, and profit targets by age. */
+/** The rules for all trades of a portfolio: its pair list, a limit on open positions, a cooldown, and profit targets by age. */
 public final class TradeRules {
     public static final String UNAVAILABLE = "trade management needs behaviour level "
             + Behaviour.TRADE_MANAGEMENT.level() + ": run ./lockstep command upgrade";
@@ -25,11 +25,24 @@ public final class TradeRules {
     private final PortfolioLeg[] legs;
     private final Levels levels;
     private final long[] state;
+    private final PairSelection pairs;
 
     TradeRules(PortfolioLeg[] legs, Levels levels, StateBlocks blocks) {
         this.legs = legs;
         this.levels = levels;
         state = blocks.declare("the trade rules", RETURNS_PPM + MAX_TARGETS);
+        pairs = new PairSelection(legs, blocks);
+    }
+
+    public PairSelection pairs() {
+        return pairs;
+    }
+
+    /** A leg of the previous version is not part of this one. */
+    void onRemoved(PortfolioLeg leg) {
+        if (levels.has(Behaviour.PAIR_LISTS)) {
+            pairs.onRemoved(leg);
+        }
     }
 
     public boolean canSetLeverage() {
@@ -111,7 +124,9 @@ public final class TradeRules {
     /** Why a leg must not open a position now; null if it may, or already has one. */
     @Nullable
     String entryRefusal(PortfolioLeg leg) {
-        if (leg.trade().isPaused(state[COOLDOWN_NS]) && leg.side() == 0) {
+        if (pairs.forbidsEntry(leg)) {
+            return "entry skipped: the pair list has not selected the instrument";
+        } else if (leg.trade().isPaused(state[COOLDOWN_NS]) && leg.side() == 0) {
             return "entry skipped: the instrument is in a cooldown";
         } else if (state[MAX_POSITIONS] == 0 || isOccupied(leg)) {
             return null;
