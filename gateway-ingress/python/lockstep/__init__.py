@@ -8,8 +8,9 @@ from lockstep.amounts import Amount
 from lockstep.bars import History
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning, BotWarning, LockstepError, LookAheadError
-from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade
+from lockstep.events import Bar, Fill, Order, OrderBook, Position, Quote, Rejection, Timer, Trade
 from lockstep.instrument import Instrument
+from lockstep.pair_list import PairList
 from lockstep.params import Param
 from lockstep.trade_rules import TradeRules
 from lockstep.version import __version__
@@ -37,6 +38,8 @@ __all__ = [
     "LookAheadError",
     "OptimizeResult",
     "Order",
+    "OrderBook",
+    "PairList",
     "Param",
     "Position",
     "Quote",

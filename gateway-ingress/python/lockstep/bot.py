@@ -10,8 +10,9 @@ from lockstep.amounts import Amount, Number
 from lockstep.bars import History
 from lockstep.bridge.context import Context
 from lockstep.bridge.intents import Reasons
-from lockstep.events import Bar, Fill, Order, Position, Quote, Rejection, Timer, Trade, time_of
+from lockstep.events import Bar, Fill, Order, OrderBook, Position, Quote, Rejection, Timer, Trade, time_of
 from lockstep.instrument import Instrument
+from lockstep.pair_list import PairList
 from lockstep.timers import duration_ns, next_scheduled_ns
 from lockstep.trade_rules import Duration, TradeRules, period_ns
 
@@ -31,12 +32,16 @@ class Bot:
 
     symbols: Sequence[str] = ()
     """Such as "BTCUSDT" or "BTCUSDT.usdm". If it is empty, the bot trades all instruments, and finds them here."""
+    pair_list: PairList | None = None
+    """Instead of `symbols`, a rule that selects them again and again."""
     timeframe: str | Sequence[str] = ()
     """The length of the bars, such as "1h", or several lengths."""
     warmup: int | Mapping[str, int] = 0
     """The number of closed bars that an instrument needs before it is traded, or one number for each time frame."""
     max_history: int = 500
     """The number of bars that `history` can return, if that is more than `warmup`."""
+    order_book_depth: int = 0
+    """The price levels that `order_book` returns for each side."""
     timeout: float = 10
     """The seconds after which a callback counts as an endless loop."""
     requires: str | None = None
@@ -126,6 +131,17 @@ class Bot:
     def quote(self, symbol: str) -> Quote:
         """Returns the best bid and ask."""
         return self._lockstep.portfolio().quote(self.instrument(symbol), self.now)
+
+    def order_book(self, symbol: str) -> OrderBook:
+        """Returns up to `order_book_depth` bids and asks."""
+        if not self.order_book_depth:
+            raise RuntimeError("the bot receives no depth: add order_book_depth = 20 to the class")
+        return self._lockstep.portfolio().order_book(self.instrument(symbol), self.now)
+
+    def selected_symbols(self) -> list[str]:
+        """Returns the symbols that the pair list has selected, by rank. Only these can get a new trade."""
+        instruments = self._lockstep.market.instruments
+        return [instruments[leg].symbol for leg in self._lockstep.portfolio().selected_legs()]
 
     def funding_rate(self, symbol: str) -> Amount:
         """Returns the fraction of its value that a long position pays at the next funding time; 0 on spot."""

@@ -90,6 +90,16 @@ class Quote:
 
 
 @dataclass(frozen=True, slots=True)
+class OrderBook:
+    """The price and quantity of each level, the best first. Without depth data, a side has only its best quote."""
+
+    symbol: str
+    time: datetime
+    bids: tuple[tuple[Amount, Amount], ...]
+    asks: tuple[tuple[Amount, Amount], ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Trade:
     """A public trade. `side` is that of the aggressor."""
 

@@ -9,8 +9,8 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from lockstep.amounts import Amount, amount
-from lockstep.bridge.protocol import LEG, OPEN_TRADE, TAG_WORDS, UNKNOWN_AMOUNT, words
-from lockstep.events import Position, Quote, time_of
+from lockstep.bridge.protocol import DEPTH, LEG, OPEN_TRADE, RANKS, TAG_WORDS, UNKNOWN_AMOUNT, words
+from lockstep.events import OrderBook, Position, Quote, time_of
 from lockstep.instrument import Instrument
 
 
@@ -59,6 +59,8 @@ class Portfolio:
     def __init__(self, legs: int) -> None:
         self.legs = [[0] * LEG_FIELDS] * legs
         self.trades = [[0] * TRADE_FIELDS] * legs
+        self.books = [[0, 1]] * legs
+        self.ranks = [[legs, *range(1, legs + 1)]]
         self.equity_units = UNKNOWN_AMOUNT
         self.cash_units = UNKNOWN_AMOUNT
 
@@ -71,6 +73,8 @@ class Portfolio:
                 rows, end = self.legs, at + 2 + LEG_FIELDS
             elif frame[at] == OPEN_TRADE:
                 rows, end = self.trades, at + 2 + TRADE_FIELDS
+            elif frame[at] in (DEPTH, RANKS):
+                rows, end = self.books if frame[at] == DEPTH else self.ranks, at + 3 + frame[at + 2]
             else:
                 break
             rows[frame[at + 1]] = frame[at + 2 : end]
@@ -88,6 +92,15 @@ class Portfolio:
 
     def quote(self, instrument: Instrument, time: datetime) -> Quote:
         return quote_of(instrument, time, self.legs[instrument.leg])
+
+    def order_book(self, instrument: Instrument, time: datetime) -> OrderBook:
+        _, *book = self.books[instrument.leg]
+        levels = [(instrument.price(book[at]), instrument.quantity(book[at + 1])) for at in range(1, len(book), 2)]
+        return OrderBook(instrument.symbol, time, tuple(levels[: book[0] // 2]), tuple(levels[book[0] // 2 :]))
+
+    def selected_legs(self) -> list[int]:
+        _, *ranks = self.ranks[0]
+        return sorted((leg for leg, rank in enumerate(ranks) if rank), key=ranks.__getitem__)
 
     def funding_rate(self, instrument: Instrument) -> Amount:
         return amount(LegView(*self.legs[instrument.leg]).funding_ppb, -9)

@@ -12,7 +12,7 @@ import pandas as pd
 from lockstep.bot import Bot
 from lockstep.errors import DefinitionError, warn
 from lockstep.events import EPOCH, Bar, Fill, Rejection, time_of
-from lockstep.freqtrade import imports, pairs
+from lockstep.freqtrade import imports, pair_lists, pairs
 from lockstep.freqtrade.analysis import DECISIONS, WINDOW, Analysis
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.partial import Unsupported
@@ -107,6 +107,7 @@ class _Run(Adapter):
         self._strategy = strategy = self._create_strategy()
         self._pairs = {each: pairs.pair_of(bot.instrument(each), strategy.stake_currency) for each in bot.symbols}
         self._select_pairs()
+        self._candidates = set(strategy.config["exchange"]["pair_whitelist"])
         symbols = {pair: symbol for symbol, pair in self._pairs.items()}
         strategy.dp = DataProvider(bot, strategy.config, symbols, self._closed_rows)
         strategy.wallets = Wallets(bot, strategy.config, symbols)
@@ -130,6 +131,8 @@ class _Run(Adapter):
         config, can_short, locate = self._strategy.config, self._strategy.can_short, self._bot.definition.locate
         futures = [pair for pair in self._pairs.values() if ":" in pair]
         spot = [pair for pair in self._pairs.values() if ":" not in pair]
+        if self._bot.pair_list:
+            config["trading_mode"] = self._bot._freqtrade_settings[1]
         mode = config.setdefault("trading_mode", "futures" if futures and (can_short or not spot) else "spot")
         if can_short and mode == "spot":
             raise DefinitionError(
@@ -137,12 +140,16 @@ class _Run(Adapter):
                 " and data of perpetuals (--market linear reads any candles as such), or set can_short = False"
             )
         config.setdefault("fee", _FEES[mode])
+        if pair_lists.scans_market(config):
+            config["exchange"]["pair_whitelist"] = []
         listed = [pair for pair in config["exchange"].get("pair_whitelist", []) if not pairs.is_pattern(pair)]
         present = {pair.upper() for pair in self._pairs.values()}
         missing = [
             pair for pair in pairs.whitelist(config, listed) if pairs.in_market(pair, mode).upper() not in present
         ]
         config["exchange"]["pair_whitelist"] = pairs.whitelist(config, spot if mode == "spot" else futures)
+        if self._bot.pair_list and self._is_live:
+            return  # its pairs may not be selected yet
         if not config["exchange"]["pair_whitelist"]:
             raise DefinitionError(
                 f"{locate('exchange')}: pair_whitelist selects no {mode} pair in {config['stake_currency']} among"
@@ -152,12 +159,20 @@ class _Run(Adapter):
         if missing and not (self._is_live and type(self._bot).symbols):
             warn(f"these pairs of pair_whitelist are skipped, because they have no data: {', '.join(missing)}")
 
+    def _follow_pair_list(self) -> None:
+        if self._bot.pair_list:
+            selected = (self._pairs[symbol] for symbol in self._bot.selected_symbols())
+            self._strategy.dp.selection = [pair for pair in selected if pair in self._candidates]
+            self._trader.read_whitelist()
+
     def _closed_rows(self, pair: str) -> pd.DataFrame:
         return self._analyses[pair].closed_rows() if pair in self._analyses else pd.DataFrame()
 
     def analyse(self, calculating: Bot, frame: pd.DataFrame) -> pd.DataFrame:
         pair, provider = self._pairs[frame.attrs["symbol"]], self._strategy.dp
-        is_listed = pair in provider.current_whitelist()
+        if self._is_live:
+            self._follow_pair_list()
+        is_listed = pair in (provider.current_whitelist() if self._is_live else self._candidates)
         if not is_listed and not (self._is_live and self._bot.position(frame.attrs["symbol"])):
             return frame
         if self._is_live:
@@ -239,6 +254,7 @@ class _Run(Adapter):
 
     def _trade(self, close_ns: int, due: list[str], candles: int) -> None:
         self._enter(time_of(close_ns))
+        self._follow_pair_list()
         if self._is_live or self._bot.open_positions() != len(self._book.open):
             self._trader.reconcile(_ENTRY_TIMEOUT_SECONDS if self._is_live else 0)
         due = due if self._is_live else [*due, *self._book.open]

@@ -2,30 +2,41 @@
 
 from __future__ import annotations
 
+import ast
 import re
 from typing import Any
 
 from lockstep.bot import Bot
-from lockstep.freqtrade import pairs
+from lockstep.freqtrade import pair_lists, pairs
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.parameters import Parameter
-from lockstep.freqtrade.api.provider import DataProvider
+from lockstep.freqtrade.api.provider import DataProvider, depth_ratio
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.bot import FreqtradeBot
 from lockstep.freqtrade.definition import Definition, can_inform
 from lockstep.freqtrade.features import Feature, features
+from lockstep.pair_list import PairList
 from lockstep.params import MAX_NAME_LENGTH, Param
+from lockstep.runtime.spec import MAX_DEPTH
+
+_ANY_BASE = "ANYBASE"
+# For a number of levels that is not a literal.
+_DEFAULT_DEPTH = 100
 
 
 def declare(definition: Definition) -> type[FreqtradeBot]:
     strategy = definition.create(RunMode.BACKTEST, {})
     config = strategy.config
-    listed = config["exchange"].get("pair_whitelist", [])
+    listed = [] if pair_lists.scans_market(config) else config["exchange"].get("pair_whitelist", [])
+    if pair_lists.is_dynamic(config):
+        is_futures = strategy.can_short or (listed and all(":" in pair for pair in listed))
+        config.setdefault("trading_mode", "futures" if is_futures else "spot")
     # With patterns or without a list, the bot receives all instruments, and selects its pairs when it starts.
     traded = [] if any(map(pairs.is_pattern, listed)) else pairs.whitelist(config, listed)
     if traded and all(":" in pair for pair in traded):
         config.setdefault("trading_mode", "futures")
     informative = _informative(definition, strategy, traded or [f"BTC/{strategy.stake_currency}"])
+    pair_list = _pair_list(definition, strategy)
     traded = [pairs.in_market(pair, config.get("trading_mode")) for pair in traded]
     symbols = [pairs.symbol_of(pair) for pair in (*traded, *(pair for pair, _ in informative)) if traded]
     settings = config["exchange"].get("name"), config.get("trading_mode"), config.get("margin_mode")
@@ -46,6 +57,8 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "features": features(definition, strategy) + renamed,
         "param_names": names,
         "symbols": list(dict.fromkeys(symbols)),
+        "pair_list": pair_list,
+        "order_book_depth": _depth(definition),
         "timeframe": list(warmup),
         "warmup": warmup,
         "allow_look_ahead": strategy.allow_look_ahead,
@@ -74,6 +87,30 @@ def _informative(definition: Definition, strategy: IStrategy, traded: list[str])
         for pair, timeframe, kind in found
         if can_inform(timeframe or strategy.timeframe, strategy) and kind in pairs.CANDLE_TYPES
     ]
+
+
+def _pair_list(definition: Definition, strategy: IStrategy) -> PairList | None:
+    """The rule watches the informative pairs that do not depend on the traded pair."""
+    if not pair_lists.is_dynamic(definition.config):
+        return None
+    stake, mode, listed = strategy.stake_currency, strategy.config["trading_mode"], strategy.dp.current_whitelist()
+    informative = _informative(definition, strategy, [pairs.in_market(f"{_ANY_BASE}/{stake}", mode)])
+    strategy.config["exchange"]["pair_whitelist"] = listed
+    watched = [pair for pair, _ in informative if _ANY_BASE not in pair and pairs.matches(pair, [f".*/{stake}"])]
+    return pair_lists.rule(definition.config, mode, stake, watched)
+
+
+def _depth(definition: Definition) -> int:
+    """The most levels that a call of `dp.orderbook` requests."""
+    levels = [
+        [*node.args[1:], *(each.value for each in node.keywords if each.arg == "maximum")]
+        for node in definition.source.nodes
+        if isinstance(node, ast.Call) and getattr(node.func, "attr", "") == "orderbook"
+    ]
+    values = [getattr(each[0], "value", None) for each in levels if each]
+    most = max((each if isinstance(each, int) else _DEFAULT_DEPTH for each in values), default=0)
+    most = MAX_DEPTH if depth_ratio(definition.config) else most
+    return min(most, MAX_DEPTH) if most > 1 else 0
 
 
 def _param_names(declared: list[str]) -> dict[str, str]:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
 from lockstep.errors import DefinitionError, warn
-from lockstep.freqtrade import pairs, protections
+from lockstep.freqtrade import pair_lists, pairs, protections
 from lockstep.freqtrade.api.parameters import Parameter
 from lockstep.freqtrade.api.provider import DataProvider, Wallets
 from lockstep.freqtrade.api.strategy import IStrategy
@@ -38,6 +38,7 @@ _SUPPORTED = {
     *("custom_stake_amount", "buy_params", "sell_params", "protection_params", "fee", "trading_mode", "dry_run_wallet"),
     *("available_capital", "tradable_balance_ratio", "amend_last_stake_amount", "last_stake_amount_min_ratio"),
     "plot_config",
+    "HyperOpt",
     "set_leverage",
 }
 _DIFFERENT = _by_name(
@@ -57,7 +58,8 @@ _DIFFERENT = _by_name(
         "its name selects the data of a backtest; a live bot trades at the exchange of its cell": "exchange",
         "ignored: use --set maxSignalAgeNs": "ignore_buying_expired_candle_after",
         "ignored: the bot starts at once": "initial_state",
-        "only the best bid and ask, and the last price": "dp.ticker dp.orderbook",
+        "only the best bid and ask, and the last price": "dp.ticker",
+        "in a backtest on candles, only the best bid and ask": "dp.orderbook",
         "written to the bot's log": "dp.send_msg",
         "the first rows differ, because they use no later candles": "qtpylib.rsi",
         f"has the last {MAX_CLOSED_TRADES} closed trades": "Trade.get_trades_proxy",
@@ -66,7 +68,6 @@ _DIFFERENT = _by_name(
 )
 _NO_EFFECT = _by_name(
     {
-        "ignored: pass params to lockstep.optimize": "HyperOpt",
         "ignored: use Lockstep's notifications, dashboard and API": " ".join(SERVICES),
     }
 )
@@ -168,9 +169,11 @@ def _structured(definition: Definition, strategy: IStrategy) -> Iterator[Feature
         remedy = f"use one of {', '.join(protections.METHODS)}, without calculation_mode"
         yield supported_if(is_known, "protections", rule.get("method"), remedy)
     for rule in definition.config.get("pairlists", []):
-        remedy = "list the pairs in pair_whitelist, and use only StaticPairList"
-        yield supported_if(rule.get("method") == "StaticPairList", "pairlists", rule.get("method"), remedy)
-    for pair in definition.config.get("exchange", {}).get("pair_whitelist", []):
+        feature = supported_if(not pair_lists.problem(rule), "pairlists", rule.get("method"), pair_lists.problem(rule))
+        note = None if feature.stops else pair_lists.difference(rule)
+        yield feature._replace(status="different", note=note) if note else feature
+    exchange = {} if pair_lists.scans_market(definition.config) else definition.config.get("exchange", {})
+    for pair in exchange.get("pair_whitelist", []):
         if not pairs.is_pattern(pair) and not pairs.matches(pair, [f".*/{strategy.stake_currency}"]):
             yield supported_if(False, "exchange", pair, "its quote currency must be the stake_currency")
     for method, each in definition.informatives:
@@ -180,8 +183,6 @@ def _structured(definition: Definition, strategy: IStrategy) -> Iterator[Feature
         if timeframe and not can_inform(timeframe, strategy):
             note = f"reading it stops the run: use minutes, hours or days, and at least {strategy.timeframe}"
             yield Feature(definition.locate("informative_pairs"), f"informative {timeframe}", "unsupported", note)
-    if definition.config.get("entry_pricing", {}).get("check_depth_of_market", {}).get("enabled"):
-        yield Feature(definition.locate("entry_pricing"), "check_depth_of_market", "unsupported", "disable it", "live")
     for space, values in definition.saved.items():
         file = definition.parameter_file.name
         yield Feature(file, f"{space} parameters", "supported")

@@ -44,9 +44,12 @@ class Trader:
         self._callbacks = callbacks
         self._book = Book.current
         self._symbols = symbols
-        self._whitelist = {pair: rank for rank, pair in enumerate(strategy.dp.current_whitelist())}
+        self.read_whitelist()
         self._reported: set[str] = set()
         self._analyses = analyses
+
+    def read_whitelist(self) -> None:
+        self._whitelist = {pair: rank for rank, pair in enumerate(self._strategy.dp.current_whitelist())}
 
     def on_candles(self, analyses: dict[str, Analysis], candles: int) -> None:
         """`candles` have closed since the last call. Exits come first, so that their slots are free for the entries."""
@@ -62,7 +65,7 @@ class Trader:
         free = [pair for pair in analyses if pair in self._whitelist and pair not in self._book.open]
         for pair in sorted(free, key=self._whitelist.__getitem__):
             analysis = analyses[pair]
-            if analysis.entries.item(analysis.row):
+            if (sign := analysis.entries.item(analysis.row)) and self._strategy.dp._has_depth(pair, sign < 0):
                 self._enter(pair, analysis)
 
     def _enter(self, pair: str, analysis: Analysis) -> None:

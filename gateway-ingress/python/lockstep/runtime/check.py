@@ -24,6 +24,7 @@ def main() -> int:
     result = {
         "name": cls.__name__,
         "symbols": spec.symbols,
+        "pairList": spec.pair_list or None,
         "timeframes": [each.name for each in spec.timeframes],
         "parameters": {name: each.default for name, each in spec.params.items()},
         "features": [each._asdict() for each in features],
@@ -38,6 +39,7 @@ def _text(result: dict[str, Any]) -> str:
     features = result["features"]
     lines = [
         f"symbols      {', '.join(result['symbols']) or 'all'}",
+        *([f"pair list    {' '.join(result['pairList'].split())}"] if result["pairList"] else []),
         f"time frames  {', '.join(result['timeframes']) or 'none'}",
         f"parameters   {', '.join(f'{name}={each}' for name, each in result['parameters'].items()) or 'none'}",
     ]

@@ -192,6 +192,10 @@ class Session:
         return True
 
     def _on_open(self, frame: list[int], at: int) -> int:
+        """A pair list that has changed the legs repeats this record. The bot then restarts with its state."""
+        if self._is_constructed:
+            self._restored = Checkpoint(self._bot.state, self._timers.by_name, self.intents.last_key)
+            self._bot, self._signals, self._is_constructed = object.__new__(self._spec.cls), None, False
         legs = []
         count, at = frame[at], at + 1
         for _ in range(count):

@@ -13,6 +13,7 @@ from lockstep.bot import Bot
 from lockstep.bridge.market import Timeframe
 from lockstep.bridge.protocol import text, words
 from lockstep.errors import DefinitionError, collect_warnings, warn
+from lockstep.pair_list import PairList
 from lockstep.params import MAX_NAME_LENGTH, Param
 from lockstep.runtime.loading import locate
 from lockstep.timers import SECOND_NS, duration_ns
@@ -20,6 +21,7 @@ from lockstep.trade_rules import TradeRules
 from lockstep.version import __version__
 
 MAX_BARS = 100_000
+MAX_DEPTH = 1_000
 MAX_TIMEFRAMES = 8
 MAX_SYMBOLS = 1_000
 
@@ -37,8 +39,19 @@ _CALLBACKS = ("on_start", *(name for names in _EVENTS for name in names))
 _HAS_COLUMNS = 1 << 32
 _IS_FREQTRADE = 1 << 33
 _IS_DRY_RUN = 1 << 34
+_HAS_PAIR_LIST = 1 << 39
+_HAS_DEPTH = 1 << 40
 # Bots for earlier versions may use these names for their own purposes.
-_REUSABLE = ("signals", "candles", "align", "trade_rules", "open_positions", "pause_entries", "set_leverage")
+_REUSABLE: tuple[str, ...] = (
+    "signals",
+    "candles",
+    "align",
+    "trade_rules",
+    "open_positions",
+    "pause_entries",
+    "set_leverage",
+)
+_REUSABLE += ("pair_list", "selected_symbols", "order_book", "order_book_depth")
 # Attributes of other frameworks, and what replaces them.
 _FOREIGN = {
     "stoploss": "the method or column stop_loss",
@@ -64,11 +77,26 @@ class Spec:
         with self._checking("timeout"):
             if isinstance(cls.timeout, bool) or not isinstance(cls.timeout, (int, float)) or not cls.timeout > 0:
                 raise ValueError(f"timeout must be a positive number of seconds, but is {cls.timeout!r}")
+        self.pair_list = self._pair_list()
+        with self._checking("order_book_depth"):
+            self.depth = _depth(cls)
         self.timeframes = self._timeframes()
         self.params = self._params()
         self.callbacks = self._callbacks()
         self.has_columns = "signals" in self.callbacks or bool(self.extras and self.timeframes)
         self._warn_about_unused_names()
+
+    def _pair_list(self) -> str:
+        """Another type is a bot's own attribute, unless it is clearly meant as a rule."""
+        given: object = self.cls.pair_list
+        with self._checking("pair_list"):
+            if type(given) is str and re.match(r"\s*(spot|perpetual)\s", given):
+                raise ValueError('a rule must be a PairList: write pair_list = PairList("...")')
+            if not isinstance(given, PairList):
+                return ""
+            if self.symbols and not self.cls._freqtrade_settings:
+                raise ValueError("pair_list replaces symbols: remove symbols, or use the line 'include' of the rule")
+        return given or " "  # the host reports an empty rule
 
     def _warn_about_unused_names(self) -> None:
         members = {name: each for cls in self.cls.__mro__ if cls is not Bot for name, each in vars(cls).items()}
@@ -143,7 +171,7 @@ class Spec:
         return defined
 
     def encode(self) -> bytes:
-        parts = [text(self.cls.__name__), text(locate(self.cls, "symbols"))]
+        parts = [text(self.cls.__name__), text(locate(self.cls, "pair_list" if self.pair_list else "symbols"))]
         parts += [text(self.cls._backtest_capital), text(self.cls._backtest_fees)]
         parts += [words(len(self.symbols)), *map(text, self.symbols), words(len(self.timeframes))]
         parts += [words(each.length_ns, each.warmup, each.keep) for each in self.timeframes]
@@ -153,10 +181,23 @@ class Spec:
             parts += [words(len(each.choices)), *map(text, each.choices)]
         events = sum(1 << bit for bit, names in enumerate(_EVENTS) if self.callbacks.intersection(names))
         events |= _IS_DRY_RUN * self.cls._freqtrade_dry_run
+        events |= _HAS_PAIR_LIST * bool(self.pair_list) | _HAS_DEPTH * bool(self.depth)
         settings = self.cls._freqtrade_settings
         parts.append(words(events | _HAS_COLUMNS * self.has_columns | _IS_FREQTRADE * bool(settings)))
         parts += map(text, settings)
+        parts += [text(self.pair_list)] if self.pair_list else []
+        parts += [words(self.depth)] if self.depth else []
         return b"".join(parts)
+
+
+def _depth(cls: type[Bot]) -> int:
+    """A bot with its own `order_book`, or a parameter of this name, predates the declaration."""
+    depth: object = cls.order_book_depth
+    if isinstance(depth, Param) or cls.order_book is not Bot.order_book:
+        return 0
+    if isinstance(depth, bool) or not isinstance(depth, int) or not 0 <= depth <= MAX_DEPTH:
+        raise ValueError(f"order_book_depth must be a whole number of levels up to {MAX_DEPTH}, but is {depth!r:.60}")
+    return depth
 
 
 def _is_signals_hook(cls: type[Bot]) -> bool:

@@ -18,6 +18,12 @@ from lockstep.signals.columns import SignalColumns
 __all__ = ["DataProvider", "Wallets"]
 
 
+def depth_ratio(config: dict[str, Any]) -> float:
+    """The least ratio of an entry's own side of the order book to the other; 0 if that is not checked."""
+    check = config.get("entry_pricing", config.get("bid_strategy", {})).get("check_depth_of_market", {})
+    return float(check.get("bids_to_ask_delta", 0)) if check.get("enabled") else 0.0
+
+
 class DataProvider(Partial):
     def __init__(
         self,
@@ -36,13 +42,17 @@ class DataProvider(Partial):
         self.columns: SignalColumns | None = None
         """Has the candles of a backtest, whose bot skips bars."""
         self.is_muted = False
+        self.selection: list[str] | None = None
+        """The pairs that a pair list has selected."""
 
     @property
     def runmode(self) -> RunMode:
         return RunMode(self._config["runmode"])
 
     def current_whitelist(self) -> list[str]:
-        return list(self._config["exchange"]["pair_whitelist"])
+        """The populate methods of a backtest run once for the whole period, and get all candidates."""
+        is_current = self.selection is not None and not (self.calculating and self.runmode is RunMode.BACKTEST)
+        return list(self.selection or () if is_current else self._config["exchange"]["pair_whitelist"])
 
     @property
     def available_pairs(self) -> list[tuple[str, str]]:
@@ -86,15 +96,27 @@ class DataProvider(Partial):
         return {"symbol": pair, "bid": book["bids"][0][0], "ask": book["asks"][0][0], "last": last, "close": last}
 
     def orderbook(self, pair: str, maximum: int) -> dict[str, list[list[float]]]:
-        if maximum != 1:
-            unsupported("order book beyond the best bid and ask")
+        if maximum > max(1, self._bot.order_book_depth):
+            unsupported(f"an order book of {maximum} levels, unless the call has that number as a literal")
         if self.calculating and self.runmode is RunMode.BACKTEST:
             unsupported("ticker and order book in the populate methods of a backtest")
+        if maximum > 1:
+            book = self._bot.order_book(self._symbol(pair))
+            sides = {"bids": book.bids, "asks": book.asks}
+            return {name: [list(map(float, level)) for level in each[:maximum]] for name, each in sides.items()}
         quote = self._bot.quote(self._symbol(pair))
         return {
             "bids": [[float(quote.bid or 0), float(quote.bid_quantity)]],
             "asks": [[float(quote.ask or 0), float(quote.ask_quantity)]],
         }
+
+    def _has_depth(self, pair: str, is_short: bool) -> bool:
+        """As in Freqtrade, a backtest does not check the depth."""
+        if not (ratio := depth_ratio(self._config)) or self.runmode is RunMode.BACKTEST:
+            return True
+        book = self._bot.order_book(self._symbol(pair))
+        bids, asks = (sum(float(quantity) for _, quantity in side) for side in (book.bids, book.asks))
+        return asks >= ratio * bids if is_short else bids >= ratio * asks
 
     def send_msg(self, message: str, *, always_send: bool = False) -> None:
         if self.runmode is not RunMode.BACKTEST and not self.is_muted:

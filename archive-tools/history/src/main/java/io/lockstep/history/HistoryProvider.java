@@ -6,6 +6,8 @@ import io.lockstep.history.cache.Series;
 import io.lockstep.history.download.DownloadSource;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.history.download.Http;
+import io.lockstep.history.pairs.Ticker;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,10 +23,18 @@ public interface HistoryProvider {
     Session open(HistorySettings settings, Http http);
 
     /** The sources of one venue during one download. */
+    record Session(Sources sources, Tickers tickers) {}
+
     @FunctionalInterface
-    interface Session {
+    interface Sources {
         /** The sources of a series, in order of preference. Each is asked for the gaps that the earlier ones left. */
-        List<DownloadSource> sources(Series series);
+        List<DownloadSource> of(Series series);
+    }
+
+    @FunctionalInterface
+    interface Tickers {
+        /** The spot pairs or the linear perpetuals that are trading now. */
+        List<Ticker> of(boolean isSpot) throws IOException;
     }
 
     static List<HistoryProvider> all() {

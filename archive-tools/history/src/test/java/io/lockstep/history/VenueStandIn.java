@@ -127,9 +127,10 @@ public final class VenueStandIn implements Clock, AutoCloseable {
                 .filter(each -> (uri + "$").contains(each.pathPart()))
                 .findFirst()
                 .orElse(null);
-        Reply reply = route(exchange.getRequestURI());
+        Reply reply = fault != null && fault.status() > 0
+                ? reply(fault.status(), fault.body())
+                : route(exchange.getRequestURI());
         if (fault != null && faults.remove(fault) && fault.status() > 0) {
-            reply = reply(fault.status(), fault.body());
             exchange.getResponseHeaders().set("Retry-After", fault.retryAfter());
         } else if (!range.isEmpty()) {
             reply = new Reply(

@@ -1,5 +1,6 @@
 package io.lockstep.venue;
 
+import com.typesafe.config.Config;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.feed.ChangedFile;
@@ -7,12 +8,14 @@ import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.SelectedInstruments;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -125,12 +128,13 @@ public final class VenueMain implements Callable<Integer> {
                     && SettingsFile.read(file).isDeployment()
                     && (LiveFeeds.isLive(config.source())
                             || Deployment.load(file).isSynthetic())) {
+                final SelectedInstruments selected = SelectedInstruments.of(Deployment.load(file));
+                final Supplier<Config> pairs = new ChangedFile<>(selected.file(), selected::content);
+                final Supplier<Config> content = new ChangedFile<>(
+                        FirmFile.withoutCell(file),
+                        () -> SettingsFile.read(file).content());
                 return new DeployedVenue(
-                        config,
-                        new ChangedFile<>(
-                                FirmFile.withoutCell(file),
-                                () -> SettingsFile.read(file).content()),
-                        () -> VenueConfig.load(file, all))::run;
+                        config, () -> content.get().withFallback(pairs.get()), () -> VenueConfig.load(file, all))::run;
             }
             return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
         });

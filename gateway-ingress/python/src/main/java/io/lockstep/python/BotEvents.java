@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the requests for one {@link BotProcess} from the engine's state, on the engine's thread. An event is left out if the bot
@@ -18,6 +19,7 @@ public final class BotEvents {
     private final StrategyPortfolio portfolio;
     private final RecordWriter out = new RecordWriter();
     private final BotView view;
+    private final @Nullable MarketView market;
     private final BotBars bars;
     private boolean isStarted;
     private boolean hasCallbacks;
@@ -27,6 +29,9 @@ public final class BotEvents {
         this.spec = spec;
         this.portfolio = portfolio;
         view = new BotView(portfolio, !spec.isFirstProtocol());
+        market = spec.protocol() < Protocol.CHART_VERSION
+                ? null
+                : new MarketView(portfolio.legs(), portfolio.rules().pairs(), spec.depth());
         bars = new BotBars(portfolio);
         out.put(Protocol.OPEN).put(portfolio.legs().length);
         for (final PortfolioLeg leg : portfolio.legs()) {
@@ -64,6 +69,9 @@ public final class BotEvents {
     /** Updates the positions, prices and money that the following callbacks read. */
     public void view() {
         view.write(out);
+        if (market != null) {
+            market.write(out);
+        }
     }
 
     /** Updates the bars without callbacks. */

@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  * @param callbacks the events that the bot receives
  * @param protocol the version that its Python package uses
  * @param hasColumns whether a backtest must send all bars first
+ * @param pairList the rule that selects its pairs; empty if they are fixed
+ * @param depth the price levels that it reads on each side of an order book
  */
 public record BotSpec(
         String name,
@@ -37,10 +39,15 @@ public record BotSpec(
         Set<Callback> callbacks,
         int protocol,
         boolean hasColumns,
-        Freqtrade freqtrade) {
+        Freqtrade freqtrade,
+        String pairList,
+        int depth) {
     private static final long HAS_COLUMNS = 1L << 32;
     private static final long IS_FREQTRADE = 1L << 33;
     private static final long IS_DRY_RUN = 1L << 34;
+    private static final long HAS_PAIR_LIST = 1L << 39;
+    private static final long HAS_DEPTH = 1L << 40;
+    private static final int MAX_DEPTH = 1_000;
     private static final int MAX_NAME_LENGTH = 32;
     private static final int MAX_BARS = 100_000;
     private static final int MAX_CHOICES = 100_000;
@@ -130,8 +137,9 @@ public record BotSpec(
                 (bits & HAS_COLUMNS) != 0,
                 (bits & IS_FREQTRADE) == 0
                         ? Freqtrade.NONE
-                        : new Freqtrade(
-                                true, records.text(), records.text(), records.text(), (bits & IS_DRY_RUN) != 0));
+                        : new Freqtrade(true, records.text(), records.text(), records.text(), (bits & IS_DRY_RUN) != 0),
+                (bits & HAS_PAIR_LIST) == 0 ? "" : records.text(),
+                (bits & HAS_DEPTH) == 0 ? 0 : records.within("order_book_depth", 1, MAX_DEPTH));
     }
 
     /** Whether the package predates signal columns and trade management, and must not receive their records. */
@@ -172,6 +180,7 @@ public record BotSpec(
     /** Whether the bot's symbols could select this instrument. */
     public boolean lists(String symbol, boolean isSpot) {
         return symbols.isEmpty()
+                || !pairList.isEmpty()
                 || symbols.stream()
                         .anyMatch(each -> isSame(each, symbol) || isSame(each, symbol + (isSpot ? ".spot" : ".usdm")));
     }

@@ -14,7 +14,7 @@ final class Protocol {
     /** The oldest package that is still served. It knows no request after READ_AHEAD. */
     static final int FIRST_VERSION = 1;
 
-    /** The first that responds to CHART. */
+    /** The first that responds to CHART, and reads RANKS. */
     static final int CHART_VERSION = 3;
 
     /** The limit of a backtest. A live cell has a lower one. */
@@ -74,6 +74,11 @@ final class Protocol {
     static final int CLOSE = 25;
     /** After END, requests a leg's {@link Indicator}s at an interval. */
     static final int CHART = 26;
+    /** Part of the view, as 0, a count and that many words: each leg's rank in the pair list. */
+    static final int RANKS = 30;
+    /** Part of the view, as a leg, a count and that many words: its order book. */
+    static final int DEPTH = 31;
+
     // Responses. Their fields are the arguments of BotIntents.
     static final int TARGET_LOTS = 1;
     static final int TARGET_WEIGHT = 2;

@@ -1,7 +1,6 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.commands.ControlStrategy;
-import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
@@ -34,6 +33,17 @@ public final class BotRegistry {
                     + ": add one to the cell file, and run ./lockstep command apply");
         }
         return shards;
+    }
+
+    /** Empty if the log has no such bot. */
+    public List<Directory.Shard> shardsOf(String name) throws IOException {
+        final PortfolioLegs portfolios = new PortfolioLegs(commands);
+        final Directory.Strategy known = portfolios.find(name);
+        return known == null
+                ? List.of()
+                : portfolios.shardIds(known).stream()
+                        .map(commands.directory()::shard)
+                        .toList();
     }
 
     public static String names(List<Directory.Shard> shards) {
@@ -71,14 +81,12 @@ public final class BotRegistry {
             throw new IOException("the bot's time frames must fit into " + BotKind.MAX_LENGTH + " characters, but are "
                     + kind + ": use fewer, or give them the same warm-up");
         }
-        final List<Integer> shardIds = shards.stream().map(Directory.Shard::id).toList();
-        final String shardList = shardIds.stream().map(String::valueOf).collect(Collectors.joining(","));
         for (int tries = 1; ; tries++) {
             final Directory.Strategy known = find(name);
             final int id = known == null ? commands.directory().freeStrategyId() : known.id();
             final String exactName = known == null ? name : known.name();
             try {
-                commands.execute(new DefineStrategy(Integer.toString(id), exactName, kind, shardList, null));
+                final List<Integer> shardIds = new PortfolioLegs(commands).define(id, exactName, kind, shards);
                 return new CellConfig.Strategy(id, exactName, kind, shardIds, true, Map.of());
             } catch (RejectedCommandException e) {
                 if (e.reason() == RejectReason.UNKNOWN_STRATEGY) {

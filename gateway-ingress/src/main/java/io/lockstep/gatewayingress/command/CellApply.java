@@ -28,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies {@code cell.conf}: defines shards, limits and strategies, sets parameters, and starts the strategies that are to run. */
 public final class CellApply {
+    @FunctionalInterface
+    public interface Step {
+        void run() throws IOException;
+    }
+
     private final Desk desk;
     private final Commands commands;
     private final WarmUp warmUp;
@@ -38,7 +43,7 @@ public final class CellApply {
     /** Names of the instruments that no feed has defined, by number. */
     private final Map<Integer, String> missing = new TreeMap<>();
 
-    private Runnable afterShards = () -> {};
+    private Step afterShards = () -> {};
 
     /** @param instrumentTimeoutNs how long a feed may take to define the instruments */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs) {
@@ -59,7 +64,7 @@ public final class CellApply {
     }
 
     /** Sets what to do between shards and strategies, such as waiting for the shards' gateway. */
-    public CellApply afterShards(Runnable action) {
+    public CellApply afterShards(Step action) {
         afterShards = action;
         return this;
     }

@@ -176,7 +176,9 @@ final class CellCommands {
             listed.prepare();
             // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
             final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
-            final String summary = new CellApply(commands, cell, timeoutNs, history).apply(prune, startsStopped);
+            final String summary = new CellApply(commands, listed.cell(), timeoutNs, history)
+                    .afterShards(listed::afterShards)
+                    .apply(prune, startsStopped);
             listed.finish();
             return summary;
         }

@@ -20,13 +20,16 @@ public interface ListedStrategies {
     /** The planned changes. Creating it changes nothing. */
     interface Plan {
         /** The section {@code cell}, with what the strategies need. */
-        CellConfig cell();
+        CellConfig cell() throws IOException;
 
         /** A line for each change that {@link CellChanges} does not list. */
         List<String> changes();
 
         /** Before {@link CellApply}: uploads the code, and makes the feeds publish new pairs. */
         void prepare() throws IOException;
+
+        /** Within {@link CellApply}, before any strategy starts. */
+        default void afterShards() throws IOException {}
 
         /** After {@link CellApply}: starts and updates the bots. */
         void finish() throws IOException;

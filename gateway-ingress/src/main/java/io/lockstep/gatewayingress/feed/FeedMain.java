@@ -8,12 +8,18 @@ import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.deployment.SelectedInstruments;
+import io.lockstep.process.deployment.SelectedInstruments.Entry;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -85,15 +91,46 @@ public final class FeedMain implements Callable<Integer> {
             if (file != null && Deployment.isStrict(file)) {
                 requireLivePrices(file, config, keys);
             }
-            return () -> WorkLoop.run(
-                    "feed",
-                    () -> new FeedProcess(
-                            config,
-                            keys,
-                            cell == null
-                                    ? () -> keys
-                                    : new ChangedFile<>(FirmFile.withoutCell(cell), this::instruments)));
+            final Supplier<List<InstrumentKey>> listed =
+                    cell == null ? () -> keys : new ChangedFile<>(FirmFile.withoutCell(cell), this::instruments);
+            final Supplier<List<Entry>> selected = selected(SettingsFile.ifDeployment(file));
+            final Supplier<List<InstrumentKey>> known = () -> withSelected(listed.get(), selected.get());
+            final Supplier<Set<Integer>> released = () -> released(listed.get(), selected.get());
+            return () -> WorkLoop.run("feed", () -> {
+                final Set<Integer> unneeded = released.get();
+                return new FeedProcess(
+                        config,
+                        known.get().stream()
+                                .filter(key -> !unneeded.contains(key.instrumentId()))
+                                .toList(),
+                        known,
+                        released);
+            });
         });
+    }
+
+    private static Supplier<List<Entry>> selected(@Nullable Path deploymentFile) {
+        if (deploymentFile == null) {
+            return List::of;
+        }
+        final SelectedInstruments file = SelectedInstruments.of(Deployment.load(deploymentFile));
+        return new ChangedFile<>(file.file(), file::read);
+    }
+
+    private static List<InstrumentKey> withSelected(List<InstrumentKey> listed, List<Entry> selected) {
+        return Stream.concat(
+                        listed.stream(),
+                        selected.stream().map(each -> new InstrumentKey(each.id(), each.venue(), each.symbol())))
+                .distinct()
+                .toList();
+    }
+
+    /** An instrument that the cell file lists is never released. */
+    private static Set<Integer> released(List<InstrumentKey> listed, List<Entry> selected) {
+        return selected.stream()
+                .filter(each -> each.isReleased() && listed.stream().noneMatch(key -> key.instrumentId() == each.id()))
+                .map(Entry::id)
+                .collect(Collectors.toSet());
     }
 
     private List<InstrumentKey> instruments() {

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.Principals;
+import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.process.ProcessClock;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -30,6 +32,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,10 +51,14 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     private final MarketFilter filter;
     /** The instruments of the start, and then each group that was added later, with its own connections. */
     private final List<FeedFactory.Opened> groups = new ArrayList<>();
+    /** The watcher's own list of them, which includes the pending changes. */
+    private final List<FeedFactory.Opened> watched = new ArrayList<>();
     /** Those of the groups; the status server reads them. */
     private final List<FeedProtocol<?>> protocols = new CopyOnWriteArrayList<>();
-    /** Opened by the watcher, and not yet taken by the feed's thread. */
-    private final Queue<FeedFactory.Opened> added = new ConcurrentLinkedQueue<>();
+    /** Prepared by the watcher, and not yet taken by the feed's thread. */
+    private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
+
+    private record Change(FeedFactory.@Nullable Opened closed, FeedFactory.@Nullable Opened opened) {}
 
     private final ScheduledExecutorService watcherThread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("cell-file").factory());
@@ -66,13 +73,19 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     private boolean finishedTold;
     private long timerNs;
+    private volatile Set<Integer> released = Set.of();
     private volatile FeedProcessStatus status = FeedProcessStatus.STARTING;
 
     /**
      * @param keys the instruments to start with
      * @param cellFile reads the current instruments; called once a second
+     * @param releasedIds reads those of them that pair lists no longer need
      */
-    public FeedProcess(FeedConfig config, List<InstrumentKey> keys, Supplier<List<InstrumentKey>> cellFile)
+    public FeedProcess(
+            FeedConfig config,
+            List<InstrumentKey> keys,
+            Supplier<List<InstrumentKey>> cellFile,
+            Supplier<Set<Integer>> releasedIds)
             throws IOException {
         final Principals.Principal principal = config.principals().read().require(config.principal());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
@@ -114,8 +127,35 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
             }
             return requireListed(FeedFactory.open(config, more, filter, this, bell), more);
         });
-        final var _ = watcherThread.scheduleWithFixedDelay(
-                () -> Optional.ofNullable(watcher.check()).ifPresent(added::add), 1, 1, TimeUnit.SECONDS);
+        watched.addAll(groups);
+        final var _ = watcherThread.scheduleWithFixedDelay(() -> watch(watcher, releasedIds), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** A group is replaced only once its successor has its trading rules, so that the other instruments pause briefly. */
+    private void watch(InstrumentWatcher<FeedFactory.Opened> watcher, Supplier<Set<Integer>> releasedIds) {
+        try {
+            final Set<Integer> ids = releasedIds.get();
+            watcher.release(ids);
+            final List<FeedFactory.Opened> affected = ids.equals(released) ? List.of() : List.copyOf(watched);
+            released = ids;
+            for (final FeedFactory.Opened group : affected) {
+                final List<Integer> members = group.instruments().stream()
+                        .map(FeedInstrument::instrumentId)
+                        .toList();
+                if (watcher.isMostlyReleased(members)) {
+                    request(new Change(group, watcher.reopen(members)));
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot unsubscribe from the pairs that were dropped: {}", e.getMessage());
+        }
+        Optional.ofNullable(watcher.check()).ifPresent(group -> request(new Change(null, group)));
+    }
+
+    private void request(Change change) {
+        watched.remove(change.closed());
+        Optional.ofNullable(change.opened()).ifPresent(watched::add);
+        changes.add(change);
     }
 
     /** The watcher then retries: a paper venue lists a new instrument only once it has reopened. */
@@ -133,6 +173,19 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         definitions.add(group.instruments());
         groups.add(group);
         protocols.add(group.protocol());
+    }
+
+    private void remove(FeedFactory.Opened group) {
+        definedGroups -= groups.indexOf(group) < definedGroups ? 1 : 0;
+        groups.remove(group);
+        protocols.remove(group.protocol());
+        group.instruments().forEach(each -> filter.feedState(each.instrumentId(), FeedState.STALE));
+        watcherThread.execute(group::close); // it waits for its connections
+        LOG.info("unsubscribed from {}", symbols(group));
+    }
+
+    private static List<String> symbols(FeedFactory.Opened group) {
+        return group.instruments().stream().map(FeedInstrument::symbol).toList();
     }
 
     private void refreshRules(int instrumentId) {
@@ -173,12 +226,14 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     private void onTimer(long nowNs) {
         definedGroups = definitions.isIdle() ? groups.size() : definedGroups;
-        final FeedFactory.Opened group = added.poll();
-        if (group != null) {
-            add(group);
-            LOG.info(
-                    "added {} from the cell file",
-                    group.instruments().stream().map(FeedInstrument::symbol).toList());
+        filter.release(released);
+        final Change change = changes.poll();
+        if (change != null && change.closed() != null) {
+            remove(change.closed());
+        }
+        if (change != null && change.opened() != null) {
+            add(change.opened());
+            LOG.info("added {} from the cell file", symbols(change.opened()));
         }
         protocols.subList(0, definedGroups).forEach(protocol -> protocol.onTimer(nowNs));
         filter.onTimer();
@@ -235,7 +290,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         watcherThread.shutdownNow();
         CloseHelper.quietCloseAll(statusServer, link);
         CloseHelper.quietCloseAll(groups);
-        CloseHelper.quietCloseAll(added);
+        changes.forEach(change -> CloseHelper.quietClose(change.opened()));
         CloseHelper.quietCloseAll(driver, runtime);
     }
 }

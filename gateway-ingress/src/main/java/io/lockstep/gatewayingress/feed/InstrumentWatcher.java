@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ final class InstrumentWatcher<T> {
     private final Opener<T> opener;
     private final Map<Integer, InstrumentKey> running = new HashMap<>();
     private List<InstrumentKey> lastRead;
+    private Set<Integer> released = Set.of();
     private String lastError = "";
     private int checksUntilRetry;
     private int retryDelay = 1;
@@ -39,6 +41,29 @@ final class InstrumentWatcher<T> {
         this.opener = opener;
         lastRead = initial;
         initial.forEach(key -> running.put(key.instrumentId(), key));
+    }
+
+    /** Sets the instruments that a pair list no longer needs. They are not opened. */
+    void release(Set<Integer> instrumentIds) {
+        checksUntilRetry = released.equals(instrumentIds) ? checksUntilRetry : 0;
+        released = instrumentIds;
+    }
+
+    /** Whether most of a group's instruments are released, so that its connections should be replaced. */
+    boolean isMostlyReleased(List<Integer> group) {
+        return 2 * group.stream().filter(released::contains).count() > group.size();
+    }
+
+    /** Opens the rest of a group anew, or returns null if nothing is left. Its released instruments can then be added again. */
+    @Nullable
+    T reopen(List<Integer> group) throws IOException {
+        final List<InstrumentKey> rest = group.stream()
+                .filter(id -> !released.contains(id))
+                .map(running::get)
+                .toList();
+        final T opened = rest.isEmpty() ? null : opener.open(rest);
+        group.stream().filter(released::contains).forEach(running::remove);
+        return opened;
     }
 
     /** Returns the market data of newly added instruments, or null if there are none. */
@@ -53,7 +78,7 @@ final class InstrumentWatcher<T> {
                 warnOfOtherChanges(keys);
             }
             final List<InstrumentKey> added = keys.stream()
-                    .filter(key -> !running.containsKey(key.instrumentId()))
+                    .filter(key -> !running.containsKey(key.instrumentId()) && !released.contains(key.instrumentId()))
                     .toList();
             if (added.isEmpty() || --checksUntilRetry > 0) {
                 return null;

@@ -6,6 +6,7 @@ import io.lockstep.codecs.outbox.DataNeed;
 import io.lockstep.codecs.outbox.MarketDataNeedsDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayingress.feed.protocol.BookSide;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -57,6 +58,7 @@ public final class MarketFilter implements MarketData {
     private final MarketDataNeedsDecoder needs = new MarketDataNeedsDecoder();
     private long nowNs;
     private long logClockOffsetNs;
+    private Set<Integer> released = Set.of();
 
     // The depth update in progress.
     private @Nullable Instrument updated;
@@ -78,6 +80,11 @@ public final class MarketFilter implements MarketData {
         this.next = next;
         this.recordsAll = recordsAll;
         this.resynchronise = resynchronise;
+    }
+
+    /** Drops all data of these instruments, from the next needs on. */
+    void release(Set<Integer> instrumentIds) {
+        released = instrumentIds;
     }
 
     /** Sets the feed's time for the calls that follow. */
@@ -110,7 +117,8 @@ public final class MarketFilter implements MarketData {
         for (final MarketDataNeedsDecoder.InstrumentsDecoder each : needs.instruments()) {
             final Instrument instrument = instruments.get(each.instrumentId());
             if (instrument != null) {
-                final DataNeed need = applies ? each.need() : DataNeed.ALL;
+                final boolean isReleased = !released.isEmpty() && released.contains(each.instrumentId());
+                final DataNeed need = isReleased ? DataNeed.NONE : applies ? each.need() : DataNeed.ALL;
                 instrument.trades.setBarLength(
                         need == DataNeed.PRICES ? TimeUnit.SECONDS.toNanos(each.barSeconds()) : 0);
                 if (need != instrument.need) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.codecs.log.Venue;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class InstrumentWatcherTest {
@@ -42,6 +43,23 @@ final class InstrumentWatcherTest {
         file = List.of(TYPO);
         assertThat(watcher.check()).isNull();
         assertThat(attempts).isOne();
+    }
+
+    @Test
+    void shouldReopenAGroupWithoutItsReleasedInstrumentsAndAddThemWhenTheyReturn() throws IOException {
+        final InstrumentKey ada = new InstrumentKey(2, Venue.BINANCE_SPOT, "ADAUSDT");
+        file = List.of(BTC, SOL, ada);
+        watcher.check();
+        watcher.release(Set.of(1));
+        assertThat(watcher.isMostlyReleased(List.of(0, 1, 2))).isFalse();
+
+        watcher.release(Set.of(1, 2));
+        assertThat(watcher.isMostlyReleased(List.of(0, 1, 2))).isTrue();
+        assertThat(watcher.reopen(List.of(0, 1, 2))).containsExactly(BTC);
+        assertThat(watcher.check()).isNull();
+
+        watcher.release(Set.of(1));
+        assertThat(watcher.check()).containsExactly(ada);
     }
 
     @Test

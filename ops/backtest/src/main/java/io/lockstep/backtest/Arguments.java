@@ -46,6 +46,14 @@ final class Arguments {
     List<String> symbols = new ArrayList<>();
 
     @Option(
+            names = "--pair-list",
+            paramLabel = "RULE",
+            description =
+                    "Select among the instruments again and again, from past candles: \"spot USDT; top 20 by volume\" (default: the bot's own pair list).")
+    @Nullable
+    String pairList;
+
+    @Option(
             names = "--from",
             paramLabel = "TIME",
             description = "Start of trading: 2024-08-08 or 2024-08-08T07:35. UTC unless a zone is given.")

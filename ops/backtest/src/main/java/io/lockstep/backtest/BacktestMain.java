@@ -13,6 +13,7 @@ import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
 import io.lockstep.backtest.report.Summary;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.backtest.run.TrialCell;
@@ -20,6 +21,7 @@ import io.lockstep.backtest.search.Search;
 import io.lockstep.backtest.search.SearchPart;
 import io.lockstep.backtest.search.TrialService;
 import io.lockstep.codecs.Release;
+import io.lockstep.history.pairs.PairRule;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.command.ReadArguments;
 import java.io.IOException;
@@ -90,6 +92,10 @@ public final class BacktestMain implements Callable<Integer> {
     @Option(names = "--trials-from", hidden = true)
     private @Nullable Path optimizer;
 
+    /** Whether the optimiser needs all trades of each trial. */
+    @Option(names = "--trial-trades", hidden = true)
+    private boolean listsAllTrades;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -133,10 +139,13 @@ public final class BacktestMain implements Callable<Integer> {
         }
         final Backtest.Span span = Setup.span(arguments);
         arguments.lastDay.print(span.fromNs(), span.toNs(), ChronoUnit.NANOS);
+        final PairRule pairList = Setup.pairList(arguments);
         final AccountTerms terms = arguments.margin.terms(arguments.bot.freqtrade());
         final PastMarket data =
                 arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
-        final Plan plan = Setup.plan(arguments, grid.fixed(), data, this::warn).with(terms);
+        final Plan plan = Setup.plan(arguments, grid.fixed(), data, this::warn)
+                .with(terms)
+                .selectingBy(pairList);
         final PastMarket market = data.forBars(() -> TrialCell.barLengthsNs(data.instruments(), plan));
         if (arguments.worker == null) {
             return run(market, plan, searchOptions, span);
@@ -150,7 +159,13 @@ public final class BacktestMain implements Callable<Integer> {
     private int run(PastMarket market, Plan plan, Search.@Nullable Options searchOptions, Backtest.Span span)
             throws IOException {
         if (optimizer != null) {
-            TrialService.serve(optimizer, market, plan, span, result -> ResultJson.of(result, command()));
+            TrialService.serve(
+                    optimizer,
+                    market,
+                    plan.reportingTo(listsAllTrades ? SampleListener.NONE : null),
+                    span,
+                    result -> ResultJson.of(
+                            result, command(), listsAllTrades ? result.trades().all() : List.of()));
             market.warnings().forEach(spec.commandLine().getOut()::println);
             return 0;
         }

@@ -11,6 +11,7 @@ import io.lockstep.backtest.run.Plan;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.history.pairs.PairRule;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.io.IOException;
 import java.util.Comparator;
@@ -41,6 +42,17 @@ final class Setup {
                     "--warm-up must be at most " + MAX_WARM_UP_DAYS + "d, but is " + options.warmUp);
         }
         return new Backtest.Span(fromNs, toNs, warmUpNs);
+    }
+
+    /** Null if the pairs are fixed. */
+    static @Nullable PairRule pairList(Arguments options) throws IOException {
+        if (options.pairList != null) {
+            return PairRule.parse(options.pairList, "--pair-list");
+        }
+        final BotBacktest bot = options.bot.backtest();
+        return bot == null || bot.spec().pairList().isEmpty()
+                ? null
+                : PairRule.parse(bot.spec().pairList(), bot.spec().symbolsLocation());
     }
 
     /** @param parameters those that have a single value */

@@ -1,6 +1,7 @@
 package io.lockstep.history.binance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.Row;
@@ -11,10 +12,12 @@ import io.lockstep.history.download.Json;
 import io.lockstep.history.download.RateLimiter;
 import io.lockstep.history.download.RestSource;
 import io.lockstep.history.download.UnavailableException;
+import io.lockstep.history.pairs.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +64,7 @@ final class BinanceApi implements RestSource.Api {
 
     @Override
     public long serverTimeMs() throws IOException {
-        final Http.Response response = get("time", () -> acquire(1));
-        if (!response.isOk()) {
-            throw new IOException(response.describe());
-        }
-        return Json.timeMs(Json.parse(response).path("serverTime"));
+        return Json.timeMs(body("time", 1).path("serverTime"));
     }
 
     @Override
@@ -146,6 +145,41 @@ final class BinanceApi implements RestSource.Api {
                     });
         }
         return rows;
+    }
+
+    List<Ticker> tickers(boolean isSpot) throws IOException {
+        // The permission sets would take most of the response.
+        final JsonNode symbols = body("exchangeInfo" + (isSpot ? "?showPermissionSets=false" : ""), 20)
+                .path("symbols");
+        final Map<String, JsonNode> days = Json.by("symbol", body("ticker/24hr", 80));
+        final Map<String, JsonNode> quotes = Json.by("symbol", body("ticker/bookTicker", 5));
+        final List<Ticker> tickers = new ArrayList<>();
+        for (final JsonNode each : Json.array(symbols)) {
+            final JsonNode day = days.get(each.path("symbol").asText());
+            final JsonNode quote = quotes.getOrDefault(each.path("symbol").asText(), MissingNode.getInstance());
+            if (day != null
+                    && each.path("status").asText().equals("TRADING")
+                    && (isSpot || each.path("contractType").asText().equals("PERPETUAL"))) {
+                tickers.add(new Ticker(
+                        each.path("baseAsset").asText(),
+                        each.path("quoteAsset").asText(),
+                        Json.positive(day.path("lastPrice")),
+                        Json.positive(quote.path("bidPrice")),
+                        Json.positive(quote.path("askPrice")),
+                        Json.positive(each.path("filters").findPath("tickSize")),
+                        Json.positive(day.path("openPrice")),
+                        Json.positive(day.path("quoteVolume"))));
+            }
+        }
+        return tickers;
+    }
+
+    private JsonNode body(String path, int weight) throws IOException {
+        final Http.Response response = get(path, () -> acquire(weight));
+        if (!response.isOk()) {
+            throw new IOException(response.describe());
+        }
+        return Json.parse(response);
     }
 
     private static Side taker(JsonNode isBuyerMaker) throws IOException {

@@ -32,8 +32,10 @@ public final class BinanceHistoryProvider implements HistoryProvider {
         final String archive = settings.url("binance-archive");
         final DownloadSource monthly = new BinanceArchive(http, archive, BinanceArchive.Period.MONTHLY);
         final DownloadSource daily = new BinanceArchive(http, archive, BinanceArchive.Period.DAILY);
-        final DownloadSource spot = new RestSource(BinanceApi.spot(http, settings.url("live.binance.spot-rest")));
-        final DownloadSource usdm = new RestSource(BinanceApi.usdm(http, settings.url("live.binance.usdm-rest")));
+        final BinanceApi spotApi = BinanceApi.spot(http, settings.url("live.binance.spot-rest"));
+        final BinanceApi usdmApi = BinanceApi.usdm(http, settings.url("live.binance.usdm-rest"));
+        final DownloadSource spot = new RestSource(spotApi);
+        final DownloadSource usdm = new RestSource(usdmApi);
         // For regions and delisted symbols that the REST API refuses. Old days before the first candle predate the
         // listing.
         final DownloadSource days = (writer, gap, listener) -> {
@@ -43,7 +45,7 @@ public final class BinanceHistoryProvider implements HistoryProvider {
                     !writer.coverage().isEmpty() && writer.coverage().span().contains(gap.fromMs());
             daily.fill(writer, isHole ? gap : gap.intersection(new TimeRange(recentMs, Long.MAX_VALUE)), listener);
         };
-        return series -> {
+        final Sources sources = series -> {
             final DownloadSource api = series.isSpot() ? spot : usdm;
             return switch (series.kind()) {
                 case CANDLES -> List.of(monthly, api, days);
@@ -51,5 +53,6 @@ public final class BinanceHistoryProvider implements HistoryProvider {
                 case FUNDING -> List.of(monthly, api);
             };
         };
+        return new Session(sources, isSpot -> (isSpot ? spotApi : usdmApi).tickers(isSpot));
     }
 }

@@ -10,11 +10,15 @@ import io.lockstep.history.download.Json;
 import io.lockstep.history.download.RateLimiter;
 import io.lockstep.history.download.RestSource;
 import io.lockstep.history.download.UnavailableException;
+import io.lockstep.history.pairs.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +108,48 @@ final class BybitApi implements RestSource.Api {
                                     Json.decimal(row.path(6))));
         }
         return rows;
+    }
+
+    List<Ticker> tickers(boolean isSpot) throws IOException {
+        final String category = "?category=" + (isSpot ? "spot" : "linear");
+        final Map<String, JsonNode> days =
+                Json.by("symbol", body(get("tickers" + category)).path("result").path("list"));
+        final List<Ticker> tickers = new ArrayList<>();
+        for (final JsonNode each : instruments(category)) {
+            final String base = each.path("baseCoin").asText();
+            final String quote = each.path("quoteCoin").asText();
+            final JsonNode day = days.get(base + quote);
+            // Dated contracts have other symbols.
+            if (day != null
+                    && each.path("symbol").asText().equals(base + quote)
+                    && each.path("status").asText().equals("Trading")) {
+                tickers.add(new Ticker(
+                        base,
+                        quote,
+                        Json.positive(day.path("lastPrice")),
+                        Json.positive(day.path("bid1Price")),
+                        Json.positive(day.path("ask1Price")),
+                        Json.positive(each.path("priceFilter").path("tickSize")),
+                        Json.positive(day.path("prevPrice24h")),
+                        Json.positive(day.path("turnover24h"))));
+            }
+        }
+        return tickers;
+    }
+
+    private Collection<JsonNode> instruments(String category) throws IOException {
+        final Map<String, JsonNode> bySymbol = new HashMap<>();
+        String cursor = "";
+        int known;
+        do {
+            known = bySymbol.size();
+            final JsonNode page = body(get("instruments-info" + category + "&limit=1000"
+                            + (cursor.isEmpty() ? "" : "&cursor=" + cursor)))
+                    .path("result");
+            bySymbol.putAll(Json.by("symbol", page.path("list")));
+            cursor = page.path("nextPageCursor").asText(); // already percent-encoded
+        } while (!cursor.isEmpty() && bySymbol.size() > known);
+        return bySymbol.values();
     }
 
     /** Bybit reports its rate limit with HTTP 200. */

@@ -25,7 +25,8 @@ public final class BybitHistoryProvider implements HistoryProvider {
 
     @Override
     public Session open(HistorySettings settings, Http http) {
-        final DownloadSource api = new RestSource(new BybitApi(http, settings.url("live.bybit.rest")));
-        return _ -> List.of(api);
+        final BybitApi api = new BybitApi(http, settings.url("live.bybit.rest"));
+        final DownloadSource source = new RestSource(api);
+        return new Session(_ -> List.of(source), api::tickers);
     }
 }

@@ -8,6 +8,11 @@ import java.util.List;
 public final class HistoryCommands implements DataCommands {
     @Override
     public List<Object> commands() {
-        return List.of(new DownloadCommand(Clock.SYSTEM), new ListCommand(), new ImportCommand(), new ExportCommand());
+        return List.of(
+                new DownloadCommand(Clock.SYSTEM),
+                new ListCommand(),
+                new ImportCommand(),
+                new ExportCommand(),
+                new PairsCommand());
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.history.cache.Interval;
 import io.lockstep.history.cache.Series;
 import io.lockstep.history.cache.SeriesWriter;
 import io.lockstep.history.cache.TimeRange;
+import io.lockstep.history.pairs.Ticker;
 import io.lockstep.marketfiles.MarketFiles;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -46,6 +47,11 @@ public final class Downloader {
         this.listener = listener;
     }
 
+    /** See {@link HistoryProvider.Tickers}. */
+    public List<Ticker> tickers(boolean isSpot) throws IOException {
+        return session.tickers().of(isSpot);
+    }
+
     /** The fraction of the current series' period that is in the cache. */
     public double progress() {
         return progress.getAsDouble();
@@ -75,7 +81,7 @@ public final class Downloader {
 
     private List<String> fill(SeriesWriter writer, TimeRange period) {
         final Set<String> errors = new LinkedHashSet<>();
-        for (final DownloadSource source : session.sources(writer.series())) {
+        for (final DownloadSource source : session.sources().of(writer.series())) {
             try {
                 for (final TimeRange gap : writer.coverage().gaps(period)) {
                     source.fill(writer, gap, listener);

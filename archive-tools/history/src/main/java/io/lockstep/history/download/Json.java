@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.history.cache.TimeRange;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Strict access to the values of a venue's response. A missing or malformed value is an error, never a zero. */
@@ -36,6 +38,19 @@ public final class Json {
             throw unexpected("a decimal number", value);
         }
         return new BigDecimal(value.asText());
+    }
+
+    /** For a ticker's values, which are empty or zero until a pair has traded. Returns NaN for those. */
+    public static double positive(JsonNode value) throws IOException {
+        final double number = value.asText().isEmpty() ? 0 : decimal(value).doubleValue();
+        return number > 0 ? number : Double.NaN;
+    }
+
+    /** The elements of an array, by one of their fields. */
+    public static Map<String, JsonNode> by(String field, JsonNode array) throws IOException {
+        final Map<String, JsonNode> elements = new HashMap<>();
+        array(array).forEach(each -> elements.put(each.path(field).asText(), each));
+        return elements;
     }
 
     public static long integer(JsonNode value) throws IOException {

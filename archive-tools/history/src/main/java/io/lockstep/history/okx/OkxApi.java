@@ -11,6 +11,7 @@ import io.lockstep.history.download.Json;
 import io.lockstep.history.download.RateLimiter;
 import io.lockstep.history.download.RestSource;
 import io.lockstep.history.download.UnavailableException;
+import io.lockstep.history.pairs.Ticker;
 import io.lockstep.marketfiles.events.Market;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -140,6 +141,33 @@ final class OkxApi implements RestSource.Api {
                 Json.decimal(row.path(4)),
                 Json.decimal(row.path(isSpot ? 5 : 6)),
                 Json.decimal(row.path(7)));
+    }
+
+    List<Ticker> tickers(boolean isSpot) throws IOException {
+        final String type = "?instType=" + (isSpot ? "SPOT" : "SWAP");
+        final Map<String, JsonNode> days = Json.by("instId", data(get("market/tickers" + type, 1)));
+        final List<Ticker> tickers = new ArrayList<>();
+        for (final JsonNode each : data(get("public/instruments" + type, 1))) {
+            final String[] assets = each.path("instId").asText().split("-", -1);
+            final JsonNode day = days.get(each.path("instId").asText());
+            if (day != null
+                    && assets.length > 1
+                    && each.path("state").asText().equals("live")
+                    && (isSpot || each.path("ctType").asText().equals("linear"))) {
+                final double price = Json.positive(day.path("last"));
+                tickers.add(new Ticker(
+                        assets[0],
+                        assets[1],
+                        price,
+                        Json.positive(day.path("bidPx")),
+                        Json.positive(day.path("askPx")),
+                        Json.positive(each.path("tickSz")),
+                        Json.positive(day.path("open24h")),
+                        // A swap's volume is in the base asset.
+                        Json.positive(day.path("volCcy24h")) * (isSpot ? 1 : price)));
+            }
+        }
+        return tickers;
     }
 
     private static Side taker(JsonNode side) throws IOException {

@@ -25,7 +25,8 @@ public final class OkxHistoryProvider implements HistoryProvider {
 
     @Override
     public Session open(HistorySettings settings, Http http) {
-        final DownloadSource api = new RestSource(new OkxApi(http, settings.url("live.okx.rest")));
-        return _ -> List.of(api);
+        final OkxApi api = new OkxApi(http, settings.url("live.okx.rest"));
+        final DownloadSource source = new RestSource(api);
+        return new Session(_ -> List.of(source), api::tickers);
     }
 }

@@ -34,9 +34,8 @@ final class SelectionWatch {
         }
         for (SyntheticOrder order : Owner.openOrders(state)) {
             final Set<Integer> selected = selectedShards.get(order.strategyId());
-            final PortfolioLeg leg =
-                    selected == null ? null : order.shard().owners().find(order.strategyId());
-            if (leg != null
+            final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
+            if (selected != null && leg != null
                     && leg.lots() == 0
                     && !selected.contains(order.shard().shardId())
                     && enters(order)) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one process that follow from a deployment. They replace defaults, and never an explicit setting. */
@@ -202,8 +203,12 @@ public final class DerivedSettings {
         }
     }
 
+    /** Those that a pair list has released stay, because the venue's ledger needs all that it has traded. */
     private List<String> paperSymbols() {
-        return ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("instruments").stream()
+        return Stream.of(
+                        ConfigFiles.loadPartly("cell", deployment.file()),
+                        SelectedInstruments.of(deployment).content())
+                .<Config>flatMap(each -> each.getConfigList("instruments").stream())
                 .filter(each ->
                         VenueRegistry.market(each.getEnum(Venue.class, "venue")).kind() != VenueMarket.Kind.FUTURES)
                 .map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:")

@@ -4,6 +4,7 @@ import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.page.PriceHistory;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.backtest.run.Backtest;
 import io.lockstep.backtest.run.ExternalStrategy;
 import io.lockstep.backtest.run.Plan;
@@ -80,7 +81,9 @@ public final class BotBacktest implements ExternalStrategy {
             }
             final List<String> warnings = bot.endBacktest();
             final Map<Integer, List<Indicator>> indicators =
-                    plan.samples() == null ? Map.of() : indicators(bot, plan, result, market);
+                    plan.samples() == null || plan.samples().equals(SampleListener.NONE)
+                            ? Map.of()
+                            : indicators(bot, plan, result, market);
             bot.finish();
             return result.with(
                     result.parameters().stream().map(this::withChoice).toList(), warnings, indicators);

@@ -3,11 +3,13 @@ package io.lockstep.backtest.report;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.archivetools.figures.PerformanceJson;
 import io.lockstep.archivetools.figures.Tables;
+import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.backtest.result.Funnel;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.TradeLabels;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 
 /** A backtest's result as JSON. */
 public final class ResultJson {
@@ -15,6 +17,10 @@ public final class ResultJson {
 
     /** @param command the command line that reproduces the result */
     public static String of(Result result, String command) {
+        return of(result, command, result.listedTrades());
+    }
+
+    public static String of(Result result, String command, List<Trade> trades) {
         return PerformanceJson.of(result, json -> {
             json.field("command", command);
             json.texts("warnings", result.warnings());
@@ -42,7 +48,7 @@ public final class ResultJson {
                             result.parameters(),
                             each -> Tables.row(each.strategy(), each.name(), each.value())));
             json.texts("log", WhyNot.log(result));
-            json.table("tradeList", TradeTables.trades(result, result.listedTrades()));
+            json.table("tradeList", TradeTables.trades(result, trades));
             json.table("fillList", Tables.fills(result, result.listedFills()));
         });
     }

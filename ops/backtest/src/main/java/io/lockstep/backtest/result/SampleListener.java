@@ -6,6 +6,9 @@ import java.util.List;
 /** Receives the equity and the open positions at each sample. A later sample with the same time replaces the earlier one. */
 @FunctionalInterface
 public interface SampleListener {
+    /** Only makes the result keep all trades and fills. */
+    SampleListener NONE = (_, _, _, _) -> {};
+
     /** @param valueUnits signed, in 10^-8 of the reporting asset */
     record OpenPosition(Instrument instrument, long lots, long valueUnits) {}
 

@@ -5,6 +5,7 @@ import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.history.pairs.PairRule;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
@@ -29,7 +30,8 @@ public record Plan(
         Latency.Bounds latency,
         Map<String, Long> capitalUnits,
         @Nullable SampleListener samples,
-        AccountTerms terms) {
+        AccountTerms terms,
+        @Nullable PairRule pairList) {
     public Plan(
             CellConfig cell,
             Map<String, String> parameters,
@@ -37,26 +39,30 @@ public record Plan(
             Fees fees,
             Latency.Bounds latency,
             Map<String, Long> capitalUnits) {
-        this(cell, parameters, strategies, fees, latency, capitalUnits, null, AccountTerms.DEFAULT);
+        this(cell, parameters, strategies, fees, latency, capitalUnits, null, AccountTerms.DEFAULT, null);
     }
 
     /** The same with other parameters beside, or instead. */
     public Plan with(Map<String, String> more) {
         final Map<String, String> all = new LinkedHashMap<>(parameters);
         all.putAll(more);
-        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples, terms);
+        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples, terms, pairList);
     }
 
     public Plan with(StrategyFactory otherStrategies) {
-        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits, samples, terms);
+        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits, samples, terms, pairList);
     }
 
     public Plan reportingTo(@Nullable SampleListener listener) {
-        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener, terms);
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener, terms, pairList);
     }
 
     public Plan with(AccountTerms otherTerms) {
-        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, otherTerms);
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, otherTerms, pairList);
+    }
+
+    public Plan selectingBy(@Nullable PairRule rule) {
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, terms, rule);
     }
 
     /** The plan for a cell whose strategies are not started yet. */

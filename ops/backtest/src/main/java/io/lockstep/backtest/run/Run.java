@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one plan through a market: starts its strategies, ends the warm-up, and takes measurements. */
 final class Run {
@@ -43,6 +44,7 @@ final class Run {
     private final Measurements measurements;
     private final Delistings delistings;
     private final Readiness readiness;
+    private final @Nullable PastSelections selections;
     private final List<String> notes = new ArrayList<>();
     private final List<Parameters.Of> toStart = new ArrayList<>();
     private final Supplier<List<String>> dataWarnings;
@@ -100,6 +102,13 @@ final class Run {
             parameters.set(parameter.getKey(), parameter.getValue());
         }
         notes.addAll(parameters.warnings());
+        selections = plan.pairList() == null
+                ? null
+                : new PastSelections(
+                        plan.pairList(),
+                        plan.cell(),
+                        market.instruments(),
+                        cell.commands().desk());
     }
 
     static CellConfig stopped(CellConfig cell) {
@@ -144,6 +153,8 @@ final class Run {
         } else {
             if (step.closeNs() >= toNs) {
                 stop();
+            } else if (selections != null) {
+                selections.onClose(step, measurements.hasBegun());
             }
             moveTo(Math.max(nowNs, step.closeNs()));
             cell.publish(step);
@@ -267,6 +278,10 @@ final class Run {
                     + ", during which positions stay open at the last price: select a period with --from and --to");
         }
         warnings.addAll(delistings.warnings());
+        if (selections != null) {
+            notes.add(selections.note());
+            warnings.addAll(selections.warnings());
+        }
 
         noteEndedData();
         cell.shortfalls().forEach(why -> notes.add("orders without funds were not sent: " + why));

@@ -75,6 +75,8 @@ final class SimulationOptions {
                 spec.callbacks(),
                 spec.protocol(),
                 spec.hasColumns(),
-                spec.freqtrade());
+                spec.freqtrade(),
+                spec.pairList(),
+                spec.depth());
     }
 }

@@ -44,8 +44,14 @@ public record BotDefinition(BotSpec spec, String name, String kind, long shortes
                 .map(each ->
                         new BotKind.Frame(timeframe == null ? each.lengthNs() : lengthNs, each.warmup(), each.keep()))
                 .toArray(BotKind.Frame[]::new);
+        if (spec.freqtrade().isPresent() && BotKind.of(frames).length() >= BotKind.MAX_LENGTH) {
+            // Its many time frames fit if the engine keeps no more than the strategy's warm-up.
+            final BotKind.Frame own = frames[frames.length - 1];
+            frames[frames.length - 1] = BotKind.Frame.of(own.lengthNs(), own.warmup());
+        }
         final boolean readsTicks = spec.callbacks().contains(BotSpec.Callback.QUOTE)
-                || spec.callbacks().contains(BotSpec.Callback.TRADE);
+                || spec.callbacks().contains(BotSpec.Callback.TRADE)
+                || spec.depth() > 0;
         return new BotDefinition(
                 spec,
                 name == null ? spec.name() : name,

@@ -18,7 +18,9 @@ import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.statemachine.wire.EngineHost;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,8 @@ final class BotFollower implements Observer.Listener {
     private long entryTimeNs;
     private long heartbeatDueNs;
     private boolean isCaughtUp;
+    private boolean hasResponded;
+    private boolean hasReportedNoSelection;
     private VenueEnvironment announced = VenueEnvironment.UNKNOWN;
 
     /** Python has responded to all events up to here. Guarded by this, like the collector. */
@@ -91,7 +95,10 @@ final class BotFollower implements Observer.Listener {
         entryTimeNs = timeNs;
         final StrategySlot slot = engine.state().strategies().find(definition.id());
         final BotStrategy bot = BotStrategy.of(slot);
-        if (attached != null && bot != attached.bot()) {
+        final boolean isReplaced = attached != null && bot != attached.bot();
+        if (isReplaced && hasPairList() && slot != null && bot != null && isOurs(slot)) {
+            attach(bot, engine.state());
+        } else if (isReplaced) {
             end(DecisionEnd.COMMIT);
             host.stop(new BotStopped(
                     BotStopped.LOST, "the bot was redefined, or the log has a gap: start the bot again"));
@@ -102,24 +109,41 @@ final class BotFollower implements Observer.Listener {
 
     /** Entries from before a change of the time frames or symbols do not fit this class, and are skipped. */
     private boolean isOurs(StrategySlot slot) {
-        final Slots<Shard> shards = slot.shards();
         return slot.kind().equals(definition.kind())
-                && IntStream.range(0, shards.end())
-                        .mapToObj(i -> shards.get(i).shardId())
-                        .toList()
-                        .equals(definition.shardIds());
+                && (hasPairList() || shardIds(slot.shards()).equals(definition.shardIds()));
     }
 
+    private static List<Integer> shardIds(Slots<Shard> shards) {
+        return IntStream.range(0, shards.end())
+                .mapToObj(i -> shards.get(i).shardId())
+                .toList();
+    }
+
+    private boolean hasPairList() {
+        return !python.spec().pairList().isEmpty();
+    }
+
+    /** When a pair list has changed the legs, Python constructs the bot again, with the state that it has. */
     private void attach(BotStrategy bot, EngineState state) {
+        final Slots<Shard> shards =
+                Objects.requireNonNull(state.strategies().find(definition.id())).shards();
         final BotEvents events = new BotEvents(python.spec(), bot.portfolio());
-        events.restore(grant.checkpoint());
+        // The request that is dropped has no callbacks, so Python may not have the checkpoint yet.
+        events.restore(hasResponded ? new byte[0] : grant.checkpoint());
+        synchronized (this) {
+            collector.setShards(shardIds(shards));
+        }
         params.forEach(events::param);
         final EventRelay relay = new EventRelay(events, state, host::print);
         if (isRunning(bot, state)) {
             relay.resume();
         }
         bot.listen(relay);
-        attached = new Attached(bot, events, relay, new EntryGuard(python.spec(), bot.portfolio(), listedLegs, relay));
+        attached = new Attached(
+                bot,
+                events,
+                relay,
+                new EntryGuard(python.spec(), bot.portfolio(), hasPairList() ? shards.end() : listedLegs, relay));
     }
 
     private boolean isRunning(BotStrategy bot, EngineState state) {
@@ -141,6 +165,7 @@ final class BotFollower implements Observer.Listener {
                 attached.events().checkpoint();
                 python.send(attached.events().take());
                 response = python.receive();
+                hasResponded = true;
             }
             commit(response, isHeartbeatDue);
             if (attached != null && isCaughtUp && (isHeartbeatDue || announced == VenueEnvironment.UNKNOWN)) {
@@ -160,6 +185,11 @@ final class BotFollower implements Observer.Listener {
                             : announced == VenueEnvironment.LIVE
                                     ? ": orders trade real money"
                                     : ": no real money is traded"));
+        }
+        if (guard.lacksSelection() && !hasReportedNoSelection) {
+            hasReportedNoSelection = true;
+            host.print("its pair list is not applied, because the deployment file does not list the bot: it trades"
+                    + " all its shards on paper, and opens no trade on a LIVE account. Use init or apply");
         }
         if (guard.isLiveDryRun() && !guard.hasOpenTrades()) {
             host.stop(

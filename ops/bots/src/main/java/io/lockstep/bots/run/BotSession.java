@@ -70,16 +70,15 @@ final class BotSession implements BotFollower.Host {
     /** Always ends with an exception, which is a {@link BotStopped} unless the bot could not be started. */
     void run() throws IOException {
         try (link) {
-            final List<Directory.Shard> shards =
-                    withRegistry(registry -> definition.shards(registry, options.accounts()));
             final Directory.Strategy known = withRegistry(registry -> registry.find(definition.name()));
+            final List<Directory.Shard> shards = withRegistry(this::shards);
             final int id = known != null
                     ? known.id()
                     : withRegistry(registry -> registry.define(definition.name(), definition.kind(), shards))
                             .id();
             final LeaseClient.Grant grant = claim(id);
             // Only the holder of the lease changes the definition, so a standby does not disturb a running bot.
-            final CellConfig.Strategy strategy = withRegistry(registry -> redefine(registry, id, shards));
+            final CellConfig.Strategy strategy = withRegistry(registry -> redefine(registry, id, shards(registry)));
             final BotFollower follower = new BotFollower(
                     python, strategy, shards.size(), options.settings().params(), grant, this);
             final Observer observer = link.follow(grant.position(), options.jars(), (_, _, _, _) -> {}, follower);
@@ -95,6 +94,13 @@ final class BotSession implements BotFollower.Host {
                 finish(follower, observer);
             }
         }
+    }
+
+    /** The shards of a bot with a pair list are chosen for it. */
+    private List<Directory.Shard> shards(BotRegistry registry) throws IOException {
+        final List<Directory.Shard> selected =
+                definition.spec().pairList().isEmpty() ? List.of() : registry.shardsOf(definition.name());
+        return selected.isEmpty() ? definition.shards(registry, options.accounts()) : selected;
     }
 
     @FunctionalInterface

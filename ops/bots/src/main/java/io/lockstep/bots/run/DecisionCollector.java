@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class DecisionCollector implements BotIntents {
     private static final int MAX_REASONS = 100;
 
-    private final List<Integer> shardIds;
     private final Consumer<String> output;
     private final List<Decision.Intent> intents = new ArrayList<>();
     private final List<Decision.Reason> reasons = new ArrayList<>();
+    private List<Integer> shardIds;
     private boolean isNewResponse;
     private boolean managesTrades;
     private boolean setsLeverage;
@@ -35,6 +35,11 @@ final class DecisionCollector implements BotIntents {
     DecisionCollector(List<Integer> shardIds, Consumer<String> output) {
         this.shardIds = shardIds;
         this.output = output;
+    }
+
+    /** For the responses after a pair list has changed the legs. */
+    void setShards(List<Integer> ids) {
+        shardIds = ids;
     }
 
     /** Of the responses without intents, only the latest reasons reach the log, with the next heartbeat. */

@@ -27,6 +27,7 @@ final class EntryGuard {
     private final StrategyPortfolio portfolio;
     private final int listedLegs;
     private final boolean isDryRun;
+    private final boolean hasPairList;
     private final BotListener listener;
 
     /** @param listener receives the rejections */
@@ -36,6 +37,7 @@ final class EntryGuard {
         this.listener = listener;
         legs = List.of(portfolio.legs());
         isDryRun = spec.freqtrade().isDryRun();
+        hasPairList = !spec.pairList().isEmpty();
     }
 
     /** The most real one of the bot's accounts. */
@@ -48,6 +50,11 @@ final class EntryGuard {
 
     boolean isLiveDryRun() {
         return isDryRun && environment() == VenueEnvironment.LIVE;
+    }
+
+    /** Whether the bot has a pair list that nothing applies. It is then restricted like a dry run. */
+    boolean lacksSelection() {
+        return hasPairList && !portfolio.rules().pairs().exists();
     }
 
     boolean hasOpenTrades() {
@@ -70,7 +77,10 @@ final class EntryGuard {
             if (leg.side() == 0) {
                 rejectedShards.add(intent.shardId());
             }
-            listener.onRejected(leg, intent.key(), leg.index() < listedLegs ? "DRY_RUN" : "SYMBOL_REMOVED");
+            listener.onRejected(
+                    leg,
+                    intent.key(),
+                    leg.index() >= listedLegs ? "SYMBOL_REMOVED" : isDryRun ? "DRY_RUN" : "NO_SELECTION");
         }
         allowed.removeIf(intent -> rejectedShards.contains(intent.shardId()) && FOLLOW_ENTRY.contains(intent.kind()));
         return allowed;
@@ -78,7 +88,7 @@ final class EntryGuard {
 
     /** An unknown environment counts as live, because the engine retries a target until a gateway connects. */
     private @Nullable PortfolioLeg restrictedLeg(int shardId) {
-        for (final PortfolioLeg leg : legs.subList(isDryRun ? 0 : listedLegs, legs.size())) {
+        for (final PortfolioLeg leg : legs.subList(isDryRun || lacksSelection() ? 0 : listedLegs, legs.size())) {
             final VenueEnvironment environment = leg.shard().account().environment();
             if (leg.shard().shardId() == shardId
                     && (leg.index() >= listedLegs

@@ -6,6 +6,7 @@ import io.lockstep.python.BotSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,9 +27,24 @@ final class BotDefinitionTest {
                         Set.of(callback),
                         2,
                         false,
-                        BotSpec.Freqtrade.NONE),
+                        BotSpec.Freqtrade.NONE,
+                        "",
+                        0),
                 null,
                 null);
+    }
+
+    @Test
+    void shouldFitTheFiveTimeFramesOfAFreqtradeStrategy() {
+        final List<BotSpec.Timeframe> frames = LongStream.of(1_440, 240, 60, 15, 5)
+                .mapToObj(minutes ->
+                        new BotSpec.Timeframe(TimeUnit.MINUTES.toNanos(minutes), minutes == 5 ? 801 : 1, 1_000))
+                .toList();
+        final BotSpec.Freqtrade freqtrade = new BotSpec.Freqtrade(true, "", "", "", false);
+        final BotSpec spec =
+                new BotSpec("bot", List.of(), "", "", "", frames, List.of(), Set.of(), 3, true, freqtrade, "", 0);
+
+        assertThat(BotDefinition.of(spec, null, null).kind()).isEqualTo("bot:+1d/1/1000,4h,1h,15m,5m/801");
     }
 
     @ParameterizedTest

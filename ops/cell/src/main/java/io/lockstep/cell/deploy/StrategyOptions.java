@@ -42,6 +42,12 @@ final class StrategyOptions {
             description = "The jar's pairs: BTC/USDT for spot, BTC/USDT:USDT for the perpetual.")
     private @Nullable String pairs;
 
+    @Option(
+            names = "--pair-list",
+            paramLabel = "RULE",
+            description = "Instead of --pairs, a rule that selects them: \"spot USDT; top 40 by volume\".")
+    private @Nullable String pairList;
+
     @Option(names = "--param", paramLabel = "NAME=VALUE", description = "A parameter of the strategy; may be repeated.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
@@ -123,18 +129,23 @@ final class StrategyOptions {
 
     private Map<String, Object> entry(Path file, Prompt prompt) throws IOException {
         final Map<String, Object> entry = new LinkedHashMap<>();
-        if (bot != null && jar == null && pairs == null && kind == null) {
+        if (bot != null && jar == null && pairs == null && pairList == null && kind == null) {
             entry.put("bot", relative(bot, file));
             if (freqtradeConfig != null) {
                 entry.put("freqtrade-config", relative(freqtradeConfig, file));
             }
         } else if (jar != null && bot == null && freqtradeConfig == null) {
-            final String names = pairs != null ? pairs : prompt.orDefault("Pairs, such as BTC/USDT, ETH/USDT", "");
-            if (names.isBlank()) {
-                throw new IllegalArgumentException("--strategy needs --pairs, such as BTC/USDT,ETH/USDT");
-            }
             entry.put("jar", relative(jar, file));
-            entry.put("pairs", List.of(names.strip().split("[,\\s]+")));
+            if (pairList != null) {
+                entry.put("pair-list", pairList);
+            }
+            if (pairList == null || pairs != null) {
+                final String names = pairs != null ? pairs : prompt.orDefault("Pairs, such as BTC/USDT, ETH/USDT", "");
+                if (names.isBlank()) {
+                    throw new IllegalArgumentException("--strategy needs --pairs, such as BTC/USDT,ETH/USDT");
+                }
+                entry.put("pairs", List.of(names.strip().split("[,\\s]+")));
+            }
             if (kind != null) {
                 entry.put("kind", kind);
             }

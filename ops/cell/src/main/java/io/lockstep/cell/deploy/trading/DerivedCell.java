@@ -7,6 +7,7 @@ import io.lockstep.commands.SetShardLimits;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.SelectedInstruments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,13 @@ public final class DerivedCell {
                     + FILE + ", but it is set in " + origin.description() + ". Remove one of the two");
         }
         final List<CellConfig.Instrument> previous = CellConfig.instruments(file);
-        nextId = previous.stream()
+        // A pair that a pair list has selected keeps its id when a strategy lists it.
+        final List<CellConfig.Instrument> known = Stream.concat(
+                        previous.stream(),
+                        SelectedInstruments.of(trading.deployment()).read().stream()
+                                .map(SelectionUpdate::instrument))
+                .toList();
+        nextId = known.stream()
                 .mapToInt(each -> each.id() + 1)
                 .reduce(trading.settings().getInt("next-id"), Math::max);
         previous.stream()
@@ -60,7 +67,7 @@ public final class DerivedCell {
                 .forEach(each -> instruments.put(each.id(), each));
         for (final Pair pair : trading.pairs()) {
             final CellConfig.Instrument wanted = pair.at(trading.exchange(), nextId);
-            final CellConfig.Instrument instrument = previous.stream()
+            final CellConfig.Instrument instrument = known.stream()
                     .filter(each ->
                             each.venue() == wanted.venue() && each.symbol().equals(wanted.symbol()))
                     .findFirst()
@@ -133,12 +140,36 @@ public final class DerivedCell {
         return CellConfig.load(trading.deployment().file(), settings());
     }
 
-    /** @return whether the file has changed */
+    List<AppliedPairList> pairLists() {
+        return trading.strategies().stream()
+                .filter(each -> each.pairList() != null)
+                .map(each -> new AppliedPairList(
+                        each.name(),
+                        String.valueOf(each.pairList()),
+                        each.pairs(trading.quote()).stream().map(ids::get).toList()))
+                .toList();
+    }
+
+    /**
+     * Of the pair lists, it writes only the unchanged ones.
+     *
+     * @return whether the file has changed
+     */
     public boolean write() throws IOException {
+        return write(AppliedPairList.read(trading.deployment().file()).stream()
+                .filter(pairLists()::contains)
+                .toList());
+    }
+
+    /** {@link PairSelector} begins to run the pair lists that are in the file. */
+    boolean write(List<AppliedPairList> lists) throws IOException {
         final Path file = trading.deployment().file().resolveSibling(FILE);
         final String text =
                 "# Written by lockstep apply from the section trading. Do not edit it, and keep it with the deployment file: the log uses its ids.\n"
                         + "trading.next-id=" + nextId + "\n"
+                        + (lists.isEmpty()
+                                ? ""
+                                : list(AppliedPairList.SETTING, lists.stream().map(AppliedPairList::settings)) + "\n")
                         + settings().stream().map(each -> "cell." + each + "\n").collect(Collectors.joining());
         final boolean hasChanged = !Files.readString(file).equals(text);
         if (hasChanged) {

@@ -3,6 +3,8 @@ package io.lockstep.cell.deploy.trading;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.bots.supervisor.CheckedBot;
+import io.lockstep.history.pairs.PairRule;
+import io.lockstep.python.BotSpec;
 import io.lockstep.strategies.StrategyJar;
 import io.lockstep.strategies.StrategyJarException;
 import io.lockstep.strategies.StrategyKind;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An entry of {@code trading.strategies}, with its code loaded and checked. */
 public sealed interface ListedStrategy {
@@ -20,8 +24,20 @@ public sealed interface ListedStrategy {
 
     String name();
 
-    /** Its pairs, as the user wrote them. */
+    /** Its pairs, as the user wrote them. With a pair list, those that it has even if they are not selected. */
     List<String> symbols();
+
+    /** Null if its pairs are fixed. */
+    @Nullable
+    PairRule pairList();
+
+    /** A strategy needs a shard before its first selection, and that shard's settings are the template for the selected ones. */
+    private static List<String> fixedPairs(PairRule rule) {
+        final String reference = (rule.quote().equals("BTC") ? "ETH/" : "BTC/") + rule.quote();
+        final String settlement = rule.isPerpetual() ? ":" + rule.quote() : "";
+        return Stream.concat(Stream.of(reference + settlement), rule.watched().stream())
+                .toList();
+    }
 
     /** Whether it sizes its orders by its account, for lack of the parameter {@code capital}. */
     boolean countsAllCash();
@@ -29,7 +45,14 @@ public sealed interface ListedStrategy {
     record Bot(String name, CheckedBot code) implements ListedStrategy {
         @Override
         public List<String> symbols() {
-            return code.spec().symbols();
+            final PairRule rule = pairList();
+            return rule == null ? code.spec().symbols() : fixedPairs(rule);
+        }
+
+        @Override
+        public @Nullable PairRule pairList() {
+            final BotSpec spec = code.spec();
+            return spec.pairList().isEmpty() ? null : PairRule.parse(spec.pairList(), spec.symbolsLocation());
         }
 
         @Override
@@ -38,7 +61,12 @@ public sealed interface ListedStrategy {
         }
     }
 
-    record Jar(String name, StrategyKind kind, List<String> symbols, Map<String, String> parameters)
+    record Jar(
+            String name,
+            StrategyKind kind,
+            List<String> symbols,
+            @Nullable PairRule pairList,
+            Map<String, String> parameters)
             implements ListedStrategy {
         @Override
         public boolean countsAllCash() {
@@ -52,7 +80,7 @@ public sealed interface ListedStrategy {
         final boolean isBot = entry.hasPath("bot");
         final List<String> known = isBot
                 ? List.of("bot", "freqtrade-config", "parameters")
-                : List.of("jar", "kind", "pairs", "parameters");
+                : List.of("jar", "kind", "pairs", "pair-list", "parameters");
         if (!name.matches("[a-z][a-z0-9-]*") || name.length() > MAX_NAME_LENGTH) {
             throw new IllegalArgumentException(place + ": a name must have up to " + MAX_NAME_LENGTH
                     + " lower-case letters, digits and hyphens, and start with a letter");
@@ -80,13 +108,21 @@ public sealed interface ListedStrategy {
         }
         final StrategyKind kind =
                 kind(file.resolveSibling(entry.getString("jar")), entry.hasPath("kind") ? entry.getString("kind") : "");
+        if (entry.hasPath("pair-list")) {
+            if (entry.hasPath("pairs") || !kind.isPortfolio()) {
+                throw new IllegalArgumentException(
+                        place + ": pair-list replaces pairs, and needs a portfolio strategy. Remove one of the two");
+            }
+            final PairRule rule = PairRule.parse(entry.getString("pair-list"), place + ".pair-list");
+            return new Jar(name, kind, fixedPairs(rule), rule, parameters);
+        }
         final List<String> pairs = entry.getStringList("pairs");
         final int legs = kind.usesSecondLeg() ? 2 : 1;
         if (!kind.isPortfolio() && pairs.size() != legs) {
             throw new IllegalArgumentException(kind.name() + " is a tick strategy that trades " + legs
                     + " pair(s), but has " + pairs + ": list it once for each");
         }
-        return new Jar(name, kind, pairs, parameters);
+        return new Jar(name, kind, pairs, null, parameters);
     }
 
     private static StrategyKind kind(Path jar, String wanted) throws IOException {

@@ -11,6 +11,7 @@ import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.ListedStrategies;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.history.download.HistorySettings;
+import io.lockstep.history.pairs.PairRule;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
@@ -54,6 +55,11 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
                 && (exchange.isEmpty() || !settings.getString("quote-asset").equals("USDT"))) {
             throw new IllegalArgumentException(
                     "the synthetic market needs trading.exchange, and has only pairs in USDT");
+        }
+        if (strategies.stream().anyMatch(each -> each.pairList() != null)
+                && (exchange.isEmpty() || !deployment.isCompact() || deployment.isSynthetic())) {
+            throw new IllegalArgumentException(
+                    "a pair list needs a deployment as init writes it, with trading.exchange and compact = true, and cannot select on the synthetic market");
         }
         if (deployment.all(ProcessKind.RUNNER).isEmpty()
                 && strategies.stream().anyMatch(ListedStrategy.Bot.class::isInstance)) {
@@ -144,8 +150,7 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
     public List<String> summary() {
         final Config cell = ConfigFiles.load("cell", deployment.file(), List.of());
         final List<String> lines = new ArrayList<>();
-        strategies.forEach(each -> lines.add("strategy    " + each.name() + " on "
-                + each.pairs(quote()).stream().map(Pair::toString).collect(Collectors.joining(", "))));
+        strategies.forEach(each -> lines.add("strategy    " + each.name() + " on " + pairsOf(each)));
         lines.add("exchange    " + exchange() + ", with " + pairs().size() + " instruments and shards in "
                 + DerivedCell.FILE);
         lines.add("order       " + limit(settings, "limits.max-order-notional"));
@@ -155,6 +160,13 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         lines.add("backstops   "
                 + (cell.getString("backstop").isEmpty() ? "none" : cell.getString("backstop") + " beyond each stop"));
         return lines;
+    }
+
+    private String pairsOf(ListedStrategy strategy) {
+        final PairRule rule = strategy.pairList();
+        return rule == null
+                ? strategy.pairs(quote()).stream().map(Pair::toString).collect(Collectors.joining(", "))
+                : "the pair list " + rule.summary();
     }
 
     private String limit(Config section, String path) {
@@ -168,7 +180,7 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
             throws IOException {
         return new TradingPlan(
                 this,
-                commands.directory(),
+                commands,
                 operator,
                 new BotChanges(
                         all(ListedStrategy.Bot.class),

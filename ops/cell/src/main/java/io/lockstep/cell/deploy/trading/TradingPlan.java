@@ -4,6 +4,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.edge.desk.MemberPackages;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.ListedStrategies;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.process.deployment.Deployment;
@@ -24,12 +25,13 @@ final class TradingPlan implements ListedStrategies.Plan {
     private final Directory directory;
     private final OperatorConfig operator;
     private final BotChanges bots;
+    private final PairListChanges pairLists;
     private final Consumer<String> output;
 
-    TradingPlan(
-            Trading trading, Directory directory, OperatorConfig operator, BotChanges bots, Consumer<String> output) {
+    TradingPlan(Trading trading, Commands commands, OperatorConfig operator, BotChanges bots, Consumer<String> output)
+            throws IOException {
         this.trading = trading;
-        this.directory = directory;
+        directory = commands.directory();
         this.operator = operator;
         this.bots = bots;
         this.output = output;
@@ -43,11 +45,14 @@ final class TradingPlan implements ListedStrategies.Plan {
                         directory.strategies().stream()
                                 .collect(
                                         Collectors.toMap(Directory.Strategy::name, Directory.Strategy::id, Math::min)));
+        pairLists = new PairListChanges(trading, commands, derived == null ? List.of() : derived.pairLists());
     }
 
     @Override
-    public CellConfig cell() {
-        return derived == null ? CellConfig.load(trading.deployment().file(), List.of()) : derived.cell();
+    public CellConfig cell() throws IOException {
+        return derived == null
+                ? CellConfig.load(trading.deployment().file(), List.of())
+                : pairLists.withSelected(derived.cell());
     }
 
     private List<ListedStrategy.Jar> newJars() {
@@ -63,7 +68,7 @@ final class TradingPlan implements ListedStrategies.Plan {
                         newJars().stream()
                                 .map(jar ->
                                         jar.name() + ": deploy " + jar.kind().id()),
-                        bots.lines().stream())
+                        Stream.concat(pairLists.lines().stream(), bots.lines().stream()))
                 .toList();
     }
 
@@ -98,8 +103,19 @@ final class TradingPlan implements ListedStrategies.Plan {
     }
 
     @Override
+    public void afterShards() throws IOException {
+        if (derived != null) {
+            pairLists.begin(derived.cell());
+        }
+    }
+
+    @Override
     public void finish() throws IOException {
         bots.send();
+        pairLists.end();
+        if (derived != null) {
+            derived.write(derived.pairLists());
+        }
         if (!bots.packages().isEmpty()) {
             output.accept("deployed " + bots.packages().size() + " bot(s), which the runners start now");
         }

@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.DeploymentCommand;
+import io.lockstep.cell.deploy.trading.PairSelector;
 import io.lockstep.clusternode.NodeMain;
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.EdgeMain;
@@ -68,6 +69,7 @@ public final class SharedMain extends DeploymentCommand {
                         }
                     });
         }
+        PairSelector.start(deployment);
         return exit.join();
     }
 

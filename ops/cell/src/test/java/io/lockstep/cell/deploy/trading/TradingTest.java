@@ -19,6 +19,7 @@ import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.deployment.SelectedInstruments;
 import io.lockstep.python.Python;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.venue.VenueConfig;
@@ -144,6 +145,30 @@ final class TradingTest {
                 CellConfig.load(file(), List.of()).strategies().getFirst();
         assertThat(strategy.id()).isEqualTo(2);
         assertThat(strategy.shardIds()).containsExactly(3, 0);
+    }
+
+    @Test
+    void shouldGiveASelectedPairTheAppliedLimitsAndKeepItsIdWhenAStrategyListsIt() throws IOException {
+        final String jar = "--strategy=" + build.resolve("idle.jar");
+        Cli.run(new InitMain(), directory.toString(), jar, "--wallet=500", "--pair-list=spot USDT; top 5 by volume")
+                .expect(0);
+        final DerivedCell derived = new DerivedCell(Trading.load(file()));
+        assertThat(AppliedPairList.read(file())).isEmpty();
+        derived.write(derived.pairLists());
+        SelectedInstruments.of(Deployment.load(file()))
+                .write(List.of(new SelectedInstruments.Entry(1, Venue.BINANCE_SPOT, "SOLUSDT", true)));
+        append("trading.limits.max-order-notional = 99999");
+
+        final AppliedPairList list = AppliedPairList.read(file()).getFirst();
+        assertThat(list.shard(CellConfig.load(file(), List.of()), 1).limits().maxOrderNotional())
+                .isEqualTo("1000");
+        assertThat(VenueConfig.load(file(), List.of()).symbols())
+                .extracting(InstrumentKey::symbol)
+                .containsExactly("BTCUSDT", "SOLUSDT");
+
+        append("trading.strategies.idle.pair-list = \"spot USDT; watch ADA/USDT SOL/USDT\"");
+        assertThat(new DerivedCell(Trading.load(file())).pairLists().getFirst().shardIds())
+                .containsExactly(0, 2, 1);
     }
 
     @Test

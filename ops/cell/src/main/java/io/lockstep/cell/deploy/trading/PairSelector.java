@@ -1,0 +1,130 @@
+package io.lockstep.cell.deploy.trading;
+
+import io.lockstep.backtest.project.CachedWarmUp;
+import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.gatewayingress.command.OperatorDesk;
+import io.lockstep.gatewayingress.command.PortfolioLegs;
+import io.lockstep.history.RecentCandles;
+import io.lockstep.history.download.Clock;
+import io.lockstep.history.download.HistorySettings;
+import io.lockstep.history.pairs.PairRule;
+import io.lockstep.history.pairs.PairScanner;
+import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the pair lists of a deployment, as an operator. The machine of the first feed selects, and the others follow the log, so that
+ * their feeds publish the same pairs.
+ */
+public final class PairSelector {
+    private static final Logger LOG = LoggerFactory.getLogger(PairSelector.class);
+    private static final long POLL_SECONDS = 2;
+    private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Deployment deployment;
+    private final boolean selects;
+    private final Map<AppliedPairList, Long> dueNs = new HashMap<>();
+    private long retryNs = FIRST_RETRY_NS;
+
+    private PairSelector(Deployment deployment) {
+        this.deployment = deployment;
+        selects = deployment.all(ProcessKind.FEED).getFirst().isLocal();
+    }
+
+    /** On a daemon thread, if this machine has a feed. */
+    public static void start(Deployment deployment) {
+        if (deployment.local().stream().anyMatch(process -> process.kind() == ProcessKind.FEED)) {
+            final var _ = Executors.newSingleThreadScheduledExecutor(
+                            Thread.ofPlatform().daemon().name("pair-lists").factory())
+                    .scheduleWithFixedDelay(
+                            new PairSelector(deployment)::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private void poll() {
+        try {
+            final List<AppliedPairList> lists = AppliedPairList.read(deployment.file());
+            dueNs.keySet().retainAll(lists);
+            for (final AppliedPairList list : lists) {
+                if (System.nanoTime() - dueNs.getOrDefault(list, System.nanoTime() - RETRY_NS) >= 0) {
+                    final long pauseNs = update(list);
+                    dueNs.put(list, System.nanoTime() + pauseNs);
+                }
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("cannot read the pair lists, so their last selections stay: {}", e.getMessage());
+        }
+    }
+
+    /** Returns the time until the next update. */
+    private long update(AppliedPairList list) {
+        try {
+            final PairRule rule = PairRule.parse(list.rule());
+            final long intervalNs = TimeUnit.MILLISECONDS.toNanos(rule.intervalMs());
+            final boolean isReady = withCell(commands -> {
+                new SelectionUpdate(deployment, commands, LOG::info).follow();
+                return selects && new PortfolioLegs(commands).find(list.strategy()) != null;
+            });
+            if (!isReady) {
+                return selects ? FIRST_RETRY_NS : Math.min(intervalNs, RETRY_NS);
+            }
+            select(list, rule);
+            retryNs = FIRST_RETRY_NS;
+            return intervalNs;
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("{}: the pair list has failed, so its last selection stays: {}", list.strategy(), e.getMessage());
+            retryNs = Math.min(RETRY_NS, 2 * retryNs);
+            return retryNs;
+        }
+    }
+
+    private void select(AppliedPairList list, PairRule rule) throws IOException {
+        final String exchange =
+                ConfigFiles.loadPartly(Trading.SECTION, deployment.file()).getString("exchange");
+        final HistorySettings settings = settings().at(exchange);
+        final PairRule.Selection selection = new PairScanner(settings, exchange, Clock.SYSTEM, LOG::warn).select(rule);
+        final boolean isOffline =
+                ConfigFiles.loadPartly("runner", deployment.file()).getBoolean("offline");
+        final CachedWarmUp history =
+                new CachedWarmUp(new RecentCandles(settings, isOffline, Clock.SYSTEM, LOG::warn), LOG::warn);
+        withCell(commands -> {
+            new SelectionUpdate(deployment, commands, LOG::info).apply(list, rule, selection, history);
+            return true;
+        });
+    }
+
+    /** With the feed's proxy and record of bans. A service can write only to its data directory. */
+    private HistorySettings settings() {
+        final List<String> overrides = new ArrayList<>();
+        if (System.getenv("LOCKSTEP_HISTORY") == null) {
+            overrides.add("cache=" + deployment.dataDir().resolve("history"));
+        }
+        return HistorySettings.load(null, overrides)
+                .with(ConfigFiles.load("feed", deployment.file(), List.of()).getConfig("live"));
+    }
+
+    @FunctionalInterface
+    private interface Task {
+        boolean run(Commands commands) throws IOException;
+    }
+
+    /** A session lives only while it is polled, so none is kept during a scan. */
+    private boolean withCell(Task task) throws IOException {
+        final OperatorConfig operator = OperatorConfig.load(deployment.file(), List.of());
+        try (OperatorDesk desk = new OperatorDesk(operator)) {
+            return task.run(new Commands(desk, operator.timeoutNs()));
+        }
+    }
+}

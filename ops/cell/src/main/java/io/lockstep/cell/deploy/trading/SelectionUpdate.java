@@ -1,0 +1,190 @@
+package io.lockstep.cell.deploy.trading;
+
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.gatewayingress.command.CellApply;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.HistorySource;
+import io.lockstep.gatewayingress.command.PortfolioLegs;
+import io.lockstep.gatewayingress.command.SelectedPairs;
+import io.lockstep.history.pairs.PairRule;
+import io.lockstep.history.pairs.Ticker;
+import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.SelectedInstruments;
+import io.lockstep.process.deployment.SelectedInstruments.Entry;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Brings a cell in line with one selection. Each step can be repeated, so the next update completes one that was interrupted. */
+final class SelectionUpdate {
+    /** The feed must subscribe to a new pair, and the paper venue must first reopen for it. */
+    private static final long INSTRUMENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final Commands commands;
+    private final PortfolioLegs portfolios;
+    private final Consumer<String> output;
+    private final CellConfig cell;
+    private final SelectedInstruments file;
+    private final String exchange;
+
+    /** The instruments that are not in the section {@code cell}, by id. */
+    private final NavigableMap<Integer, Entry> added = new TreeMap<>();
+
+    private int nextId;
+
+    SelectionUpdate(Deployment deployment, Commands commands, Consumer<String> output) throws IOException {
+        this.commands = commands;
+        this.output = output;
+        portfolios = new PortfolioLegs(commands);
+        cell = CellConfig.load(deployment.file(), List.of());
+        file = SelectedInstruments.of(deployment);
+        final var trading = ConfigFiles.loadPartly(Trading.SECTION, deployment.file());
+        exchange = trading.getString("exchange");
+        file.read().forEach(each -> added.put(each.id(), each));
+        // Another machine may have selected them, or the file may be older than the log.
+        for (final Directory.Shard shard : commands.directory().shards()) {
+            if (!isFixed(shard.instrumentId()) && !added.containsKey(shard.instrumentId())) {
+                add(portfolios.instrument(shard));
+            }
+        }
+        nextId = Math.max(trading.getInt("next-id"), added.isEmpty() ? 0 : added.lastKey() + 1);
+    }
+
+    private boolean isFixed(int id) {
+        return cell.instruments().stream().anyMatch(each -> each.id() == id);
+    }
+
+    private void add(CellConfig.Instrument instrument) {
+        added.put(instrument.id(), new Entry(instrument.id(), instrument.venue(), instrument.symbol(), false));
+    }
+
+    /** Makes this machine's feed publish every instrument that has a shard. */
+    void follow() throws IOException {
+        file.write(added.values());
+    }
+
+    void apply(AppliedPairList list, PairRule rule, PairRule.Selection selection, HistorySource history)
+            throws IOException {
+        if (selection.pairs().size() + list.shardIds().size() > StrategyPortfolio.MAX_LEGS) {
+            throw new IOException("it selects " + selection.pairs().size() + " pairs, but a strategy can have "
+                    + StrategyPortfolio.MAX_LEGS
+                    + " with those that it watches: add a line such as \"top 100 by volume\"");
+        }
+        final List<Integer> before = portfolios.shardIds(portfolios.require(list.strategy()));
+        final List<Integer> selected = new ArrayList<>();
+        selection.pairs().forEach(pair -> subscribe(pair, rule, selected));
+        file.write(added.values());
+        selected.removeAll(defineShards(
+                list,
+                selected.stream()
+                        .filter(id -> !before.contains(id) && !list.shardIds().contains(id))
+                        .toList()));
+        final Directory.Strategy strategy = portfolios.require(list.strategy());
+        final List<Integer> listed = Stream.of(list.shardIds(), before, selected)
+                .flatMap(List::stream)
+                .filter(id -> list.shardIds().contains(id) || selected.contains(id))
+                .distinct()
+                .toList();
+        final List<Integer> after = portfolios.redefine(strategy, listed);
+        portfolios.warmUp(strategy, after, history).forEach(output);
+        new SelectedPairs(rule.summary(), selection.candidates(), selected).send(commands.desk(), strategy.id());
+        output.accept(list.strategy() + ": the pair list selects " + selected.size() + " of " + selection.candidates()
+                + " pairs" + names("; new: ", after, before) + names("; removed: ", before, after)
+                + names("; kept until their trades end: ", after, listed));
+        release(after);
+    }
+
+    /** A pair that returns gets its former id, and with it its former shard. */
+    private void subscribe(Ticker pair, PairRule rule, List<Integer> ids) {
+        final CellConfig.Instrument wanted;
+        try {
+            wanted = new Pair(pair.base(), pair.quote(), rule.isPerpetual()).at(exchange, nextId);
+        } catch (IllegalArgumentException e) {
+            output.accept(pair.name() + " is skipped: " + e.getMessage());
+            return;
+        }
+        final int id = Stream.concat(
+                        cell.instruments().stream(), added.values().stream().map(SelectionUpdate::instrument))
+                .filter(each -> each.venue() == wanted.venue() && each.symbol().equals(wanted.symbol()))
+                .findFirst()
+                .orElse(wanted)
+                .id();
+        nextId = Math.max(nextId, id + 1);
+        if (!isFixed(id)) {
+            add(new CellConfig.Instrument(id, wanted.venue(), wanted.symbol()));
+        }
+        ids.add(id);
+    }
+
+    static CellConfig.Instrument instrument(Entry entry) {
+        return new CellConfig.Instrument(entry.id(), entry.venue(), entry.symbol());
+    }
+
+    /** Returns the ids of those that did not get the template's limits. One such pair must not hold up the others. */
+    private List<Integer> defineShards(AppliedPairList list, List<Integer> ids) {
+        if (ids.isEmpty() || tryDefining(list, ids, INSTRUMENT_TIMEOUT_NS).isEmpty()) {
+            return List.of();
+        }
+        final List<Integer> failed = new ArrayList<>();
+        for (final int id : ids) {
+            final String problem = tryDefining(list, List.of(id), TimeUnit.SECONDS.toNanos(1));
+            if (!problem.isEmpty()) {
+                output.accept(list.strategy() + ": " + symbol(id) + " is skipped: " + problem);
+                failed.add(id);
+            }
+        }
+        return failed;
+    }
+
+    private String tryDefining(AppliedPairList list, List<Integer> ids, long timeoutNs) {
+        final CellConfig shards = new CellConfig(
+                added.values().stream().map(SelectionUpdate::instrument).toList(),
+                ids.stream().map(id -> list.shard(cell, id)).toList(),
+                List.of());
+        try {
+            new CellApply(commands.desk(), shards, timeoutNs).apply();
+            return "";
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /** A shard that is still in use is tried again by the next update. */
+    private void release(List<Integer> legs) throws IOException {
+        for (final Entry each : List.copyOf(added.values())) {
+            if (!each.isReleased()
+                    && !legs.contains(each.id())
+                    && !isFixed(each.id())
+                    && portfolios.retire(each.id())) {
+                added.put(each.id(), each.released(true));
+            }
+        }
+        file.write(added.values());
+    }
+
+    private String names(String heading, List<Integer> ids, List<Integer> excluded) {
+        final String names = ids.stream()
+                .filter(id -> !excluded.contains(id))
+                .map(this::symbol)
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "" : heading + names;
+    }
+
+    private String symbol(int id) {
+        return Stream.concat(
+                        cell.instruments().stream(), added.values().stream().map(SelectionUpdate::instrument))
+                .filter(each -> each.id() == id)
+                .map(CellConfig.Instrument::symbol)
+                .findFirst()
+                .orElse("instrument " + id);
+    }
+}
