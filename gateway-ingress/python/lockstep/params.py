@@ -28,9 +28,12 @@ class Param(Generic[T]):
         max: float | Decimal | None = None,
         *,
         choices: Sequence[str] = (),
+        step: float | Decimal | None = None,
     ) -> None:
         self.default: T = default
         self.choices = list(choices)
+        self.step = step
+        """The distance between the values that `optimize` tries, from `min` on."""
         self.is_optimised = True
         """Whether `optimize` searches its bounds or choices without being asked to."""
         self.bounds = None if min is None or max is None else (min, max)
@@ -49,6 +52,8 @@ class Param(Generic[T]):
         self.scaled_default = self._scaled("the default", number)
         self.scaled_min = self._scaled("min", low if min is None else min)
         self.scaled_max = self._scaled("max", high if max is None else max)
+        if step is not None and (isinstance(default, (bool, str)) or self._scaled("step", step) <= 0):
+            raise ValueError(f"only a number has a step, which must be positive, but it is {step}")
         if not self.scaled_min <= self.scaled_default <= self.scaled_max:
             raise ValueError(
                 f"the default of a Param must be from {self.value(self.scaled_min)} to {self.value(self.scaled_max)},"

@@ -2,25 +2,31 @@
 
 from __future__ import annotations
 
+import dataclasses
 import importlib.util
+import math
 import os
 import tempfile
 import warnings
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 from lockstep.amounts import Number
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning
+from lockstep.research import objectives
 from lockstep.research.backtests import Candles, backtest_arguments
 from lockstep.research.frames import PathLike, Time, option_text, write_candles
-from lockstep.research.walk_forward import Objective, OptimizeResult, sharpe, total_return
+from lockstep.research.walk_forward import OptimizeResult
 from lockstep.runtime.loading import load_bot
 from lockstep.runtime.spec import Spec
 from lockstep.signals.extras import extra_columns
 
-_OBJECTIVES: dict[str, Objective] = {"sharpe": sharpe, "profit": total_return}
+
+def require_optuna() -> None:
+    if not all(map(importlib.util.find_spec, ("optuna", "cloudpickle"))):
+        raise ImportError("lockstep.optimize needs Optuna and cloudpickle: run 'pip install optuna cloudpickle'")
 
 
 def optimize(
@@ -29,7 +35,7 @@ def optimize(
     *,
     params: Mapping[str, Any] | None = None,
     trials: int = 100,
-    objective: str | Objective = "sharpe",
+    objective: str | objectives.Objective = "sharpe",
     folds: int = 4,
     storage: PathLike | None = None,
     jobs: int | None = None,
@@ -45,29 +51,43 @@ def optimize(
     market: str = "spot",
     freqtrade_config: PathLike | None = None,
     options: Sequence[str] = (),
+    spaces: str | Sequence[str] | None = None,
+    min_trades: int = 0,
+    save: bool | PathLike = False,
 ) -> OptimizeResult:
     """Searches the parameters of a Python bot with Optuna, and tests each fold's choice on the days after it.
 
-    A value of `params` is a pair of bounds, a list or range, an Optuna distribution, or a constant. `objective` is
-    "sharpe", "profit", or a function of daily returns to maximise. `storage` is a file from which a later call resumes.
+    A value of `params` is a pair of bounds, a list or range, an Optuna distribution, or a constant. `objective` is a
+    name such as "sharpe", or a function of daily returns or of `trades` to maximise. `storage` is a file from which a
+    later call resumes. `spaces` and `save` are for a Freqtrade strategy: what to search, and its parameter file.
     """
-    if not all(map(importlib.util.find_spec, ("optuna", "cloudpickle"))):
-        raise ImportError("lockstep.optimize needs Optuna and cloudpickle: run 'pip install optuna cloudpickle'")
+    require_optuna()
     from lockstep.research.study import Study, search_space
     from lockstep.research.warm_engine import WarmEngine
 
     jobs = (os.cpu_count() or 1) if jobs is None else jobs
-    for name, value, low in (("folds", folds, 1), ("trials", trials, folds + 1), ("jobs", jobs, 1)):
+    for name, value, low in (
+        ("folds", folds, 1),
+        ("trials", trials, folds + 1),
+        ("jobs", jobs, 1),
+        ("min_trades", min_trades, 0),
+    ):
         if value < low:
             raise ValueError(f"{name} must be at least {low}, but is {value}")
-    score = _OBJECTIVES.get(objective) if isinstance(objective, str) else objective
-    if score is None:
-        raise ValueError(f"objective must be 'sharpe', 'profit' or a function of daily returns, but is {objective!r}")
-    config = os.fspath(freqtrade_config or "")
+    score = objectives.resolve(objective)
+    config, named = os.fspath(freqtrade_config or ""), list(params or {})
+    chosen = spaces.replace(",", " ").split() if isinstance(spaces, str) else spaces
 
     def load() -> Any:
         is_file = isinstance(bot, (str, os.PathLike)) and ".py" in os.fspath(bot)
-        return load_bot(option_text(bot), config) if is_file else bot
+        loaded: Any = load_bot(option_text(bot), config) if is_file else bot
+        if not getattr(loaded, "_freqtrade_settings", None):
+            if chosen or save:
+                raise ValueError("spaces and save need a Freqtrade strategy: use params, and --set for the result")
+            return loaded
+        from lockstep.freqtrade.spaces import extend
+
+        return extend(loaded, chosen, named)
 
     cls = load()
     if not isinstance(cls, type) or not issubclass(cls, Bot):
@@ -80,10 +100,16 @@ def optimize(
             arguments.append(f"--source={folder / 'candles'}")
         spec = Spec(cls, None if candles is None else extra_columns(candles))
         space = search_space(spec.params, params or {})
-        study = Study(space, score, folds + 1, seed, jobs, Path(storage or folder / "study"))
+        study = Study(space, score, folds + 1, seed, jobs, Path(storage or folder / "study"), min_trades)
+        arguments += ["--trial-trades"] if study.needs_trades else []
         engine = WarmEngine(load, spec.extras, jobs, folder)
         of_data = engine.run(arguments, lambda backtests: study.run(backtests, trials, progress))
-    result = OptimizeResult.of(study.trials, score, study.parts)
+    result = OptimizeResult.of(study.trials, score, study.parts, min_trades)
+    if save and result.trials["score"].iloc[0] > -math.inf:
+        from lockstep.freqtrade.spaces import save as save_parameters
+
+        file, overridden = save_parameters(cast(Any, cls), result.best_params, None if save is True else Path(save))
+        result = dataclasses.replace(result, saved=file, warnings=overridden + result.warnings)
     result.warnings.extend(of_data)
     for warning in result.warnings:
         warnings.warn(warning, BacktestWarning, stacklevel=2)

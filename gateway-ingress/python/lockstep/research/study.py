@@ -5,18 +5,27 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from decimal import Decimal
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import optuna
 from optuna.distributions import BaseDistribution, CategoricalDistribution, FloatDistribution, IntDistribution
 from tqdm import tqdm  # type: ignore[import-untyped]
 
+from lockstep.amounts import exact
 from lockstep.errors import LockstepError
 from lockstep.params import Param
-from lockstep.research.walk_forward import Objective, Trial
+from lockstep.research.objectives import Objective, reads_trades
+from lockstep.research.walk_forward import Trial
 from lockstep.research.warm_engine import Backtests
+
+
+class Stepped(NamedTuple):
+    low: float
+    high: float
+    step: float
 
 
 def search_space(declared: Mapping[str, Param[Any]], given: Mapping[str, Any]) -> dict[str, BaseDistribution]:
@@ -35,13 +44,25 @@ def _distribution(param: Param[Any], values: Any) -> BaseDistribution:
     if isinstance(values, BaseDistribution):
         return values
     if isinstance(values, tuple) and len(values) == 2 and not isinstance(param.default, (bool, str)):
-        low, high = values
-        return FloatDistribution(float(low), float(high)) if param.is_decimal else IntDistribution(low, high)
+        return _between(param, *values)
+    if isinstance(values, Stepped):
+        return _between(param, *values)
     if isinstance(values, range) and values and values.step > 0:
         return IntDistribution(values[0], values[-1], step=values.step)
     choices = values if isinstance(values, Iterable) and not isinstance(values, str) else [values]
     plain = (each.item() if isinstance(each, np.generic) else each for each in choices)
     return CategoricalDistribution([each if isinstance(each, (int, float)) else str(each) for each in plain])
+
+
+def _between(param: Param[Any], low: Any, high: Any, step: Any = None) -> BaseDistribution:
+    """A step counts from the lower bound. The parameter's own applies only if it fits between the bounds."""
+    low, high = exact("the lower bound", low), exact("the upper bound", high)
+    size = exact("the step", step or param.step or 0)
+    size = size if 0 < size <= high - low else Decimal(0)
+    high -= (high - low) % size if size else 0
+    if param.is_decimal:
+        return FloatDistribution(float(low), float(high), step=float(size) or None)
+    return IntDistribution(int(low), int(high), step=int(size) or 1)
 
 
 @dataclass
@@ -54,7 +75,12 @@ class Study:
     seed: int
     jobs: int
     storage: Path
+    min_trades: int = 0
     trials: list[Trial] = field(default_factory=list)
+
+    @property
+    def needs_trades(self) -> bool:
+        return self.min_trades > 0 or reads_trades(self.objective)
 
     def run(self, backtests: Backtests, count: int, shows_progress: bool) -> None:
         self._resume(backtests)
@@ -76,29 +102,38 @@ class Study:
         study = optuna.create_study(direction="maximize", sampler=sampler)
         for each in self.trials:
             if each.stage <= stage:
-                score = each.score(self.objective, stage, self.parts)
+                score = each.score(self.objective, stage, self.parts, self.min_trades)
                 study.add_trial(optuna.trial.create_trial(params=each.params, distributions=self.space, value=score))
         return study
 
     def _run_batch(self, backtests: Backtests, study: optuna.Study, stage: int, size: int) -> None:
         asked = [study.ask(self.space) for _ in range(size)]
         for each, result in zip(asked, backtests([each.params for each in asked]), strict=True):
-            trial = Trial.of(stage, each.params, result)
-            study.tell(each, trial.score(self.objective, stage, self.parts))
+            params = {name: self._on_step(name, value) for name, value in each.params.items()}
+            trial = Trial.of(stage, params, result, keeps_trades=self.needs_trades)
+            study.tell(each, trial.score(self.objective, stage, self.parts, self.min_trades))
             self.trials.append(trial)
             with self.storage.open("a") as file:
                 file.write(json.dumps(trial) + "\n")
 
+    def _on_step(self, name: str, value: Any) -> Any:
+        """Optuna's arithmetic gives values such as 0.30000000000000004."""
+        space = self.space[name]
+        return round(value, 8) if isinstance(space, FloatDistribution) and space.step else value
+
     def _resume(self, backtests: Backtests) -> None:
         space = {name: optuna.distributions.distribution_to_json(each) for name, each in self.space.items()}
-        header = json.dumps({"format": 1, "parts": self.parts, "space": space}, sort_keys=True).encode() + b"\n"
+        settings = {"format": 1, "parts": self.parts, "space": space} | ({"trades": True} if self.needs_trades else {})
+        header = json.dumps(settings, sort_keys=True).encode() + b"\n"
         with self.storage.open("a+b") as file:
             if not file.tell():
                 file.write(header)
             file.seek(0)
             content = file.read()
             if not content.startswith(header):
-                raise LockstepError(f"{self.storage} is not a study with these params and folds: use another file")
+                raise LockstepError(
+                    f"{self.storage} is not a study with these params, folds and objective: use another file"
+                )
             file.truncate(content.rindex(b"\n") + 1)  # an interrupted write
         self.trials = [Trial(*json.loads(line)) for line in content.split(b"\n")[1:-1]]
         if self.trials:

@@ -5,29 +5,21 @@ from __future__ import annotations
 import html
 import math
 import re
-from collections.abc import Callable
+from collections.abc import Sequence
 from dataclasses import dataclass
+from pathlib import Path
 from statistics import NormalDist
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
-from numpy.typing import NDArray
 
-Returns: TypeAlias = NDArray[np.float64]
-Objective: TypeAlias = Callable[[Returns], float]
+from lockstep.research.frames import typed
+from lockstep.research.objectives import DAYS_PER_YEAR, Objective, Returns, evaluate, sharpe, total_return
 
-_DAYS_PER_YEAR = 365
 _FIGURES = ("profit", "sharpe", "drawdownPart", "trades", "halted", "haltedAt", "warnings")
-
-
-def total_return(returns: Returns) -> float:
-    return float(np.prod(1 + returns) - 1)
-
-
-def sharpe(returns: Returns) -> float:
-    deviation = returns.std(ddof=1)
-    return float(returns.mean() / deviation * math.sqrt(_DAYS_PER_YEAR)) if deviation else 0.0
+_AMOUNTS = ("quantity", "entryPrice", "exitPrice", "profit", "fees", "returnPart", "leverage")
+_COLUMNS = ("symbol", "side", "entry", "exit", *_AMOUNTS, "entryTag", "exitTag", "exitType")
 
 
 class Trial(NamedTuple):
@@ -37,27 +29,42 @@ class Trial(NamedTuple):
     figures: dict[str, Any]
     returns: dict[str, float]
     """By day."""
+    trades: Sequence[Sequence[Any]] = ()
+    """The closed ones, if the objective or `min_trades` needs them."""
+    capital: float = 0
 
     @staticmethod
-    def of(stage: int, params: dict[str, Any], result: dict[str, Any]) -> Trial:
+    def of(stage: int, params: dict[str, Any], result: dict[str, Any], *, keeps_trades: bool = False) -> Trial:
         equity, returns = result["capital"], {}
         for day in result["days"]:
             returns[day["from"]] = max(-1, day["profit"] / equity) if equity > 0 else 0.0
             equity += day["profit"]
-        return Trial(stage, params, {name: result[name] for name in _FIGURES}, returns)
+        closed = [each for each in result["tradeList"] if each["exit"]] if keeps_trades else []
+        trades = [[each[name] for name in _COLUMNS] for each in closed]
+        return Trial(stage, params, {name: result[name] for name in _FIGURES}, returns, trades, result["capital"])
 
     def split(self, parts: int) -> list[Returns]:
         if len(self.returns) < 2 * parts:
             raise ValueError(f"{parts - 1} folds need {2 * parts} days, but the test has {len(self.returns)}: add data")
         return np.array_split(np.array(list(self.returns.values()), float), parts)
 
-    def score(self, objective: Objective, stage: int, parts: int) -> float:
+    def score(self, objective: Objective, stage: int, parts: int, min_trades: int = 0) -> float:
         """A halt disqualifies a trial from the stage with its day on, because an earlier one cannot know of it."""
         known = np.concatenate(self.split(parts)[:stage])
         later_days = list(self.returns)[len(known) :]
         if self.figures["halted"] and (not later_days or self.figures["haltedAt"] < later_days[0]):
             return -math.inf
-        value = float(objective(known))
+        exit_at = _COLUMNS.index("exit")
+        closed = [each for each in self.trades if not later_days or each[exit_at] < later_days[0]]
+        if len(closed) < min_trades * stage / parts:
+            return -math.inf
+
+        def trades() -> pd.DataFrame:
+            frame = typed(pd.DataFrame(closed, columns=list(_COLUMNS)), False, ("entry", "exit"), _AMOUNTS)
+            frame.attrs["capital"] = self.capital
+            return frame
+
+        value = evaluate(objective, pd.Series(known, list(self.returns)[: len(known)]), trades)
         return -math.inf if math.isnan(value) else value
 
 
@@ -66,7 +73,7 @@ def deflated_sharpe(best: Returns, trials: list[Returns]) -> float:
     if not best.std():
         return math.nan
     normal, count, gamma = NormalDist(), len(trials), np.euler_gamma
-    ratio, *ratios = (sharpe(each) / math.sqrt(_DAYS_PER_YEAR) for each in (best, *trials))
+    ratio, *ratios = (sharpe(each) / math.sqrt(DAYS_PER_YEAR) for each in (best, *trials))
     highest = (1 - gamma) * normal.inv_cdf(1 - 1 / count) + gamma * normal.inv_cdf(1 - 1 / (count * math.e))
     scores = (best - best.mean()) / best.std()
     variance = 1 - (scores**3).mean() * ratio + ((scores**4).mean() - 1) / 4 * ratio**2
@@ -86,12 +93,14 @@ class OptimizeResult:
     trials: pd.DataFrame
     """In-sample results, the best first."""
     warnings: list[str]
+    saved: Path | None = None
+    """The parameter file, if one was written."""
 
     @staticmethod
-    def of(trials: list[Trial], objective: Objective, parts: int) -> OptimizeResult:
+    def of(trials: list[Trial], objective: Objective, parts: int, min_trades: int = 0) -> OptimizeResult:
         def ranked(stage: int) -> list[Trial]:
             known = (each for each in trials if each.stage <= stage)
-            return sorted(known, key=lambda each: -each.score(objective, stage, parts))
+            return sorted(known, key=lambda each: -each.score(objective, stage, parts, min_trades))
 
         folds, unseen, warnings = [], [], []
         for stage in range(1, parts):
@@ -112,7 +121,12 @@ class OptimizeResult:
         }
         if halted := sum(each.figures["halted"] for each in trials):
             warnings.insert(0, f"{halted} of {len(trials)} trials were halted, and rank last")
-        rows = [{**each.params, "score": each.score(objective, parts, parts), **each.figures} for each in ranking]
+        scores = [each.score(objective, parts, parts, min_trades) for each in ranking]
+        if scores[0] == -math.inf:
+            warnings.insert(
+                0, "no trial has a score, so the best parameters are arbitrary: each lacks trades or halted"
+            )
+        rows = [{**each.params, "score": score, **each.figures} for each, score in zip(ranking, scores, strict=True)]
         warnings += ranking[0].figures["warnings"]
         warnings = list({re.sub(r"(?<!\w)[-\d.]+", "", each): each for each in warnings}.values())  # one of each kind
         return OptimizeResult(pd.Series(summary), pd.DataFrame(folds), ranking[0].params, pd.DataFrame(rows), warnings)

@@ -58,6 +58,13 @@ class IntParameter(RealParameter):
 class DecimalParameter(RealParameter):
     def __init__(self, low: Any, high: Any = None, *, default: float, decimals: int = 3, **options: Any) -> None:
         super().__init__(low, high, default=round(default, decimals), **options)
+        self.low, self.high = round(self.low, decimals), round(self.high, decimals)
+        self.decimals = decimals
+
+    def to_param(self) -> Param[Any]:
+        param = super().to_param()
+        param.step = 10 ** -min(self.decimals, 8)
+        return param
 
 
 class CategoricalParameter(Parameter):
@@ -73,6 +80,8 @@ class CategoricalParameter(Parameter):
         param: Param[Any] = (
             Param(bool(self.value), 0, 1) if is_boolean else Param(_label(self.value), choices=list(self._choices()))
         )
+        if is_boolean and len(self._choices()) == 1:
+            param.bounds = None
         param.is_optimised = self.optimize
         return param
 

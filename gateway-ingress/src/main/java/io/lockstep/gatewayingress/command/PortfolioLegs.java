@@ -16,11 +16,12 @@ public record PortfolioLegs(Commands commands) {
     /** As the log has it now. */
     public Directory.@Nullable Strategy find(String name) throws IOException {
         return commands.query(cell -> {
-            cell.forgetDirectory();
-            return cell.directory().strategies().stream()
-                    .filter(each -> each.name().equalsIgnoreCase(name) && cell.isPortfolio(each))
-                    .findFirst();
-}).orElse(null);
+                    cell.forgetDirectory();
+                    return cell.directory().strategies().stream()
+                            .filter(each -> each.name().equalsIgnoreCase(name) && cell.isPortfolio(each))
+                            .findFirst();
+                })
+                .orElse(null);
     }
 
     public Directory.Strategy require(String name) throws IOException {

@@ -2,6 +2,7 @@ package io.lockstep.bots;
 
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.bots.run.CheckCommand;
+import io.lockstep.bots.run.OptimizeCommand;
 import io.lockstep.bots.run.RunCommand;
 import io.lockstep.bots.runner.RunnerCommand;
 import io.lockstep.bots.supervisor.ControlCommands;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             NewCommand.class,
             CheckCommand.class,
+            OptimizeCommand.class,
             RunCommand.class,
             PushCommand.class,
             ControlCommands.Start.class,

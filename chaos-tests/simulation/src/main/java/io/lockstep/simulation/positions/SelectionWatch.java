@@ -35,7 +35,8 @@ final class SelectionWatch {
         for (SyntheticOrder order : Owner.openOrders(state)) {
             final Set<Integer> selected = selectedShards.get(order.strategyId());
             final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
-            if (selected != null && leg != null
+            if (selected != null
+                    && leg != null
                     && leg.lots() == 0
                     && !selected.contains(order.shard().shardId())
                     && enters(order)) {
