@@ -91,9 +91,6 @@ record StrategyTemplate(
     # The paper account.
     venue {
       balances %s%s
-      check-spot-balances = true
-      spot-buy-fee-in-base = true
-      restrictions { bybit-late-rejections = true, bybit-last-page-cursor = true }
     }
     gateway {
       accounts = %s
