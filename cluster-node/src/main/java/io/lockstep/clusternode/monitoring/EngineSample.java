@@ -39,6 +39,7 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.ShardWarning;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import io.prometheus.client.Collector.MetricFamilySamples;
@@ -65,6 +66,7 @@ final class EngineSample {
     private final EngineState state;
     private final Names names;
     private final LimitUse use;
+    private final ShardWarning.Finder warnings;
     private final Map<TradingGauge, GaugeMetricFamily> families = new EnumMap<>(TradingGauge.class);
     private final Set<List<Object>> series = new HashSet<>();
 
@@ -72,7 +74,9 @@ final class EngineSample {
         this.state = state;
         names = new Names(state);
         use = new LimitUse(state);
+        warnings = new ShardWarning.Finder(state);
         List.of(
+                        TradingGauge.SHARD_WARNING,
                         TradingGauge.OWNED_POSITION,
                         TradingGauge.STOP_PRICE,
                         TradingGauge.BACKSTOP_QUANTITY,
@@ -157,6 +161,7 @@ final class EngineSample {
         final double lots = (double) position.units() / instrument.unitsPerLot();
         add(POSITION, scaled(lots, instrument.quantityExponent()), name, Names.quantityUnit(instrument));
         add(ORDERS_IN_DOUBT, shard.inDoubt(), name);
+        warnings.of(shard).forEach(each -> add(TradingGauge.SHARD_WARNING, 1, name, each.name()));
 
         final long ticks = shard.book().lastValuationTicks(state.clock().nowNs(), Valuation.STALE_AFTER_NS);
         final boolean isPriceMissing = ticks == 0 && position.units() != 0;

@@ -16,6 +16,7 @@ enum TradingGauge {
             "account",
             "obstacle",
             "subject"),
+    SHARD_WARNING("1 for each condition of a shard that needs attention", "shard", "warning"),
     POSITION("Signed position of a shard", "shard", "unit"),
     OWNED_POSITION("Signed position of one owner, with the state of its stop", "shard", "owner", "stop_state"),
     STOP_PRICE("Trigger price of a position's nearest stop", "shard", "owner"),

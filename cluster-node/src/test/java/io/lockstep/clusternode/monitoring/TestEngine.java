@@ -69,21 +69,7 @@ public final class TestEngine {
         open(GATEWAY, "GATEWAY:gateway");
         open(OPERATOR, "OPERATOR:alice");
         open(APPROVER, "OPERATOR:bob");
-        send(
-                FEED,
-                begin(new InstrumentDefinedEncoder())
-                        .venue(Venue.BINANCE_SPOT)
-                        .kind(InstrumentKind.SPOT)
-                        .status(InstrumentStatus.TRADING)
-                        .symbol("BTCUSDT")
-                        .baseAsset("BTC")
-                        .quoteAsset("USDT")
-                        .settleAsset("USDT")
-                        .contractUnits(UNIT)
-                        .priceStepTicks(1)
-                        .quantityStepLots(1)
-                        .minQuantityLots(1)
-                        .maxQuantityLots(1_000));
+        define(InstrumentStatus.TRADING);
         send(OPERATOR, begin(new ShardDefinedEncoder()).positionSide(PositionSide.NET));
         send(
                 OPERATOR,
@@ -110,6 +96,24 @@ public final class TestEngine {
 
     public EngineState state() {
         return host.state();
+    }
+
+    void define(InstrumentStatus status) {
+        send(
+                FEED,
+                begin(new InstrumentDefinedEncoder())
+                        .venue(Venue.BINANCE_SPOT)
+                        .kind(InstrumentKind.SPOT)
+                        .status(status)
+                        .symbol("BTCUSDT")
+                        .baseAsset("BTC")
+                        .quoteAsset("USDT")
+                        .settleAsset("USDT")
+                        .contractUnits(UNIT)
+                        .priceStepTicks(1)
+                        .quantityStepLots(1)
+                        .minQuantityLots(1)
+                        .maxQuantityLots(1_000));
     }
 
     void advance(long ns) {

@@ -2,6 +2,7 @@ package io.lockstep.clusternode.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
@@ -71,6 +72,17 @@ final class TradingMetricsTest {
                         "lockstep_limit[BTCUSDT.spot#0, PRICE_COLLAR_PPM] 0.05",
                         "lockstep_limit[BTCUSDT.spot#0, WINDOW_NS] 1.0",
                         "lockstep_market_data_age_seconds[BTCUSDT.spot] 0.25");
+    }
+
+    @Test
+    void shouldExportTheWarningOfAShardWithoutAStrategy() {
+        engine.buy();
+        engine.fill(1, 0, "USDT");
+        assertThat(samples()).noneMatch(line -> line.startsWith("lockstep_shard_warning"));
+
+        engine.define(InstrumentStatus.CLOSED);
+
+        assertThat(samples()).contains("lockstep_shard_warning[BTCUSDT.spot#0, CLOSED] 1.0");
     }
 
     @Test

@@ -11,24 +11,14 @@ import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
-import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.VenueEnvironment;
-import io.lockstep.events.alerts.AlertMonitor;
-import io.lockstep.events.alerts.MonitorState;
-import io.lockstep.events.alerts.Notification;
-import io.lockstep.events.alerts.Thresholds;
 import io.lockstep.events.alerts.Topic;
-import io.lockstep.events.stream.StreamStart;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A spot position with a stop, whose backstop has just been sent. */
@@ -83,12 +73,13 @@ final class BackstopAlertsTest {
     @Test
     void shouldWarnOfALiveAccountWithoutBackstops() {
         final ScriptedLog live = new ScriptedLog();
-        assertThat(after(live, 40, Topic.BACKSTOP, VenueEnvironment.TESTNET)).isEmpty();
-        assertThat(after(live, 40, Topic.BACKSTOP, VenueEnvironment.LIVE))
+        assertThat(live.notificationsAfter(40, Topic.BACKSTOP, VenueEnvironment.TESTNET))
+                .isEmpty();
+        assertThat(live.notificationsAfter(40, Topic.BACKSTOP, VenueEnvironment.LIVE))
                 .containsExactly("FIRING WARNING The live account 0 has no backstops");
 
         enableBackstops(live);
-        assertThat(after(live, 40, Topic.BACKSTOP, VenueEnvironment.LIVE))
+        assertThat(live.notificationsAfter(40, Topic.BACKSTOP, VenueEnvironment.LIVE))
                 .hasSize(2)
                 .last()
                 .asString()
@@ -130,28 +121,6 @@ final class BackstopAlertsTest {
     }
 
     private List<String> after(int seconds, Topic topic) {
-        return after(log, seconds, topic, VenueEnvironment.PAPER);
-    }
-
-    private static List<String> after(ScriptedLog log, int seconds, Topic topic, VenueEnvironment environment) {
-        for (int i = 0; i < seconds; i++) {
-            log.elapse(Duration.ofSeconds(1));
-            log.send(
-                    GATEWAY,
-                    log.begin(GATEWAY, new LeaseRenewEncoder()).epoch(1).environment(environment));
-        }
-        final List<Notification> all = new ArrayList<>();
-        log.replay(
-                new AlertMonitor(
-                        Thresholds.DEFAULT,
-                        MonitorState.startingAt(Instant.EPOCH),
-                        Set::of,
-                        (found, _) -> all.addAll(found)),
-                StreamStart.BEGINNING,
-                0);
-        return all.stream()
-                .filter(each -> each.topic() == topic)
-                .map(each -> each.status() + " " + each.severity() + " " + each.title())
-                .toList();
+        return log.notificationsAfter(seconds, topic);
     }
 }

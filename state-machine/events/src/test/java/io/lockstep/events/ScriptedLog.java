@@ -9,6 +9,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
@@ -22,6 +23,12 @@ import io.lockstep.codecs.log.SourceHelloEncoder;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
 import io.lockstep.codecs.log.TradeEncoder;
+import io.lockstep.codecs.log.VenueEnvironment;
+import io.lockstep.events.alerts.AlertMonitor;
+import io.lockstep.events.alerts.MonitorState;
+import io.lockstep.events.alerts.Notification;
+import io.lockstep.events.alerts.Thresholds;
+import io.lockstep.events.alerts.Topic;
 import io.lockstep.events.decode.EventDecoder;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
@@ -36,11 +43,13 @@ import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
@@ -64,11 +73,18 @@ final class ScriptedLog {
     private final List<Entry> entries = new ArrayList<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
     private final long[] sequences = new long[MEMBER + 1];
+    private final UnaryOperator<InstrumentDefinedEncoder> terms;
     private long nowNs = START_NS;
     private long tradeId;
 
     /** Begins with shard 0 on instrument 0 (BTC), ready to trade at 60,000. */
     ScriptedLog() {
+        this(UnaryOperator.identity());
+    }
+
+    /** @param terms changes each instrument from a plain spot pair */
+    ScriptedLog(UnaryOperator<InstrumentDefinedEncoder> terms) {
+        this.terms = terms;
         elapse(Duration.ZERO);
         open(FEED, "FEED:feed");
         open(GATEWAY, "GATEWAY:gateway-1");
@@ -92,7 +108,10 @@ final class ScriptedLog {
     }
 
     void instrument(int id, String baseAsset) {
-        send(FEED, PlainInstrument.encode(begin(FEED, new InstrumentDefinedEncoder()), id, baseAsset, 1_000_000));
+        send(
+                FEED,
+                terms.apply(
+                        PlainInstrument.encode(begin(FEED, new InstrumentDefinedEncoder()), id, baseAsset, 1_000_000)));
         send(FEED, begin(FEED, new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));
     }
 
@@ -211,6 +230,31 @@ final class ScriptedLog {
         return events(EnumSet.allOf(EventKind.class), StreamStart.BEGINNING, 0).stream()
                 .filter(type::isInstance)
                 .map(type::cast)
+                .toList();
+    }
+
+    /** Lets time pass under a lease, and returns all notifications of a topic since the log began. */
+    List<String> notificationsAfter(int seconds, Topic topic) {
+        return notificationsAfter(seconds, topic, VenueEnvironment.PAPER);
+    }
+
+    List<String> notificationsAfter(int seconds, Topic topic, VenueEnvironment environment) {
+        for (int i = 0; i < seconds; i++) {
+            elapse(Duration.ofSeconds(1));
+            send(GATEWAY, begin(GATEWAY, new LeaseRenewEncoder()).epoch(1).environment(environment));
+        }
+        final List<Notification> all = new ArrayList<>();
+        replay(
+                new AlertMonitor(
+                        Thresholds.DEFAULT,
+                        MonitorState.startingAt(Instant.EPOCH),
+                        Set::of,
+                        (found, _) -> all.addAll(found)),
+                StreamStart.BEGINNING,
+                0);
+        return all.stream()
+                .filter(each -> each.topic() == topic)
+                .map(each -> each.status() + " " + each.severity() + " " + each.title())
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.lockstep.events.alerts;
 
-import io.lockstep.events.EpochNanos;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
@@ -9,11 +8,9 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
-import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -28,12 +25,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Finds stale market data, delistings, unreachable venues, orders in doubt, offline bots and low disk space in the engine's state. */
+/** Finds stale market data, unreachable venues, orders in doubt, offline bots and low disk space in the engine's state. */
 final class OutageConditions {
     /** A venue that works responds to an order or cancel much sooner. */
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-
-    private static final long FUTURE_NOTICE_NS = TimeUnit.DAYS.toNanos(7);
 
     private final EngineState state;
     private final Names names;
@@ -59,12 +54,6 @@ final class OutageConditions {
             }
             if (shard.inDoubt() > 0) {
                 alerts.add(doubt(shard));
-            }
-            if (endsSoon(shard)) {
-                alerts.add(delisting(shard));
-            }
-            if (hasRemainder(shard)) {
-                alerts.add(remainder(shard));
             }
         }
         staleByInstrument.forEach((id, shards) -> alerts.add(staleFeed(names.instrument(id), shards)));
@@ -126,48 +115,6 @@ final class OutageConditions {
                                 ? "tick strategies' quotes are cancelled once no feed is left. Other"
                                 : "open")
                         + " orders stay at the venue. Check the feed's /status and log.");
-    }
-
-    /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */
-    private boolean endsSoon(Shard shard) {
-        final long leftNs = shard.instrument().expiryNs() - state.clock().nowNs();
-        return leftNs > 0 && (!shard.instrument().kind().isDated() || leftNs < FUTURE_NOTICE_NS);
-    }
-
-    private Alert delisting(Shard shard) {
-        return new Alert(
-                Topic.DELISTING,
-                names.shard(shard.shardId()),
-                Severity.WARNING,
-                labels.of(List.of(shard)),
-                "Trading in " + names.instrument(shard.instrument().instrumentId()) + " ends at "
-                        + EpochNanos.toInstant(shard.instrument().expiryNs()),
-                (shard.instrument().kind().isDated() || !state.levels().has(Behaviour.VENUE_EVENTS)
-                                ? ""
-                                : "Entries are rejected. ")
-                        + "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies.");
-    }
-
-    /** A coarser step can strand a part of a position. On spot, fees always leave a little, which is below the minimum order. */
-    private static boolean hasRemainder(Shard shard) {
-        final Instrument instrument = shard.instrument();
-        final long lots = Math.abs(shard.position().lots()) % ExitRules.stepLots(shard);
-        if (lots == 0 || !instrument.kind().isSpot()) {
-            return lots > 0;
-        }
-        final long minUnits = instrument.minNotionalUnits();
-        return minUnits > 0 && instrument.notionalUnits(shard.book().bidTicks(), lots) >= minUnits;
-    }
-
-    private Alert remainder(Shard shard) {
-        final String name = names.shard(shard.shardId());
-        return new Alert(
-                Topic.ACCOUNT,
-                "remainder-" + name,
-                Severity.WARNING,
-                labels.of(List.of(shard)),
-                "A part of the position on " + name + " is below the venue's quantity step",
-                "The venue accepts no market order for that part, so no stop covers it. Close it in the exchange's app.");
     }
 
     private Alert doubt(Shard shard) {

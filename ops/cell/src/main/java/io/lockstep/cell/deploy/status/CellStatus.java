@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacles why the cell cannot trade, apart from halts
  * @param leader null if there is none
  * @param restrictions the scopes that are halted or reduce-only, and other parts of the cell that do not trade
+ * @param warnings what needs attention on a shard
  */
 public record CellStatus(
         String name,
@@ -42,6 +43,7 @@ public record CellStatus(
         List<String> obstacles,
         @Nullable String leader,
         List<String> restrictions,
+        List<String> warnings,
         List<Position> positions,
         List<Row> processes,
         VenueEnvironment mode,
@@ -90,6 +92,7 @@ public record CellStatus(
                 obstacles,
                 leader.map(Row::name).orElse(null),
                 trading.restrictions(),
+                trading.warnings(),
                 trading.positions(),
                 rows,
                 mode,
@@ -215,6 +218,7 @@ public record CellStatus(
                         Objects.toString(each.backstopQuantity(), ""),
                         Objects.toString(each.backstop(), ""))));
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
+        warnings.forEach(warning -> lines.accept("warning: " + warning));
         processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));
     }
 }

@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.Obstacle;
 import io.lockstep.statemachine.headline.ShardGroup;
+import io.lockstep.statemachine.headline.ShardWarning;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,6 +51,9 @@ final class TradingState {
             Pattern.compile("(?m)^lockstep_account_environment\\{.*?environment=\"(\\w+)\",?} 1");
     private static final Pattern STRATEGY_SHARDS = Pattern.compile(
             "(?m)^lockstep_strategy_shards\\{strategy=\"(.*?)\",account=\"(.*?)\",obstacle=\"(.*?)\",subject=\"(.*?)\",?} (\\d+)");
+
+    private static final Pattern WARNING =
+            Pattern.compile("(?m)^lockstep_shard_warning\\{shard=\"(.*?)\",warning=\"(\\w+)\"");
 
     private final @Nullable String metrics;
 
@@ -182,6 +186,14 @@ final class TradingState {
                 .filter(book -> book.group(2).equals("0"))
                 .forEach(book -> all.add("the order book of " + book.group(1) + " is not in sync"));
         return all;
+    }
+
+    List<String> warnings() {
+        return samples(WARNING)
+                .flatMap(sample -> Stream.of(ShardWarning.values())
+                        .filter(each -> each.name().equals(sample.group(2)))
+                        .map(each -> each.title(sample.group(1)) + ". " + each.advice()))
+                .toList();
     }
 
     List<CellStatus.Position> positions() {

@@ -64,10 +64,23 @@ final class TradingStateTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         VenueEnvironment.PAPER,
                         Headline.unknown(VenueEnvironment.PAPER, ""))
                 .print(lines::add);
         return lines.get(1);
+    }
+
+    @Test
+    void shouldExplainTheWarningsThatItKnows() {
+        final String metrics = METRICS + """
+                lockstep_shard_warning{shard="BTCUSDT.usdm#1",warning="DELISTING",} 1.0
+                lockstep_shard_warning{shard="BTCUSDT.usdm#1",warning="OF_A_LATER_RELEASE",} 1.0
+                """;
+        assertThat(new TradingState(metrics, List.of(ACTIVE)).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("Trading in BTCUSDT.usdm#1 ends soon. The venue then settles");
     }
 
     @Test

@@ -1,0 +1,66 @@
+package io.lockstep.events.alerts;
+
+import io.lockstep.events.EpochNanos;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
+import io.lockstep.statemachine.headline.ShardWarning;
+import io.lockstep.statemachine.wire.Names;
+import java.util.List;
+
+/** Turns each {@link ShardWarning} into an alert, with its figures. */
+record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
+    void addTo(List<Alert> alerts) {
+        final ShardWarning.Finder finder = new ShardWarning.Finder(state);
+        for (final Shard shard : labels.shards()) {
+            finder.of(shard).forEach(warning -> alerts.add(alert(shard, warning)));
+        }
+    }
+
+    private Alert alert(Shard shard, ShardWarning warning) {
+        final int id = shard.shardId();
+        final String name = names.shard(id);
+        final MarginStatus margin = MarginStatus.of(new Margins(state), shard);
+        return switch (warning) {
+            case REMAINDER -> alert(shard, warning, Topic.ACCOUNT, "remainder-" + name, "");
+            case DELISTING -> delisting(shard);
+            case CLOSED -> alert(shard, warning, Topic.DELISTING, name + "/closed", "");
+            case LEVERAGE -> alert(shard, warning, Topic.MARGIN, name + "/leverage", margin.text() + ". ");
+            case LIQUIDATION ->
+                alert(
+                        shard,
+                        warning,
+                        Topic.MARGIN,
+                        name + "/liquidation",
+                        "The venue liquidates the position near " + names.price(id, margin.liquidationTicks()) + ". ");
+        };
+    }
+
+    private Alert alert(Shard shard, ShardWarning warning, Topic topic, String key, String detail) {
+        return new Alert(
+                topic,
+                key,
+                Severity.WARNING,
+                labels.of(Scope.SHARD, shard.shardId()),
+                warning.title(names.shard(shard.shardId())),
+                detail + warning.advice());
+    }
+
+    private Alert delisting(Shard shard) {
+        final Instrument instrument = shard.instrument();
+        final boolean blocksEntries =
+                !instrument.kind().isDated() && state.levels().has(Behaviour.VENUE_EVENTS);
+        return new Alert(
+                Topic.DELISTING,
+                names.shard(shard.shardId()),
+                Severity.WARNING,
+                labels.of(Scope.SHARD, shard.shardId()),
+                "Trading in " + names.instrument(instrument.instrumentId()) + " ends at "
+                        + EpochNanos.toInstant(instrument.expiryNs()),
+                (blocksEntries ? "Entries are rejected. " : "") + ShardWarning.DELISTING.advice());
+    }
+}

@@ -1,0 +1,108 @@
+package io.lockstep.statemachine.headline;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** What needs attention on a shard, whether or not a strategy trades it. In the titles, {@code %s} is the shard. */
+public enum ShardWarning {
+    REMAINDER(
+            "A part of the position on %s is below the venue's quantity step",
+            "The venue accepts no market order for that part, so no stop covers it. Close it in the exchange's app."),
+    DELISTING(
+            "Trading in %s ends soon",
+            "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies."),
+    CLOSED("The venue does not trade %s", "No stop can close its position until trading resumes."),
+    LEVERAGE(
+            "The leverage of %s is not the requested one",
+            "Entries are rejected, and exits work. See ops/docs/trading/leverage.md."),
+    LIQUIDATION(
+            "A stop or backstop on %s lies beyond the liquidation price",
+            "Move the stop nearer, lower the leverage, or reduce the position.");
+
+    private static final long FUTURE_NOTICE_NS = TimeUnit.DAYS.toNanos(7);
+
+    private final String title;
+    private final String advice;
+
+    ShardWarning(String title, String advice) {
+        this.title = title;
+        this.advice = advice;
+    }
+
+    public String title(String shard) {
+        return title.replace("%s", shard);
+    }
+
+    public String advice() {
+        return advice;
+    }
+
+    /** Finds the warnings in one state of the engine. */
+    public static final class Finder {
+        private final long nowNs;
+        private final Margins margins;
+        private final Protection protection;
+
+        public Finder(EngineState state) {
+            nowNs = state.clock().nowNs();
+            margins = new Margins(state);
+            protection = new Protection(state);
+        }
+
+        public Stream<ShardWarning> of(Shard shard) {
+            final MarginStatus margin = MarginStatus.of(margins, shard);
+            final LeverageRequest request = shard.leverageRequest();
+            final long lots = shard.position().lots();
+            return Stream.of(values())
+                    .filter(warning -> !shard.isRetired()
+                            && switch (warning) {
+                                case REMAINDER -> hasRemainder(shard);
+                                case DELISTING -> endsSoon(shard.instrument());
+                                case CLOSED -> lots != 0 && shard.instrument().status() != InstrumentStatus.TRADING;
+                                case LEVERAGE ->
+                                    margin.differs() || (request.isPending() && nowNs > request.deadlineNs());
+                                case LIQUIDATION ->
+                                    margin.liquidationTicks() > 0
+                                            && Stream.of(protection.positions(shard))
+                                                    .anyMatch(each -> margin.preempts(each, lots));
+                            });
+        }
+
+        /** A perpetual has an expiry only once its delisting is announced. A dated future always has one. */
+        private boolean endsSoon(Instrument instrument) {
+            final long leftNs = instrument.expiryNs() - nowNs;
+            return leftNs > 0 && (!instrument.kind().isDated() || leftNs < FUTURE_NOTICE_NS);
+        }
+
+        /** Each owner's stop is rounded down by itself, so remainders that add up to a whole step count too. */
+        private static boolean hasRemainder(Shard shard) {
+            return isStranded(shard, shard.position().lots())
+                    || Stream.iterate(shard.owners().operator(), Objects::nonNull, Owner::next)
+                            .mapToLong(owner -> shard.owners().units(owner.id()))
+                            .anyMatch(units ->
+                                    isStranded(shard, units / shard.instrument().unitsPerLot()));
+        }
+
+        /** On spot, fees always leave a little, which is below the minimum order. */
+        private static boolean isStranded(Shard shard, long positionLots) {
+            final Instrument instrument = shard.instrument();
+            final long lots = Math.abs(positionLots) % ExitRules.stepLots(shard);
+            if (lots == 0 || !instrument.kind().isSpot()) {
+                return lots > 0;
+            }
+            final long minUnits = instrument.minNotionalUnits();
+            return minUnits > 0 && instrument.notionalUnits(shard.book().bidTicks(), lots) >= minUnits;
+        }
+    }
+}
