@@ -8,8 +8,9 @@ from lockstep.amounts import Amount
 from lockstep.bars import History
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning, BotWarning, LockstepError, LookAheadError
-from lockstep.events import Bar, Fill, Order, OrderBook, Position, Quote, Rejection, Timer, Trade
+from lockstep.events import Bar, Fill, FilledOrder, Order, OrderBook, Position, Quote, Rejection, Timer, Trade
 from lockstep.instrument import Instrument
+from lockstep.limit import Limit
 from lockstep.pair_list import PairList
 from lockstep.params import Param
 from lockstep.trade_rules import TradeRules
@@ -32,8 +33,10 @@ __all__ = [
     "BotWarning",
     "Client",
     "Fill",
+    "FilledOrder",
     "History",
     "Instrument",
+    "Limit",
     "LockstepError",
     "LookAheadError",
     "OptimizeResult",

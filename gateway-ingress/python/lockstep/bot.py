@@ -12,6 +12,7 @@ from lockstep.bridge.context import Context
 from lockstep.bridge.intents import Reasons
 from lockstep.events import Bar, Fill, Order, OrderBook, Position, Quote, Rejection, Timer, Trade, time_of
 from lockstep.instrument import Instrument
+from lockstep.limit import Limit
 from lockstep.pair_list import PairList
 from lockstep.timers import duration_ns, next_scheduled_ns
 from lockstep.trade_rules import Duration, TradeRules, period_ns
@@ -168,20 +169,39 @@ class Bot:
         return self._lockstep.portfolio().cash()
 
     def target_position(
-        self, symbol: str, quantity: Number, *, because: Reasons = None, tag: str | None = None
+        self, symbol: str, quantity: Number, *, because: Reasons = None, tag: str | None = None, limit: Limit | None = None
     ) -> None:
-        """Trades at market until the position has this size; negative is short. Cancels earlier limit orders."""
+        """Trades until the position has this size; negative is short. Cancels earlier limit orders.
+
+        It trades at market, unless it has a `limit`. The closing part of a reversal always does.
+        """
         self._lockstep.intents.tag(symbol, tag)
         self._lockstep.intents.target_position(symbol, quantity, because)
+        if limit is not None:
+            self._lockstep.intents.limit_target(symbol, limit)
 
-    def target_weight(self, symbol: str, weight: Number, *, because: Reasons = None, tag: str | None = None) -> None:
+    def target_weight(self, symbol: str, weight: Number, *, because: Reasons = None, tag: str | None = None, limit: Limit | None = None) -> None:
         """Like `target_position`, for a fraction of equity. Each call rebalances."""
         self._lockstep.intents.tag(symbol, tag)
         self._lockstep.intents.target_weight(symbol, weight, because)
+        if limit is not None:
+            self._lockstep.intents.limit_target(symbol, limit)
 
-    def close(self, symbol: str, *, fraction: Number = 1, because: Reasons = None) -> None:
-        """Cancels the limit orders, and closes the position, or a fraction of it, at market. Exits follow its size."""
+    def close(self, symbol: str, *, fraction: Number = 1, because: Reasons = None, limit: Limit | None = None) -> None:
+        """Cancels the limit orders, and closes the position, or a fraction of it. Exits follow its size."""
         self._lockstep.intents.close(symbol, fraction, because)
+        if limit is not None:
+            self._lockstep.intents.limit_target(symbol, limit)
+
+    def resize(self, symbol: str, quantity: Number, *, because: Reasons = None, limit: Limit | None = None) -> None:
+        """Grows or shrinks the open trade to this size. It does nothing if that trade has ended, or is being closed."""
+        self._lockstep.intents.resize(symbol, quantity, because)
+        if limit is not None:
+            self._lockstep.intents.limit_target(symbol, limit)
+
+    def reprice(self, symbol: str, price: Number) -> None:
+        """Moves the order of a target's `Limit`, if it is still open. Its timeout stays."""
+        self._lockstep.intents.reprice(symbol, price)
 
     def set_leverage(self, symbol: str, leverage: int, *, isolated: bool) -> None:
         """Sets a derivative's leverage and margin mode at the exchange. Entries wait for its confirmation."""
@@ -227,7 +247,7 @@ class Bot:
         self._lockstep.intents.cancel(key)
 
     def cancel_orders(self, symbol: str) -> None:
-        """Cancels the limit orders that were placed before this call. The exits stay."""
+        """Cancels the limit orders that were placed before this call, including that of a target. The exits stay."""
         self._lockstep.intents.cancel_all(symbol)
 
     def because(self, reasons: Reasons, symbol: str | None = None) -> None:

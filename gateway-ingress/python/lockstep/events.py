@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal, NamedTuple, TypeAlias
 
 from lockstep.amounts import Amount, amount
 from lockstep.bars import BarBuffer
@@ -164,6 +164,19 @@ class Timer:
     time: datetime
 
 
+class FilledOrder(NamedTuple):
+    """The filled part of one of a trade's orders. The orders of one target count as one."""
+
+    order_id: int
+    """0 for a change that none of the bot's orders has made, such as a liquidation."""
+    time: datetime
+    """That of its latest fill."""
+    side: Side
+    quantity: Amount
+    price: Amount
+    """The average."""
+
+
 @dataclass(frozen=True, slots=True)
 class Position:
     """The bot's own position in an instrument. It is false if it is flat."""
@@ -192,6 +205,19 @@ class Position:
     """When the last trade ended."""
     tag: str = ""
     """The value for the open trade, or else for the last one."""
+    orders: tuple[FilledOrder, ...] = ()
+    """Of the same trade, like the next four. Beyond 100 orders, the oldest after the first are combined by side."""
+    entries: int = 0
+    """The number of orders that have opened or increased the position."""
+    exits: int = 0
+    realised_pnl: Amount = _ZERO
+    """The profit of the trade's exits so far, after all its fees and funding."""
+    funding: Amount = _ZERO
+    """Negative if the trade has paid it."""
+    has_target: bool = False
+    """Whether the engine is still working on a target."""
+    limit_price: Amount | None = None
+    """That of the target's `Limit`."""
 
     def __bool__(self) -> bool:
         return not self.is_flat

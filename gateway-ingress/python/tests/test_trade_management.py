@@ -3,7 +3,7 @@ import pytest
 
 import lockstep
 from candles import random_candles
-from lockstep import Bot, Param, TradeRules
+from lockstep import Bot, Limit, Param, TradeRules
 from manual import python_blocks
 
 
@@ -14,6 +14,7 @@ from manual import python_blocks
         (lambda: TradeRules(cooldown=5), "such as '15m'"),
         (lambda: TradeRules(profit_targets={"60m": 0.1, "1h": 0.2}), "same age twice"),
         (lambda: TradeRules(profit_targets={0: float("nan")}), "finite"),
+        (lambda: Limit(100, 5), "timeout must be .* such as '15m'"),
         (lambda: Param("ema"), "one of its choices"),
         (lambda: Param("a,b", choices=["a,b"]), "without a comma"),
     ],
@@ -64,3 +65,16 @@ def test_the_manuals_bot_keeps_its_rules(engine, tmp_path):
 
     assert result.positions.groupby("time").size().max() == 3
     assert (result.trades.exit - result.trades.entry).max().floor("s") == pd.Timedelta("1D")
+
+
+@pytest.mark.slow
+def test_the_manuals_ladder_scales_in_behind_a_limit_entry(engine, tmp_path):
+    (tmp_path / "ladder.py").write_text(python_blocks("strategies/trade-management.md")[1])
+    closes = [100, 100, 99.5, 98, 96, 94, 99, 99.01, 99.01]
+    close = pd.Series(closes, pd.date_range("2024", periods=len(closes), freq="1h"))
+    ends = pd.DataFrame({"open": close.shift().bfill(), "close": close})
+    frame = ends.assign(high=ends.max(axis=1), low=ends.min(axis=1), volume=9999.001)
+
+    fills = lockstep.backtest("ladder.py", {"BTCUSDT.usdm": frame}).fills
+
+    assert list(zip(fills.quantity, fills.price, strict=True)) == [(10, 99.8), (10, 98.1), (20, 96.1), (40, 99.01)]

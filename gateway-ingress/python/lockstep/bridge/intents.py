@@ -19,6 +19,7 @@ from lockstep.bridge.mistakes import Mistakes
 from lockstep.bridge.protocol import text, words
 from lockstep.events import Side
 from lockstep.instrument import Instrument
+from lockstep.limit import Limit
 from lockstep.trade_rules import TradeRules
 
 Reasons: TypeAlias = Mapping[str, object] | str | None
@@ -166,6 +167,28 @@ class Intents:
             raise ValueError(f"fraction must be from 0 to 1 (0.5 is half of the position), but is {fraction}")
         self.explain(leg, because)
         self._manage(leg, protocol.PARTIAL_EXIT, round(value * 10**6))
+
+    def resize(self, symbol: str, quantity: Number, because: Reasons) -> None:
+        instrument = self._instrument(symbol)
+        lots = instrument.position_lots(quantity)
+        self.explain(instrument.leg, because)
+        self._manage(instrument.leg, protocol.RESIZE, lots)
+        self.trades.append((instrument.leg, self._clock()))
+        if not lots:
+            self.invested[instrument.leg] = False
+
+    def limit_target(self, symbol: str, limit: Limit) -> None:
+        if not isinstance(limit, Limit):
+            raise TypeError(f"limit must have the form Limit(price, '10m'), but is {limit!r:.60}")
+        instrument = self._instrument(symbol)
+        request = protocol.LIMIT_OR_MARKET if limit.then_market else protocol.LIMIT_OR_CANCEL
+        self._manage(instrument.leg, request, max(1, instrument.ticks(limit.price, "nearest")), limit.timeout_ns)
+        if self.invested.get(instrument.leg) is False:
+            del self.invested[instrument.leg]  # the position stays until the order fills
+
+    def reprice(self, symbol: str, price: Number) -> None:
+        instrument = self._instrument(symbol)
+        self._manage(instrument.leg, protocol.REPRICE, max(1, instrument.ticks(price, "nearest")))
 
     def tag(self, symbol: str, tag: str | None) -> None:
         if tag is not None and tag != "":

@@ -9,8 +9,8 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from lockstep.amounts import Amount, amount
-from lockstep.bridge.protocol import DEPTH, LEG, OPEN_TRADE, RANKS, TAG_WORDS, UNKNOWN_AMOUNT, words
-from lockstep.events import OrderBook, Position, Quote, time_of
+from lockstep.bridge.protocol import DEPTH, LEG, OPEN_TRADE, RANKS, TAG_WORDS, TRADE_HISTORY, UNKNOWN_AMOUNT, words
+from lockstep.events import FilledOrder, OrderBook, Position, Quote, Side, time_of
 from lockstep.instrument import Instrument
 
 
@@ -33,6 +33,23 @@ class LegView(NamedTuple):
     open_orders: int
 
 
+class HistoryView(NamedTuple):
+    """The fields of the record TRADE_HISTORY, which its orders follow."""
+
+    has_target: int
+    limit_ticks: int
+    realised_units: int
+    funding_units: int
+    units: int
+    first_ns: int
+    orders: int
+    entries: int
+    exits: int
+
+
+_HISTORY_FIELDS = len(HistoryView._fields)
+_ORDER_COUNT = HistoryView._fields.index("orders")
+_ORDER_FIELDS = 4
 LEG_FIELDS = len(LegView._fields)
 TRADE_FIELDS = 3 + TAG_WORDS
 
@@ -61,6 +78,7 @@ class Portfolio:
         self.trades = [[0] * TRADE_FIELDS] * legs
         self.books = [[0, 1]] * legs
         self.ranks = [[legs, *range(1, legs + 1)]]
+        self.histories = [[0] * _HISTORY_FIELDS] * legs
         self.equity_units = UNKNOWN_AMOUNT
         self.cash_units = UNKNOWN_AMOUNT
 
@@ -75,6 +93,8 @@ class Portfolio:
                 rows, end = self.trades, at + 2 + TRADE_FIELDS
             elif frame[at] in (DEPTH, RANKS):
                 rows, end = self.books if frame[at] == DEPTH else self.ranks, at + 3 + frame[at + 2]
+            elif frame[at] == TRADE_HISTORY:
+                rows, end = self.histories, at + 2 + _HISTORY_FIELDS + _ORDER_FIELDS * frame[at + 2 + _ORDER_COUNT]
             else:
                 break
             rows[frame[at + 1]] = frame[at + 2 : end]
@@ -112,9 +132,10 @@ class Portfolio:
         return sum(changed.get(leg, trade[0]) for leg, trade in enumerate(self.trades))
 
     def position(self, instrument: Instrument) -> Position:
-        leg = self.legs[instrument.leg]
+        index = instrument.leg
+        leg = self.legs[index]
         position = object.__new__(_LazyPosition)
-        _set_source(position, (instrument, leg, self.trades[instrument.leg], self.equity_units))
+        _set_source(position, (instrument, leg, self.trades[index], self.histories[index], self.equity_units))
         _set_is_flat(position, not leg[_SIDE])
         return position
 
@@ -123,7 +144,12 @@ class _Source(NamedTuple):
     instrument: Instrument
     leg: LegView
     trade: list[int]
+    history_words: list[int]
     equity_units: int
+
+    @property
+    def history(self) -> HistoryView:
+        return HistoryView(*self.history_words[:_HISTORY_FIELDS])
 
 
 def _weight(leg: LegView, equity_units: int) -> float:
@@ -132,6 +158,16 @@ def _weight(leg: LegView, equity_units: int) -> float:
 
 def _return(leg: LegView) -> float:
     return (leg.value_units - leg.cost_units) / abs(leg.cost_units) if leg.cost_units else 0.0
+
+
+def _filled_order(order_id: int, time_ns: int, units: int, value_units: int) -> FilledOrder:
+    side: Side = "buy" if units > 0 else "sell"
+    return FilledOrder(order_id, time_of(time_ns), side, amount(abs(units)), Amount(value_units) / units)
+
+
+def _orders(history: list[int]) -> tuple[FilledOrder, ...]:
+    starts = range(_HISTORY_FIELDS, len(history), _ORDER_FIELDS)
+    return tuple(_filled_order(*history[at : at + _ORDER_FIELDS]) for at in starts)
 
 
 _FIELDS: dict[str, Callable[[_Source], Any]] = {
@@ -147,6 +183,13 @@ _FIELDS: dict[str, Callable[[_Source], Any]] = {
     "entry_time": lambda of: time_of(of.trade[1]) if of.trade[1] else None,
     "exit_time": lambda of: time_of(of.trade[2]) if of.trade[2] else None,
     "tag": lambda of: words(*of.trade[3:]).rstrip(b"\0").decode(errors="replace"),
+    "orders": lambda of: _orders(of.history_words),
+    "entries": lambda of: of.history.entries,
+    "exits": lambda of: of.history.exits,
+    "realised_pnl": lambda of: amount(of.history.realised_units),
+    "funding": lambda of: amount(of.history.funding_units),
+    "has_target": lambda of: bool(of.history.has_target),
+    "limit_price": lambda of: known_price(of.instrument, of.history.limit_ticks),
 }
 
 
@@ -159,8 +202,8 @@ class _LazyPosition(Position):
     def __getattr__(self, name: str) -> Any:
         if name not in _FIELDS:
             raise AttributeError(f"'Position' object has no attribute {name!r}")
-        instrument, leg, trade, equity_units = self._source
-        return _FIELDS[name](_Source(instrument, LegView(*leg), trade, equity_units))
+        instrument, leg, trade, history, equity_units = self._source
+        return _FIELDS[name](_Source(instrument, LegView(*leg), trade, history, equity_units))
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Position, astuple(self)

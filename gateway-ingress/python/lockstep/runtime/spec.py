@@ -51,7 +51,7 @@ _REUSABLE: tuple[str, ...] = (
     "pause_entries",
     "set_leverage",
 )
-_REUSABLE += ("pair_list", "selected_symbols", "order_book", "order_book_depth")
+_REUSABLE += ("pair_list", "selected_symbols", "order_book", "order_book_depth", "resize", "reprice")
 # Attributes of other frameworks, and what replaces them.
 _FOREIGN = {
     "stoploss": "the method or column stop_loss",

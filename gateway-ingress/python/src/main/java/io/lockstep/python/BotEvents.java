@@ -28,7 +28,7 @@ public final class BotEvents {
     public BotEvents(BotSpec spec, StrategyPortfolio portfolio) {
         this.spec = spec;
         this.portfolio = portfolio;
-        view = new BotView(portfolio, !spec.isFirstProtocol());
+        view = new BotView(portfolio, spec.protocol());
         market = spec.protocol() < Protocol.CHART_VERSION
                 ? null
                 : new MarketView(portfolio.legs(), portfolio.rules().pairs(), spec.depth());

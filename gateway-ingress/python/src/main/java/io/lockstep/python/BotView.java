@@ -1,5 +1,6 @@
 package io.lockstep.python;
 
+import io.lockstep.statemachine.engine.portfolio.TradeHistory;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
@@ -9,24 +10,27 @@ import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import java.util.Arrays;
 
 /**
- * Writes the records FUNDS, LEG and OPEN_TRADE: a portfolio's money, and the prices and positions that have changed since they were last
+ * Writes the records FUNDS, LEG, OPEN_TRADE and TRADE_HISTORY: a portfolio's money, and the prices and positions that have changed since they were last
  * sent.
  */
 final class BotView {
     private static final int FIELDS = 14;
     private static final int TRADE_FIELDS = 3 + OpenTrade.TAG_WORDS;
+    private static final int HISTORY_FIELDS = 7;
 
     private final StrategyPortfolio portfolio;
     private final long[][] sent;
     private final long[][] sentTrades;
-    private final boolean hasTrades;
+    private final long[][] sentHistories;
+    private final int protocol;
     private final long[] current = new long[FIELDS];
 
-    BotView(StrategyPortfolio portfolio, boolean hasTrades) {
-        this.hasTrades = hasTrades;
+    BotView(StrategyPortfolio portfolio, int protocol) {
+        this.protocol = protocol;
         this.portfolio = portfolio;
         sent = new long[portfolio.legs().length][FIELDS];
         sentTrades = new long[sent.length][TRADE_FIELDS];
+        sentHistories = new long[sent.length][HISTORY_FIELDS];
     }
 
     void write(RecordWriter out) {
@@ -36,21 +40,45 @@ final class BotView {
         for (final PortfolioLeg leg : portfolio.legs()) {
             read(leg);
             writeIfChanged(out, Protocol.LEG, leg, sent[leg.index()]);
-            if (hasTrades) {
+            if (protocol > Protocol.FIRST_VERSION) {
                 readTrade(leg);
                 writeIfChanged(out, Protocol.OPEN_TRADE, leg, sentTrades[leg.index()]);
+            }
+            if (protocol >= Protocol.HISTORY_VERSION) {
+                writeHistory(out, leg);
             }
         }
     }
 
-    private void writeIfChanged(RecordWriter out, int type, PortfolioLeg leg, long[] fields) {
-        if (!Arrays.equals(current, 0, fields.length, fields, 0, fields.length)) {
+    /** The fields change with every fill, and are followed by the counts of entries and exits, and the orders. */
+    private void writeHistory(RecordWriter out, PortfolioLeg leg) {
+        final TradeHistory history = leg.trade().history();
+        int at = 0;
+        current[at++] = leg.target().isPending() ? 1 : 0;
+        current[at++] = leg.target().limit().ticks();
+        current[at++] = history.realisedUnits();
+        current[at++] = history.fundingUnits();
+        current[at++] = leg.position().units();
+        current[at++] = history.timeNs(0);
+        current[at] = history.size();
+        if (writeIfChanged(out, Protocol.TRADE_HISTORY, leg, sentHistories[leg.index()])) {
+            out.put(history.entries()).put(history.exits());
+            for (int i = 0; i < history.size(); i++) {
+                out.put(history.orderId(i)).put(history.timeNs(i)).put(history.units(i)).put(history.valueUnits(i));
+            }
+        }
+    }
+
+    private boolean writeIfChanged(RecordWriter out, int type, PortfolioLeg leg, long[] fields) {
+        final boolean isChanged = !Arrays.equals(current, 0, fields.length, fields, 0, fields.length);
+        if (isChanged) {
             System.arraycopy(current, 0, fields, 0, fields.length);
             out.put(type).put(leg.index());
             for (final long field : fields) {
                 out.put(field);
             }
         }
+        return isChanged;
     }
 
     private void readTrade(PortfolioLeg leg) {

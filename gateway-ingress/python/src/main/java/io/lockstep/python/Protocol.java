@@ -17,6 +17,9 @@ final class Protocol {
     /** The first that responds to CHART, and reads RANKS. */
     static final int CHART_VERSION = 3;
 
+    /** The first that reads TRADE_HISTORY. */
+    static final int HISTORY_VERSION = 3;
+
     /** The limit of a backtest. A live cell has a lower one. */
     static final int MAX_LEGS = 1_000;
 
@@ -74,6 +77,9 @@ final class Protocol {
     static final int CLOSE = 25;
     /** After END, requests a leg's {@link Indicator}s at an interval. */
     static final int CHART = 26;
+
+    /** Part of the view from version 3 on: a leg's pending target, and the results and orders of its trade. */
+    static final int TRADE_HISTORY = 27;
     /** Part of the view, as 0, a count and that many words: each leg's rank in the pair list. */
     static final int RANKS = 30;
     /** Part of the view, as a leg, a count and that many words: its order book. */

@@ -1,5 +1,8 @@
 package io.lockstep.backtest;
 
+import io.lockstep.strategyapi.Trade;
+import java.util.stream.IntStream;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.backtest.PaperMarket.Bar;
@@ -77,6 +80,71 @@ final class TradeManagementTest {
                         "ETHUSDT BUY 1 at 100.01",
                         "BTCUSDT SELL 1 at 103",
                         "BTCUSDT BUY 1 at 105.01");
+    }
+
+    @Test
+    void shouldRecordATradeThatGrowsAndShrinksAndNotReopenIt() {
+        final List<String> seen = new ArrayList<>();
+        final BiConsumer<Portfolio, Instrument> look = (_, btc) -> {
+            final Trade trade = btc.trade();
+            seen.add(trade.entries() + " in, " + trade.exits() + " out: "
+                    + IntStream.range(0, trade.orders()).mapToObj(i -> trade.quantity(i) + "@" + trade.price(i)).toList());
+        };
+        hour("100", (_, btc) -> {
+            btc.targetPosition(2);
+            btc.stopLoss(80);
+        });
+        hour("90", (_, btc) -> btc.resize(4));
+        hour("110", (_, btc) -> btc.resize(3));
+        hour("110", look.andThen((_, btc) -> {
+            assertThat(btc.entryPrice()).isEqualTo(95.01);
+            assertThat(btc.trade().realisedPnl()).isCloseTo(btc.pnl() - btc.unrealisedPnl(), within(1e-6));
+        }));
+        hour("79", (_, btc) -> btc.resize(5));
+        hour("79", look);
+
+        assertThat(seen)
+                .containsExactly(
+                        "2 in, 1 out: [2.0@100.01, 2.0@90.01, -1.0@110.0]",
+                        "2 in, 2 out: [2.0@100.01, 2.0@90.01, -1.0@110.0, -3.0@79.0]");
+        assertThat(market.events()).hasSize(4);
+    }
+
+    @Test
+    void shouldKeepTheSumsAndCountsOfALongTrade() {
+        for (int i = 0; i < 130; i++) {
+            final int size = 1 + i % 3;
+            hour("100", (_, btc) -> btc.targetPosition(size));
+        }
+        final List<Number> seen = new ArrayList<>();
+        hour("100", (_, btc) -> {
+            final Trade trade = btc.trade();
+            seen.addAll(List.of(trade.orders(), trade.entries(), trade.exits(), trade.quantity(0)));
+            seen.add(IntStream.range(0, trade.orders()).mapToDouble(trade::quantity).sum());
+        });
+
+        assertThat(seen).containsExactly(100, 87, 43, 1.0, 1.0);
+    }
+
+    @Test
+    void shouldFillALimitOnlyBeyondItsPriceAndEndAtMarketOnlyOnRequest() {
+        hour("100", (_, btc) -> {
+            btc.targetPosition(1);
+            btc.atLimit(95, Duration.ofMinutes(90), false);
+        });
+        hours("96", "96", "90");
+        hour("100", (_, btc) -> {
+            btc.targetPosition(2);
+            btc.atLimit(95, Duration.ofHours(9), false);
+        });
+        hour("100", (_, btc) -> btc.reprice(btc.limitPrice() + 3));
+        hour("97", (_, btc) -> {
+            btc.close();
+            btc.atLimit(120, Duration.ofHours(1), true);
+        });
+        hours("99", "99");
+
+        assertThat(market.events()).containsExactly("BTCUSDT BUY 2 at 98", "BTCUSDT SELL 2 at 99");
     }
 
     @Test

@@ -259,6 +259,10 @@ public enum Behaviour {
             9,
             "The operator and each tick strategy have their own position. An order's role is stored, and one reconciler derives all exits from it.",
             "A stop could open a position after a partial close, or be lost in a halt, and a tick strategy could sell a manual position."),
+    ADJUSTABLE_TRADES(
+            9,
+            "A portfolio's trade keeps its orders and results, and can be resized. A target can have a limit price and a timeout.",
+            "Targets traded only at market, and a bot's limit orders ended when it went offline."),
     VENUE_EVENTS(
             9,
             "The log records how far an account's history has been read. One request resumes the shards that a ledger difference has halted. An announced delisting blocks entries. Leverage can be set at the venue, and a holding can be adopted.",

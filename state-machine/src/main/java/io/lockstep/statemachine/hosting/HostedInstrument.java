@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.hosting;
 
+import io.lockstep.strategyapi.Trade;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Money;
@@ -37,12 +38,14 @@ final class HostedInstrument implements Instrument {
     private final Scale scale;
     private final String nameWithMarket;
     private final String name;
+    private final Trade history;
 
     HostedInstrument(HostedPortfolio portfolio, StrategyContext context, PortfolioLeg leg) {
         this.portfolio = portfolio;
         this.context = context;
         this.leg = leg;
         shard = leg.shard();
+        history = new HostedTrade(leg.trade().history());
         scale = new Scale(shard.instrument().priceExponent(), shard.instrument().unitsPerLot());
         nameWithMarket = VenueRegistry.instrumentName(
                 Venue.valueOf(shard.instrument().venue().name()), symbol());
@@ -192,6 +195,41 @@ final class HostedInstrument implements Instrument {
     public void close(double fraction) {
         require("close", "fraction", fraction, 0, 1);
         TradeRequest.PARTIAL_EXIT.apply(leg, Math.round(fraction * Money.PPM), 0);
+    }
+
+    @Override
+    public void resize(double quantity) {
+        final double max = scale.maxQuantity();
+        require("resize", "quantity", quantity, canShort() ? -max : 0, max);
+        TradeRequest.RESIZE.apply(leg, scale.lots(quantity), 0);
+    }
+
+    @Override
+    public void atLimit(double price, Duration timeout, boolean thenMarket) {
+        (thenMarket ? TradeRequest.LIMIT_OR_MARKET : TradeRequest.LIMIT_OR_CANCEL)
+                .apply(leg, limitTicks("atLimit", price), Math.max(1, TradeValues.nanos("atLimit", timeout)));
+    }
+
+    @Override
+    public void reprice(double price) {
+        TradeRequest.REPRICE.apply(leg, limitTicks("reprice", price), 0);
+    }
+
+    private long limitTicks(String method, double price) {
+        require(method, "price", price, scale.price(1), scale.maxPrice());
+        return scale.nearestTicks(price);
+    }
+
+    @Override
+    public double limitPrice() {
+        return knownPrice("limitPrice", leg.target().limit().ticks());
+    }
+
+    @Override
+    public Trade trade() {
+        portfolio.requireCallback("trade");
+        portfolio.engine().rules().requireAdjustable();
+        return history;
     }
 
     @Override

@@ -105,6 +105,11 @@ final class ExternalText {
             case TRAILING_ACTIVATION -> "trail from " + names.price(shard, value) + on;
             case PARTIAL_EXIT -> "close " + percent(value) + on;
             case LEVERAGE -> TermsText.leverage(m.key(i) == 0 ? "CROSS" : "ISOLATED", (int) value) + on;
+            case RESIZE -> "resize to " + names.quantity(shard, value) + on;
+            case LIMIT_OR_CANCEL, LIMIT_OR_MARKET ->
+                "limit " + names.price(shard, value) + " for " + seconds(m.key(i))
+                        + (m.kind(i) == IntentKind.LIMIT_OR_MARKET ? " then market" : "") + on;
+            case REPRICE -> "reprice to " + names.price(shard, value) + on;
             case TAG -> "tag \"" + tag(m, i) + "\"" + on;
         };
     }

@@ -89,7 +89,7 @@ final class StoryBots {
                     call.length > 2 && !call[2].startsWith("key") ? call[2].split("@", -1) : new String[] {"0"};
             intentGroup
                     .next()
-                    .kind(KINDS.getOrDefault(call[0], IntentKind.NULL_VAL))
+                    .kind(KINDS.getOrDefault(call[0], StoryWords.word(call, IntentKind.values(), IntentKind.NULL_VAL)))
                     .shardId(Integer.parseInt(call[1]))
                     .value(Long.parseLong(amount[0]))
                     .priceTicks(amount.length > 1 ? Long.parseLong(amount[1]) : 0)

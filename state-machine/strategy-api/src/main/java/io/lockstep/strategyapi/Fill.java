@@ -6,7 +6,7 @@ public interface Fill {
     enum Cause {
         /** {@link Instrument#targetPosition}, {@link Instrument#targetWeight} or {@link Instrument#close}. */
         TARGET,
-        /** {@link Instrument#buyLimit} or {@link Instrument#sellLimit}. */
+        /** {@link Instrument#buyLimit}, {@link Instrument#sellLimit} or {@link Instrument#atLimit}. */
         LIMIT,
         /** {@link Instrument#stopLoss}. */
         STOP_LOSS,

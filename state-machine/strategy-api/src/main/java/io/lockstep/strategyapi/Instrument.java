@@ -122,6 +122,47 @@ public interface Instrument extends Explainer {
      */
     void close(double fraction);
 
+    /**
+     * Grows or shrinks the open trade. Unlike {@link #targetPosition}, it does nothing if the trade has ended, is being closed, or has the
+     * other side. The exits keep their prices and follow each fill. A remainder below the venue's minimum order is closed too.
+     *
+     * @param quantity the new position; negative if short
+     */
+    default void resize(double quantity) {
+        throw new UnsupportedOperationException("this implementation of Instrument cannot resize a trade");
+    }
+
+    /**
+     * Trades the target, close or resize that this callback has just requested with a limit order. The exits stay armed, and protect
+     * each fill. The closing part of a reversal is still traded at market.
+     *
+     * @param price rounded to the tick size
+     * @param timeout after which the engine cancels the order
+     * @param thenMarket whether it then trades the rest at market
+     */
+    default void atLimit(double price, Duration timeout, boolean thenMarket) {
+        throw new UnsupportedOperationException("this implementation of Instrument has no targets with a limit");
+    }
+
+    /**
+     * Moves the order of {@link #atLimit}, if it is still open. Its timeout stays.
+     *
+     * @param price rounded to the tick size
+     */
+    default void reprice(double price) {
+        throw new UnsupportedOperationException("this implementation of Instrument has no targets with a limit");
+    }
+
+    /** {@return the price of {@link #atLimit} until its target is reached or has timed out; otherwise NaN} */
+    default double limitPrice() {
+        return Double.NaN;
+    }
+
+    /** {@return the orders and results of the open trade, or else of the last one} */
+    default Trade trade() {
+        throw new UnsupportedOperationException("this implementation of Instrument has no history of its trade");
+    }
+
     /** {@return the time of the open trade's first fill; null without a position} */
     @Nullable
     Instant entryTime();
@@ -215,7 +256,7 @@ public interface Instrument extends Explainer {
      */
     void cancel(long orderId);
 
-    /** Cancels the limit orders that were placed before this call. The exits stay. */
+    /** Cancels the limit orders that were placed before this call, including that of {@link #atLimit}. The exits stay. */
     void cancelOrders();
 
     /** {@return the number of open limit orders; those of the current callback are not counted yet} */

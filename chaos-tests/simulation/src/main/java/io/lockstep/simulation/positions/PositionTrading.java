@@ -19,6 +19,7 @@ public final class PositionTrading {
     private final boolean isLevelFixed;
     private final StopChecker stops;
     private final TradeWatch trades;
+    private final AdjustmentWatch adjustments;
     private final DecisionWatch decisions;
     private final SignalWatch signals;
     private final FaultWatch faults;
@@ -32,6 +33,7 @@ public final class PositionTrading {
         this.isLevelFixed = isLevelFixed;
         stops = new StopChecker(Users.setup(world, isLevelFixed), observer);
         trades = new TradeWatch(observer);
+        adjustments = new AdjustmentWatch(observer);
         decisions = new DecisionWatch(observer);
         signals = new SignalWatch(observer);
         faults = new FaultWatch(observer);
@@ -60,6 +62,7 @@ public final class PositionTrading {
         }
         stops.onApplied(entry, new ApiView(state));
         trades.onApplied(state);
+        adjustments.onApplied(state);
         decisions.onApplied(entry, state);
         signals.onApplied(entry, state);
         selections.onApplied(entry, state);

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.codecs.log.BotClaimEncoder;
 import io.lockstep.codecs.log.BotDecisionEncoder;
 import io.lockstep.codecs.log.DecisionEnd;
@@ -63,24 +65,37 @@ final class RandomBot {
         final long ticks = world.market().bidTicks(shardId);
         final long lots = side * random.nextLong(100, 600);
         final long stopTicks = ticks - side * random.nextLong(ticks / 1_000, ticks / 100);
-        final var intents = decision.intentsCount(2);
+        final boolean canAdjust = world.engine().levels().has(Behaviour.ADJUSTABLE_TRADES);
+        final boolean resizes = canAdjust && random.nextInt(4) == 0;
+        final boolean hasLimit = canAdjust && random.nextInt(3) == 0;
+        final var intents = decision.intentsCount((resizes ? 1 : 2) + (hasLimit ? 1 : 0));
         intents.next()
-                .kind(IntentKind.TARGET_LOTS)
+                .kind(resizes ? IntentKind.RESIZE : IntentKind.TARGET_LOTS)
                 .shardId(shardId)
                 .value(lots)
                 .priceTicks(0)
                 .key(0);
-        intents.next()
-                .kind(IntentKind.STOP_LOSS)
-                .shardId(shardId)
-                .value(stopTicks)
-                .priceTicks(0)
-                .key(0);
+        if (hasLimit) {
+            intents.next()
+                    .kind(random.nextBoolean() ? IntentKind.LIMIT_OR_MARKET : IntentKind.LIMIT_OR_CANCEL)
+                    .shardId(shardId)
+                    .value(ticks + random.nextLong(-ticks / 500, ticks / 500))
+                    .priceTicks(0)
+                    .key(random.nextLong(1, SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos()));
+        }
+        if (!resizes) {
+            intents.next()
+                    .kind(IntentKind.STOP_LOSS)
+                    .shardId(shardId)
+                    .value(stopTicks)
+                    .priceTicks(0)
+                    .key(0);
+        }
         decision.reasonsCount(0);
         decision.checkpointCount(1).next().word(++messages);
         client.say(decision);
-        return "the bot targets " + TradedWorld.quantity(lots) + " on shard " + shardId + ", stop "
-                + TradedWorld.price(stopTicks);
+        return (resizes ? "the bot resizes to " : "the bot targets ") + TradedWorld.quantity(lots) + " on shard " + shardId
+                + (hasLimit ? " with a limit" : "") + (resizes ? "" : ", stop " + TradedWorld.price(stopTicks));
     }
 
     private static boolean rarely(SplittableRandom random) {

@@ -57,7 +57,7 @@ public enum Checker {
     ISOLATED,
     /** No stop stays armed after its position has closed. */
     OUTLIVED,
-    /** Trades obey their pair list, position limit, cooldown and profit targets by age. */
+    /** Trades obey their pair list, position limit, cooldown and profit targets by age. Their orders add up, and limit orders time out. */
     MANAGED,
     /** A stop has its backstop at the venue, which ends with its position and never sells it a second time. */
     BACKSTOPPED,

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.Proposal;
@@ -31,6 +32,8 @@ public final class SimulatedStrategies {
     /** From this age on, any price reaches the profit target. */
     public static final Duration MAX_AGE = Duration.ofSeconds(3);
 
+    public static final Duration MAX_LIMIT_TIMEOUT = Duration.ofSeconds(3);
+
     private SimulatedStrategies() {}
 
     static @Nullable Strategy create(String kind, StrategyContext context) {
@@ -38,7 +41,7 @@ public final class SimulatedStrategies {
             case RANDOM_PORTFOLIO, MANAGED_PORTFOLIO ->
                 new HostedStrategy(
                         context,
-                        portfolio -> new RandomPortfolio(portfolio, kind.equals(MANAGED_PORTFOLIO)),
+                        portfolio -> new RandomPortfolio(portfolio, context, kind.equals(MANAGED_PORTFOLIO)),
                         Steps.limiter(context));
             case RANDOM_BRACKETS -> new RandomBrackets(context);
             default -> Strategies.create(kind, context);
@@ -82,11 +85,13 @@ public final class SimulatedStrategies {
         private static final IntUnaryOperator BUGS = StrategyBugs.metered();
 
         private final Portfolio portfolio;
+        private final StrategyContext context;
         private final boolean isManaged;
         private final Param seed;
         private final Variable quotes;
 
-        RandomPortfolio(Portfolio portfolio, boolean isManaged) {
+        RandomPortfolio(Portfolio portfolio, StrategyContext context, boolean isManaged) {
+            this.context = context;
             this.portfolio = portfolio;
             this.isManaged = isManaged;
             seed = portfolio.param("seed", 0, 0, Integer.MAX_VALUE);
@@ -107,9 +112,42 @@ public final class SimulatedStrategies {
         public void onQuote(Instrument instrument) {
             quotes.set(quotes.get() + 1);
             final SplittableRandom random = new SplittableRandom((long) (seed.get() + quotes.get()));
-            if (seed.get() == 0 || random.nextInt(20) > 0) {
-                return;
+            final int draw = seed.get() == 0 ? -1 : random.nextInt(20);
+            if (draw == 1 && context.has(Behaviour.ADJUSTABLE_TRADES)) {
+                adjust(instrument, random);
+            } else if (draw == 0) {
+                trade(instrument, random);
+                if (context.has(Behaviour.ADJUSTABLE_TRADES) && random.nextInt(3) == 0) {
+                    limit(instrument, random);
+                }
             }
+        }
+
+        private static void adjust(Instrument instrument, SplittableRandom random) {
+            if (Double.isNaN(instrument.limitPrice())) {
+                instrument.resize(instrument.position() * random.nextDouble(0.2, 1.6));
+                if (random.nextBoolean()) {
+                    limit(instrument, random);
+                }
+            } else if (random.nextInt(4) == 0) {
+                instrument.cancelOrders();
+            } else {
+                instrument.reprice(nearPrice(instrument, random));
+            }
+        }
+
+        private static void limit(Instrument instrument, SplittableRandom random) {
+            instrument.atLimit(
+                    nearPrice(instrument, random),
+                    Duration.ofMillis(random.nextLong(1, MAX_LIMIT_TIMEOUT.toMillis())),
+                    random.nextBoolean());
+        }
+
+        private static double nearPrice(Instrument instrument, SplittableRandom random) {
+            return instrument.price() * (1 + random.nextDouble(-0.002, 0.002));
+        }
+
+        private void trade(Instrument instrument, SplittableRandom random) {
             if (random.nextInt(100) < 4) {
                 final int bug = random.nextInt(StrategyBugs.COUNT);
                 throw new IllegalStateException(

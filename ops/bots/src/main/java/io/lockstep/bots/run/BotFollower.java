@@ -215,6 +215,10 @@ final class BotFollower implements Observer.Listener {
                 && attached != null
                 && !attached.bot().portfolio().rules().canSetLeverage()) {
             throw new BotException(LeverageDesk.UNAVAILABLE);
+        } else if (collector.adjustsTrades()
+                && attached != null
+                && !attached.bot().portfolio().rules().canAdjustTrades()) {
+            throw new BotException(TradeRules.CANNOT_ADJUST);
         }
         if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
             throw new BotException(definition.name() + " made " + collector.intentCount()

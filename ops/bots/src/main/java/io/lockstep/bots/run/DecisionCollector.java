@@ -25,6 +25,7 @@ final class DecisionCollector implements BotIntents {
     private boolean isNewResponse;
     private boolean managesTrades;
     private boolean setsLeverage;
+    private boolean adjustsTrades;
     private byte @Nullable [] checkpoint;
     private long wakeNs = Long.MAX_VALUE;
 
@@ -61,6 +62,10 @@ final class DecisionCollector implements BotIntents {
 
     boolean managesTrades() {
         return managesTrades;
+    }
+
+    boolean adjustsTrades() {
+        return adjustsTrades;
     }
 
     long wakeNs() {
@@ -111,6 +116,7 @@ final class DecisionCollector implements BotIntents {
     @Override
     public void manage(int leg, TradeRequest request, long value, long key) {
         managesTrades = true;
+        adjustsTrades |= request.adjustsTrade();
         setsLeverage |= request == TradeRequest.LEVERAGE;
         intents.add(new Decision.Intent(IntentKind.valueOf(request.name()), shardIds.get(leg), value, 0, key));
     }

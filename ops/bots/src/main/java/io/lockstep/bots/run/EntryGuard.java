@@ -21,7 +21,9 @@ final class EntryGuard {
             IntentKind.TRAILING_STOP,
             IntentKind.TRAILING_ACTIVATION,
             IntentKind.TAKE_PROFIT,
-            IntentKind.TAG);
+            IntentKind.TAG,
+            IntentKind.LIMIT_OR_CANCEL,
+            IntentKind.LIMIT_OR_MARKET);
 
     private final List<PortfolioLeg> legs;
     private final StrategyPortfolio portfolio;
@@ -107,7 +109,7 @@ final class EntryGuard {
     private boolean addsRisk(Decision.Intent intent, PortfolioLeg leg, List<Decision.Intent> earlier) {
         final long heldLots = leg.side() == 0 ? 0 : leg.lots();
         final long lots = switch (intent.kind()) {
-            case TARGET_LOTS -> intent.value();
+            case TARGET_LOTS, RESIZE -> intent.value();
             case TARGET_WEIGHT ->
                 heldLots == 0 ? intent.value() : portfolio.funds().lotsOfWeight(leg, intent.value());
             case BUY_LIMIT -> heldLots + withEarlier(intent, earlier);

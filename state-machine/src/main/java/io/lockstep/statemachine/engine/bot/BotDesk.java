@@ -57,7 +57,7 @@ public final class BotDesk {
             return RejectReason.UNKNOWN_STRATEGY;
         }
         for (int i = 0; i < part.intentCount() && !slot.context().has(Behaviour.VENUE_EVENTS); i++) {
-            if (part.kind(i) == IntentKind.LEVERAGE
+            if (part.kind(i).compareTo(IntentKind.LEVERAGE) >= 0
                     || (part.kind(i).managesTrades() && !bot.portfolio().rules().areAvailable())) {
                 return RejectReason.MALFORMED; // as on a member with an older build
             }

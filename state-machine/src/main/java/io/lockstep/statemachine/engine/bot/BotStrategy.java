@@ -143,12 +143,12 @@ public final class BotStrategy implements Strategy, PortfolioListener {
         return lease.deadlineNs();
     }
 
-    /** Cancels the limit orders. Exits wait in the engine and stay, and a target that was accepted is still reached. */
+    /** Cancels the limit orders. Exits wait in the engine and stay, and a target that was accepted is still reached or times out. */
     void goOffline() {
         lease.expire();
         context.host().outputs().botLeaseChanged(portfolio.strategyId(), lease);
         for (PortfolioLeg leg : portfolio.legs()) {
-            leg.requestCancelAll();
+            leg.requestCancelUntimed();
         }
     }
 

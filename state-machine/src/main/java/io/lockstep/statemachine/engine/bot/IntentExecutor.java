@@ -50,7 +50,7 @@ final class IntentExecutor {
         final long minSign = instrument.kind().isSpot() ? 0 : -1;
         final long value = decision.value(intent);
         return switch (decision.kind(intent)) {
-            case TARGET_LOTS -> isWithin(value, minSign * maxLots, maxLots);
+            case TARGET_LOTS, RESIZE -> isWithin(value, minSign * maxLots, maxLots);
             case TARGET_WEIGHT -> isWithin(value, minSign * MAX_WEIGHT_PPB, MAX_WEIGHT_PPB);
             case STOP_LOSS, TAKE_PROFIT -> isWithin(value, 0, MAX_TICKS);
             case TRAILING_STOP -> isWithin(value, 0, MAX_TRAIL_PPM);
@@ -86,7 +86,7 @@ final class IntentExecutor {
             }
             final PortfolioLeg leg = bot.leg(decision.shardId(i));
             if (isDropped[i]) {
-                if (isLateTarget(i) && Long.signum(decision.value(i)) * leg.lots() < 0) {
+                if (isLateTarget(i) && kind != IntentKind.RESIZE && Long.signum(decision.value(i)) * leg.lots() < 0) {
                     leg.requestTarget(Target.Kind.LOTS, 0); // the closing half of a reversal
                 }
                 hasDropped = true;
@@ -103,9 +103,7 @@ final class IntentExecutor {
     }
 
     private boolean isLateTarget(int intent) {
-        final IntentKind kind = decision.kind(intent);
-        return (kind == IntentKind.TARGET_LOTS || kind == IntentKind.TARGET_WEIGHT)
-                && context.has(Behaviour.LATE_REDUCTIONS);
+        return decision.kind(intent).isTarget() && context.has(Behaviour.LATE_REDUCTIONS);
     }
 
     /** Whether a target lies between zero and the position, also after an earlier target has been reached. */
@@ -115,7 +113,7 @@ final class IntentExecutor {
         }
         final PortfolioLeg leg = bot.leg(decision.shardId(intent));
         final long value = decision.value(intent);
-        final long lots = decision.kind(intent) == IntentKind.TARGET_LOTS
+        final long lots = decision.kind(intent) != IntentKind.TARGET_WEIGHT
                 ? value
                 : bot.portfolio().funds().lotsOfWeight(leg, value);
         final long plannedLots = switch (leg.target().kind()) {

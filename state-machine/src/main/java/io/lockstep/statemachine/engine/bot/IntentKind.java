@@ -21,7 +21,11 @@ public enum IntentKind {
     TRAILING_ACTIVATION,
     PARTIAL_EXIT,
     TAG,
-    LEVERAGE;
+    LEVERAGE,
+    RESIZE,
+    LIMIT_OR_CANCEL,
+    LIMIT_OR_MARKET,
+    REPRICE;
 
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
 
@@ -36,6 +40,10 @@ public enum IntentKind {
 
     /** Whether it is a signal to trade, which expires. */
     boolean trades() {
-        return this == TARGET_LOTS || this == TARGET_WEIGHT || this == BUY_LIMIT || this == SELL_LIMIT;
+        return isTarget() || this == BUY_LIMIT || this == SELL_LIMIT || this == REPRICE;
+    }
+
+    boolean isTarget() {
+        return this == TARGET_LOTS || this == TARGET_WEIGHT || this == RESIZE;
     }
 }

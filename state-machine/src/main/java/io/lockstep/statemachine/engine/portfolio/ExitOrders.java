@@ -161,8 +161,10 @@ final class ExitOrders {
         final int side = protectedSide(leg);
         final int targetSide = Long.signum(leg.target().value());
         final SyntheticOrder working = orders.findOpen(leg.target().orderId());
+        final SyntheticOrder entry =
+                working != null ? working : orders.findOpen(leg.target().limit().orderId());
         final int boundSide = exits.side();
-        final boolean hadStop = side != 0 ? side == boundSide && leg.reliesOnStop() : isEnteringWithStop(leg, working);
+        final boolean hadStop = side != 0 ? side == boundSide && leg.reliesOnStop() : isEnteringWithStop(leg, entry);
         if (side == 0) {
             reportRemainder(leg); // before the levels are bound to the next position
         }
@@ -177,7 +179,7 @@ final class ExitOrders {
         final boolean protects = side != 0 && side == exits.side();
         if (!protects) {
             exits.setBestTicks(0);
-            if (!awaitsEntry(leg, targetSide, working)) {
+            if (!awaitsEntry(leg, targetSide, entry)) {
                 reportRemainder(leg);
                 exits.clearLevels();
             }

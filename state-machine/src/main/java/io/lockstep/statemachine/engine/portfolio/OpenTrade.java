@@ -26,10 +26,17 @@ public final class OpenTrade {
 
     private final PortfolioLeg leg;
     private final long[] state;
+    private final TradeHistory history;
 
-    OpenTrade(PortfolioLeg leg, StateBlocks blocks) {
+    OpenTrade(PortfolioLeg leg, StateBlocks blocks, TradeHistory history) {
+        this.history = history;
         this.leg = leg;
         state = blocks.declare("the trade on shard " + leg.shard().shardId(), NEXT_TAG + TAG_WORDS);
+    }
+
+    /** Empty below its behaviour level. */
+    public TradeHistory history() {
+        return history;
     }
 
     /** 0 without a trade. */
@@ -93,6 +100,26 @@ public final class OpenTrade {
         }
     }
 
+    /** Unlike a target, it never opens a position: an exit may have ended the trade since the strategy saw it. */
+    void requestResize(long lots) {
+        final Target target = leg.target();
+        final boolean isEnding = target.isClosingOut()
+                || (target.isPending() && !TargetLimitOrders.applies(leg) && Long.signum(target.value()) != leg.side());
+        if (leg.side() != 0 && Long.signum(lots) != -leg.side() && !isEnding) {
+            final long kept = OrderSizes.toStep(leg.shard(), lots);
+            final boolean isRemainder = Math.abs(kept) < Math.abs(leg.lots()) && !OrderSizes.isTradable(leg.shard(), -kept);
+            leg.requestTarget(Target.Kind.LOTS, isRemainder ? 0 : kept);
+        }
+    }
+
+    /** Applies to the target of the same callback. Without one, as after an operator's close, it has no effect. */
+    void requestLimit(long ticks, long timeoutNs, boolean endsAtMarket) {
+        if (leg.target().isNew(nowNs())) {
+            leg.target().limit().set(ticks, nowNs() + timeoutNs, endsAtMarket);
+            leg.portfolio().expect(nowNs() + timeoutNs);
+        }
+    }
+
     /** Whether a stop or a close left the position because it was below the venue's minimum. It is closed once the venue would accept that. */
     boolean hasRemainder() {
         return state[HAS_REMAINDER] != 0;
@@ -112,7 +139,46 @@ public final class OpenTrade {
         state[TRIGGERED_EXIT] = leg.portfolio().rules().areAvailable() ? ExitKind.encode(kind) : 0;
     }
 
-    void onPositionChanged() {
+    /** Changes the position. */
+    void book(long priceTicks, long units, long feeUnits) {
+        final OwnPosition position = leg.position();
+        final long realisedBefore = position.realisedUnits();
+        final long sideBefore = state[SIDE];
+        final boolean wasRecorded = record();
+        position.book(priceTicks, units, feeUnits);
+        if (wasRecorded) {
+            history.addRealised(position.realisedUnits() - realisedBefore);
+        }
+        if (wasRecorded && units != 0) {
+            history.addFill(nowNs(), units, leg.shard().instrument().valueUnits(priceTicks, units));
+        }
+        onPositionChanged();
+        if (state[SIDE] != sideBefore && record()) {
+            history.addRealised(-feeUnits);
+        }
+    }
+
+    /** To be called after the fill has been booked. */
+    public void onFill(SyntheticOrder order) {
+        history.attribute(order, leg.target().firstIdOf(order), nowNs());
+    }
+
+    void onFunding(long amountUnits) {
+        if (record()) {
+            history.addFunding(amountUnits);
+        }
+    }
+
+    /** Returns whether a trade is open and has a history. One from an earlier behaviour level gets it now. */
+    private boolean record() {
+        final boolean isRecorded = state[SIDE] != 0 && leg.portfolio().rules().canAdjustTrades();
+        if (isRecorded && history.size() == 0) {
+            history.begin(leg.position(), entryNs());
+        }
+        return isRecorded;
+    }
+
+    private void onPositionChanged() {
         final int side = leg.portfolio().rules().areAvailable() ? leg.side() : 0;
         if (side == state[SIDE]) {
             return;
@@ -125,6 +191,9 @@ public final class OpenTrade {
         if (side != 0) {
             System.arraycopy(state, NEXT_TAG, state, TAG, TAG_WORDS);
             setNextTag(0, 0);
+        }
+        if (side != 0 && leg.portfolio().rules().canAdjustTrades()) {
+            history.begin(leg.position(), nowNs());
         }
     }
 
@@ -142,6 +211,7 @@ public final class OpenTrade {
         if (state[SIDE] == 0) {
             onPositionChanged(); // a position from an earlier behaviour level
         }
+        record();
         if (state[NEXT_TAG] != 0 && !leg.holdsLimitOrders() && leg.firstLimitOrder() == null) {
             setNextTag(0, 0); // its entry was not made
         }

@@ -107,7 +107,11 @@ public final class Owner {
 
     void bookFunding(long amountUnits) {
         position().bookFunding(amountUnits);
-        state[FUNDING] += leg() == null ? amountUnits : 0;
+        if (leg == null) {
+            state[FUNDING] += amountUnits;
+        } else {
+            leg.trade().onFunding(amountUnits);
+        }
     }
 
     /** Takes over a shard's whole position with its history, so that a strategy sees the same figures as before. */

@@ -43,6 +43,7 @@ public final class PortfolioCopy {
             to.exits().setOrderId(kind, SyntheticOrder.NONE);
         }
         to.target().setOrder(SyntheticOrder.NONE, false);
+        to.target().limit().setOrder(SyntheticOrder.NONE, false);
         to.target().setRetryNs(0);
         to.markChanged();
     }

@@ -27,14 +27,14 @@ public final class PortfolioLeg {
     /** Whether it is part of the rebalancer's current pass. */
     boolean isInPass;
 
-    PortfolioLeg(StrategyPortfolio portfolio, int index, Shard shard, StateBlocks blocks) {
+    PortfolioLeg(StrategyPortfolio portfolio, int index, Shard shard, StateBlocks blocks, StateBlocks laterBlocks) {
         this.portfolio = portfolio;
         this.index = index;
         this.shard = shard;
         position = new OwnPosition(shard, blocks);
-        target = new Target(shard, blocks);
+        target = new Target(shard, blocks, new TargetLimit(shard, laterBlocks));
         exits = new Exits(shard, blocks);
-        trade = new OpenTrade(this, portfolio.tradeBlocks());
+        trade = new OpenTrade(this, portfolio.tradeBlocks(), new TradeHistory(shard, laterBlocks));
     }
 
     /** @param value lots, or for a weight parts per billion of equity */
@@ -103,6 +103,12 @@ public final class PortfolioLeg {
 
     /** Requests the cancellation of the limit orders that have been proposed so far. */
     public void requestCancelAll() {
+        target.limit().cancel();
+        requestCancelUntimed();
+    }
+
+    /** The same, except for the order of a target, whose timeout the engine runs. */
+    public void requestCancelUntimed() {
         target.cancelBelow(portfolio.orders().nextOrderId());
         markChanged();
     }
@@ -146,11 +152,10 @@ public final class PortfolioLeg {
     }
 
     public void book(long priceTicks, long units, long feeUnits) {
-        position.book(priceTicks, units, feeUnits);
+        trade.book(priceTicks, units, feeUnits);
         if (trade.hasRemainder() && Long.signum(units) * lots() >= 0) {
             trade.setRemainder(false); // it is closed, or part of a new position
         }
-        trade.onPositionChanged();
         markChanged();
     }
 
@@ -190,7 +195,8 @@ public final class PortfolioLeg {
 
     /** Whether it will have a position once its target is reached. */
     public boolean isInvested() {
-        return target.isPending() ? target.value() != 0 : !target.isClosingOut() && side() != 0;
+        final boolean mayStay = !target.isPending() || target.limit().isSet();
+        return target.value() != 0 || (mayStay && !target.isClosingOut() && side() != 0);
     }
 
     /** Whether a stop is set for the position, or a triggered exit is still closing it. */

@@ -40,6 +40,7 @@ public final class Rebalancer {
     private final PortfolioOrders proposer;
     private final ExitOrders exits;
     private final LimitOrders limitOrders;
+    private final TargetLimitOrders targetLimits;
 
     public Rebalancer(
             Limits limits,
@@ -54,6 +55,7 @@ public final class Rebalancer {
         this.risk = risk;
         proposer = new PortfolioOrders(limits, orders, proposals);
         limitOrders = new LimitOrders(strategies, desk, risk.exitRules(), proposer);
+        targetLimits = new TargetLimitOrders(orders, strategies, desk, risk, proposer);
         exits = new ExitOrders(orders, desk, risk, proposer);
     }
 
@@ -100,6 +102,7 @@ public final class Rebalancer {
                 final long orderId = leg.target().orderId();
                 exits.review(leg);
                 limitOrders.cancelSuperseded(leg);
+                targetLimits.review(leg);
                 convertWeight(leg);
                 reduce(leg);
                 if (orderId == SyntheticOrder.NONE
@@ -212,6 +215,7 @@ public final class Rebalancer {
                 && has(leg, Behaviour.STUCK_LEGS);
         return reductionLots(leg) != 0
                 && !isOverdue
+                && !TargetLimitOrders.applies(leg)
                 && leg.target().failures() == 0
                 && leg.shard().inDoubt() == 0;
     }
@@ -240,6 +244,8 @@ public final class Rebalancer {
                 exits.reportRemainder(leg);
             }
             target.setCloseOut(Target.CloseOut.NONE);
+        } else if (target.limit().orderId() != SyntheticOrder.NONE) {
+            return;
         } else if (target.retryNs() == 0 && risk.exitRules().apply() && leg.isClosedFromOutside()) {
             backOff(leg, true);
         } else if (target.retryNs() == 0) {
@@ -266,6 +272,8 @@ public final class Rebalancer {
         if (target.kind() == Target.Kind.WEIGHT
                 || target.isClosingOut()
                 || target.orderId() != SyntheticOrder.NONE
+                || target.limit().orderId() != SyntheticOrder.NONE
+                || target.limit().isExpired()
                 || reductionLots(leg) != 0
                 || leg.awaitsCancels()) {
             return;
@@ -321,6 +329,12 @@ public final class Rebalancer {
             target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS)); // the first rejection has reported the obstacle
             return;
         }
+        if (TargetLimitOrders.applies(leg)) {
+            if (!targetLimits.send(leg, lots, isLast, isReduction)) {
+                backOff(leg, true);
+            }
+            return;
+        }
         if (lots == -leg.lots() && gate == RejectReason.NONE) {
             exits.disarm(leg);
         }
@@ -353,7 +367,7 @@ public final class Rebalancer {
         target.setFailures(target.failures() + 1);
     }
 
-    private static boolean isTemporary(RejectReason reason) {
+    static boolean isTemporary(RejectReason reason) {
         return switch (reason) {
             case NO_GATEWAY,
                     STALE_BOOK,

@@ -27,8 +27,18 @@ public final class StateBlocks {
                             + key + " needs " + size + " more than the " + totalValues
                             + " already declared: use fewer instruments or a shorter warm-up");
         }
-        final long[] values = new long[size];
-        totalValues += size;
+        return add(key, new long[size]);
+    }
+
+    /** Adds blocks that a later release has introduced, so that the earlier ones keep their places in a snapshot. */
+    void append(StateBlocks later) {
+        for (int i = 0; i < later.count(); i++) {
+            add(later.key(i), later.values(i));
+        }
+    }
+
+    private long[] add(String key, long[] values) {
+        totalValues += values.length;
         keys.add(key);
         blocks.add(values);
         byKey.put(key, values);

@@ -49,11 +49,13 @@ public final class StrategyPortfolio {
         this.agenda = agenda;
         this.listener = listener;
         legs = new PortfolioLeg[shards.end()];
+        final StateBlocks laterBlocks = new StateBlocks();
         for (int i = 0; i < legs.length; i++) {
             requireCompatible(shards.get(i).instrument(), shards.get(0).instrument());
-            legs[i] = new PortfolioLeg(this, i, shards.get(i), blocks);
+            legs[i] = new PortfolioLeg(this, i, shards.get(i), blocks, laterBlocks);
         }
         rules = new TradeRules(legs, levels, tradeBlocks);
+        tradeBlocks.append(laterBlocks);
         funds = new PortfolioFunds(this, capital);
         busy = new long[Math.ceilDiv(legs.length, Long.SIZE)];
         for (PortfolioLeg leg : legs) {
@@ -216,7 +218,7 @@ public final class StrategyPortfolio {
     /** Runs the retries, bars and schedules that were due by a time. Later ones may be overdue as well. */
     public void advance(long dueNs, boolean isActive) {
         for (PortfolioLeg leg = nextBusy(null); leg != null; leg = nextBusy(leg)) {
-            wakeIfDue(leg, dueNs);
+            LegTimers.wakeIfDue(leg, dueNs);
         }
         int closed = 0;
         for (int i = 0; i < periods.length; i++) {
@@ -228,25 +230,6 @@ public final class StrategyPortfolio {
         if (isActive && listener.nextScheduleNs() <= dueNs) {
             listener.onSchedule();
         }
-    }
-
-    private static void wakeIfDue(PortfolioLeg leg, long dueNs) {
-        if (orNever(leg.target().retryNs()) <= dueNs) {
-            leg.target().setRetryNs(0);
-            leg.markChanged();
-        }
-        if (orNever(leg.trade().dueNs()) <= dueNs) {
-            leg.trade().clearDue();
-            leg.markChanged();
-        }
-        if (orNever(leg.exits().retryNs()) <= dueNs) {
-            leg.exits().setRetryNs(0);
-            leg.markChanged();
-        }
-    }
-
-    private static long orNever(long timeNs) {
-        return timeNs == 0 ? Long.MAX_VALUE : timeNs;
     }
 
     private void closeBars(int closed, boolean isActive) {
@@ -278,9 +261,7 @@ public final class StrategyPortfolio {
             nextNs = Math.min(nextNs, period.dueNs());
         }
         for (PortfolioLeg leg = nextBusy(null); leg != null; leg = nextBusy(leg)) {
-            nextNs = Math.min(nextNs, orNever(leg.target().retryNs()));
-            nextNs = Math.min(nextNs, orNever(leg.exits().retryNs()));
-            nextNs = Math.min(nextNs, orNever(leg.trade().dueNs()));
+            nextNs = Math.min(nextNs, LegTimers.nextNs(leg));
         }
         return nextNs;
     }

@@ -43,8 +43,10 @@ public final class Target {
     private static final int FIELDS = 10;
 
     private final long[] state;
+    private final TargetLimit limit;
 
-    Target(Shard shard, StateBlocks blocks) {
+    Target(Shard shard, StateBlocks blocks, TargetLimit limit) {
+        this.limit = limit;
         state = blocks.declare("the target on shard " + shard.shardId(), FIELDS);
     }
 
@@ -54,6 +56,22 @@ public final class Target {
         state[DEADLINE_NS] = nowNs + INCREASE_WITHIN_NS;
         state[FIRST_ORDER_ID] = nextOrderId;
         cancelBelow(nextOrderId);
+        limit.clear();
+    }
+
+    /** Whether the strategy has set it at this time, so that a limit which follows belongs to it. */
+    boolean isNew(long nowNs) {
+        return isPending() && !isManual() && state[DEADLINE_NS] == nowNs + INCREASE_WITHIN_NS;
+    }
+
+    /** The minute of an increase counts from the timeout, so that none is sent long after it, following an outage. */
+    void continueAtMarket() {
+        state[DEADLINE_NS] = limit.timeoutNs() + INCREASE_WITHIN_NS;
+        limit.clear();
+    }
+
+    public TargetLimit limit() {
+        return limit;
     }
 
     void convertWeight(long lots) {
@@ -64,6 +82,7 @@ public final class Target {
     void drop() {
         state[KIND] = Kind.NONE.ordinal();
         state[VALUE] = 0;
+        limit.clear();
     }
 
     public Kind kind() {
@@ -84,12 +103,18 @@ public final class Target {
     }
 
     boolean isExpired(long nowNs) {
-        return nowNs > state[DEADLINE_NS];
+        return nowNs > state[DEADLINE_NS] && !limit.isSet();
     }
 
     /** Whether an order was sent for the current target, and not for one that has been replaced. */
     boolean owns(long orderId) {
         return orderId >= state[FIRST_ORDER_ID];
+    }
+
+    /** The lowest id among the orders that count as one with this order. */
+    long firstIdOf(SyntheticOrder order) {
+        final long id = order.orderId();
+        return (id == orderId() || id == limit.orderId()) && owns(id) ? state[FIRST_ORDER_ID] : id;
     }
 
     void cancelBelow(long orderId) {
@@ -98,7 +123,8 @@ public final class Target {
 
     /** Whether a limit order is to be cancelled. */
     boolean supersedes(SyntheticOrder order) {
-        return order.orderId() < state[CANCEL_BELOW_ID] || isClosingOut();
+        final boolean isOwn = order.orderId() == limit.orderId() && owns(order.orderId()) && limit.isSet();
+        return (order.orderId() < state[CANCEL_BELOW_ID] && !isOwn) || isClosingOut();
     }
 
     /** The market order that is open, or that has ended during this input. */

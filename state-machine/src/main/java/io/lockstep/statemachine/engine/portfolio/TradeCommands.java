@@ -84,7 +84,8 @@ public final class TradeCommands {
             return commands().close(shard, ownerId, closingSide(held), lots, kept == 0);
         }
         final Target target = leg.target();
-        if (kept != 0 && (target.isPending() || target.isClosingOut() || target.orderId() != SyntheticOrder.NONE)) {
+        final boolean isTrading = target.isPending() && !TargetLimitOrders.applies(leg);
+        if (kept != 0 && (isTrading || target.isClosingOut() || target.orderId() != SyntheticOrder.NONE)) {
             return RejectReason.WRONG_STATE;
         }
         leg.reduceManually(kept);

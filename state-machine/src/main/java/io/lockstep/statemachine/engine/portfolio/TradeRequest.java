@@ -14,25 +14,37 @@ public enum TradeRequest {
     TRAILING_ACTIVATION,
     PARTIAL_EXIT,
     TAG,
-    LEVERAGE;
+    LEVERAGE,
+    RESIZE,
+    LIMIT_OR_CANCEL,
+    LIMIT_OR_MARKET,
+    REPRICE;
 
     public static final long MAX_DURATION_NS = 3_660 * 86_400_000_000_000L;
     public static final long MAX_RETURN_PPM = 1_000 * Money.PPM;
+    private static final long MAX_TICKS = 1_000_000_000_000_000_000L;
 
     /** Whether it belongs to an entry, and is dropped with it. */
     public boolean followsSignal() {
-        return this == TRAILING_ACTIVATION || this == TAG;
+        return this == TRAILING_ACTIVATION || this == TAG || this == LIMIT_OR_CANCEL || this == LIMIT_OR_MARKET;
+    }
+
+    /** Whether it needs {@link TradeRules#canAdjustTrades}. */
+    public boolean adjustsTrade() {
+        return compareTo(RESIZE) >= 0;
     }
 
     public boolean accepts(long value, long key) {
         return switch (this) {
-            case CLEAR_RULES -> true;
+            case CLEAR_RULES, RESIZE -> true;
             case MAX_POSITIONS, TRAILING_ACTIVATION -> isWithin(value, 0, Long.MAX_VALUE - 1);
             case COOLDOWN, PAUSE_ENTRIES -> isWithin(value, 0, MAX_DURATION_NS);
             case PROFIT_TARGET -> isWithin(value, -Money.PPM, MAX_RETURN_PPM) && isWithin(key, 0, MAX_DURATION_NS);
             case PARTIAL_EXIT -> isWithin(value, 0, Money.PPM);
             case LEVERAGE -> isWithin(value, 1, LeverageRequest.MAX_LEVERAGE) && isWithin(key, 0, 1);
             case TAG -> isWithin(key, 0, OpenTrade.TAG_WORDS - 1);
+            case LIMIT_OR_CANCEL, LIMIT_OR_MARKET -> isWithin(value, 1, MAX_TICKS) && isWithin(key, 1, MAX_DURATION_NS);
+            case REPRICE -> isWithin(value, 1, MAX_TICKS);
         };
     }
 
@@ -47,6 +59,9 @@ public enum TradeRequest {
     public void apply(PortfolioLeg leg, long value, long key) {
         final TradeRules rules = leg.portfolio().rules();
         rules.requireAvailable();
+        if (adjustsTrade()) {
+            rules.requireAdjustable();
+        }
         switch (this) {
             case CLEAR_RULES -> rules.clear();
             case MAX_POSITIONS -> rules.setMaxPositions(value);
@@ -59,6 +74,9 @@ public enum TradeRequest {
                 leg.portfolio().agenda().requestLeverage(leg, key == 0 ? MarginMode.CROSS : MarginMode.ISOLATED, (int)
                         value);
             case TAG -> leg.trade().setNextTag((int) key, value);
+            case RESIZE -> leg.trade().requestResize(value);
+            case LIMIT_OR_CANCEL, LIMIT_OR_MARKET -> leg.trade().requestLimit(value, key, this == LIMIT_OR_MARKET);
+            case REPRICE -> leg.target().limit().reprice(value);
         }
         leg.markChanged();
     }

@@ -10,6 +10,9 @@ public final class TradeRules {
     public static final String UNAVAILABLE = "trade management needs behaviour level "
             + Behaviour.TRADE_MANAGEMENT.level() + ": run ./lockstep command upgrade";
 
+    public static final String CANNOT_ADJUST =
+            "resizing a trade, its history and targets with a limit need behaviour level "
+                    + Behaviour.ADJUSTABLE_TRADES.level() + ": run ./lockstep command upgrade";
     public static final long NO_TARGET = Long.MAX_VALUE;
 
     private static final int MAX_TARGETS = 32;
@@ -47,6 +50,17 @@ public final class TradeRules {
 
     public boolean canSetLeverage() {
         return levels.has(Behaviour.VENUE_EVENTS);
+    }
+
+    public boolean canAdjustTrades() {
+        return levels.has(Behaviour.ADJUSTABLE_TRADES);
+    }
+
+    /** @throws IllegalStateException below the behaviour level */
+    public void requireAdjustable() {
+        if (!canAdjustTrades()) {
+            throw new IllegalStateException(CANNOT_ADJUST);
+        }
     }
 
     public boolean areAvailable() {

@@ -223,6 +223,10 @@ public final class StrategyRuntime implements OrderListener {
 
     @Override
     public void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {
+        final PortfolioLeg leg = order.shard().owners().find(order.ownerId());
+        if (leg != null) {
+            leg.trade().onFill(order);
+        }
         call(active(order.strategyId()), order, priceTicks, quantityLots, Strategy::onFill);
     }
 

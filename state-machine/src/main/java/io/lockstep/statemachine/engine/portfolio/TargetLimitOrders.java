@@ -1,0 +1,129 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+
+/**
+ * Sends, reprices and times out the order of a target with a {@link TargetLimit}. To the exits it is an ordinary limit order: they stay
+ * armed beside it, and cancel it when they trigger. A successor is sent only after it has ended, so a late fill is never traded twice.
+ */
+final class TargetLimitOrders {
+    private final SyntheticOrders orders;
+    private final StrategyRuntime strategies;
+    private final OrderDesk desk;
+    private final RiskEngine risk;
+    private final PortfolioOrders proposer;
+
+    TargetLimitOrders(
+            SyntheticOrders orders,
+            StrategyRuntime strategies,
+            OrderDesk desk,
+            RiskEngine risk,
+            PortfolioOrders proposer) {
+        this.orders = orders;
+        this.strategies = strategies;
+        this.desk = desk;
+        this.risk = risk;
+        this.proposer = proposer;
+    }
+
+    /** Whether the leg's next order is a limit order. A reversal closes at market, because its exits belong to the next position. */
+    static boolean applies(PortfolioLeg leg) {
+        return leg.target().limit().isSet() && !leg.target().isClosingOut() && !isReversing(leg);
+    }
+
+    private static boolean isReversing(PortfolioLeg leg) {
+        return Long.signum(leg.target().value()) * leg.side() < 0;
+    }
+
+    void review(PortfolioLeg leg) {
+        final TargetLimit limit = leg.target().limit();
+        final SyntheticOrder order = limit.orderId() == SyntheticOrder.NONE ? null : orders.find(limit.orderId());
+        if (order != null && !order.isEnded()) {
+            if (order.goal() != SyntheticOrder.Goal.CANCEL && isOutdated(leg, order)) {
+                limit.setWithdrawn();
+                desk.cancel(order);
+            }
+            return;
+        }
+        if (order != null && limit.isSet() && leg.target().owns(order.orderId())) {
+            settle(leg, order);
+        }
+        limit.setOrder(SyntheticOrder.NONE, false);
+        if (limit.isExpired()) {
+            strategies.note(leg.strategyId(), leg.shard(), "limit order not filled: it was cancelled or has timed out");
+            end(leg, limit.endsAtMarket());
+        }
+    }
+
+    private static boolean isOutdated(PortfolioLeg leg, SyntheticOrder order) {
+        final int side = order.side().sign();
+        final long heldLots = leg.position().units() / leg.shard().instrument().unitsPerLot();
+        final long roundingLots = Math.abs(heldLots - leg.lots());
+        return !applies(leg)
+                || leg.target().limit().isExpired()
+                || order.terms().priceTicks() != priceTicks(leg, side)
+                || order.leavesLots() > side * (leg.target().value() - heldLots) + roundingLots;
+    }
+
+    /** An order that a person has cancelled is final. A reduction that the venue or a halt has ended may continue at market. */
+    private void settle(PortfolioLeg leg, SyntheticOrder order) {
+        final Target target = leg.target();
+        if (order.state() == OrderState.FILLED) {
+            target.setFailures(0);
+            if (target.limit().isLastOrder()) {
+                target.drop();
+            }
+        } else if (order.state() == OrderState.NOT_SENT) {
+            target.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
+        } else if (!target.limit().isWithdrawn()) {
+            final boolean isByPerson = order.state() == OrderState.CANCELLED
+                    && order.reason() == RejectReason.NONE
+                    && !risk.isHalted(leg.shard(), leg.strategyId());
+            end(leg, target.limit().endsAtMarket() && order.side().sign() * leg.lots() < 0 && !isByPerson);
+        }
+    }
+
+    private static void end(PortfolioLeg leg, boolean atMarket) {
+        if (atMarket) {
+            leg.target().continueAtMarket();
+        } else if (isReversing(leg)) {
+            leg.requestTarget(Target.Kind.LOTS, 0);
+        } else {
+            leg.target().drop();
+        }
+    }
+
+    /** Returns whether the order was accepted. */
+    boolean send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {
+        final Target target = leg.target();
+        final Proposal proposal = proposer.begin(leg, lots)
+                .limit(priceTicks(leg, Long.signum(lots)))
+                .retryUnsentFor(Proposal.RETRY_UNSENT_NS);
+        // It can rest while the cell is down, and must not open a position after the backstop has closed this one.
+        proposal.reduceOnly(isReduction && !leg.shard().instrument().kind().isSpot());
+        target.limit().setOrder(proposal.orderId(), isLast);
+        final RejectReason reason = proposer.decide(proposal);
+        if (reason != RejectReason.NONE) {
+            target.limit().setOrder(SyntheticOrder.NONE, false);
+            if (!Rebalancer.isTemporary(reason) && target.owns(proposal.orderId())) {
+                end(leg, isReduction && target.limit().endsAtMarket());
+            }
+            leg.markChanged();
+        }
+        return reason == RejectReason.NONE;
+    }
+
+    /** Rounded to the price step, in the strategy's favour. */
+    private static long priceTicks(PortfolioLeg leg, int side) {
+        final long step = leg.shard().instrument().priceStepTicks();
+        final long ticks = leg.target().limit().ticks();
+        return Math.max(1, side > 0 ? ticks / step : Math.ceilDiv(ticks, step)) * step;
+    }
+}
