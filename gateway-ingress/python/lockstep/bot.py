@@ -169,7 +169,13 @@ class Bot:
         return self._lockstep.portfolio().cash()
 
     def target_position(
-        self, symbol: str, quantity: Number, *, because: Reasons = None, tag: str | None = None, limit: Limit | None = None
+        self,
+        symbol: str,
+        quantity: Number,
+        *,
+        because: Reasons = None,
+        tag: str | None = None,
+        limit: Limit | None = None,
     ) -> None:
         """Trades until the position has this size; negative is short. Cancels earlier limit orders.
 
@@ -180,7 +186,15 @@ class Bot:
         if limit is not None:
             self._lockstep.intents.limit_target(symbol, limit)
 
-    def target_weight(self, symbol: str, weight: Number, *, because: Reasons = None, tag: str | None = None, limit: Limit | None = None) -> None:
+    def target_weight(
+        self,
+        symbol: str,
+        weight: Number,
+        *,
+        because: Reasons = None,
+        tag: str | None = None,
+        limit: Limit | None = None,
+    ) -> None:
         """Like `target_position`, for a fraction of equity. Each call rebalances."""
         self._lockstep.intents.tag(symbol, tag)
         self._lockstep.intents.target_weight(symbol, weight, because)

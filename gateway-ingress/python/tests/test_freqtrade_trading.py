@@ -128,6 +128,86 @@ def test_shorts_with_leverage_and_an_informative_pair(engine):
     }
 
 
+def test_a_trade_grows_and_shrinks(engine):
+    body = """
+    position_adjustment_enable = use_custom_roi = True
+    max_entry_position_adjustment = 1
+
+    def populate_entry_trend(self, frame, metadata):
+        return frame.assign(enter_long=frame.index == 0, enter_tag="first")
+
+    def adjust_trade_position(self, trade, current_rate, current_profit, **kwargs):
+        if current_profit < -0.02:
+            return trade.select_filled_orders(trade.entry_side)[0].cost * current_rate / 100, "dip"
+        return {104: -trade.stake_amount / 2, 103: (-trade.stake_amount, "all"), 102: -1e9}.get(current_rate)
+
+    def order_filled(self, pair, trade, order, **kwargs):
+        trade.set_custom_data("goal", 0.1 if pair == "ROI/USDT" else None)
+        if not trade.is_open:
+            tags = ",".join(each.ft_order_tag or "-" for each in trade.orders)
+            with open("closed.txt", "a") as file:
+                print(pair, tags, round(trade.realized_profit), round(trade.get_total_closed_profit()), file=file)
+
+    def custom_roi(self, trade, **kwargs):
+        return trade.get_custom_data("goal")
+"""
+    closes = {"STOP": [100, 96, 92, 80], "HALF": [100, 96, 102, 104, 103], "ROI": [100, 96, 96, 96, 96, 96, 120]}
+    fills, result = backtest(body, closes)
+
+    entries = [(1, 10, 100), (2, 10, 96)]
+    assert fills == {
+        "STOP": [*entries, (3, -20, 90)],
+        "HALF": [*entries, (4, -10, 104), (5, -10, 103)],
+        "ROI": [*entries, (6, -20, 107.8)],
+    }
+    assert Path("closed.txt").read_text().splitlines() == [
+        "STOP/USDT first,dip,stop_loss -160 -160",
+        "HALF/USDT first,dip,-,all 110 -50",
+        "ROI/USDT first,dip,roi 196 146",
+    ]
+
+
+def test_limit_orders_with_prices_and_timeouts(engine):
+    body = """
+    unfilledtimeout = {"entry": 180, "exit": 60, "exit_timeout_count": 2}
+
+    def populate_entry_trend(self, frame, metadata):
+        return frame.assign(enter_long=frame.index == 0)
+
+    def populate_exit_trend(self, frame, metadata):
+        return frame.assign(exit_long=frame.close.between(105, 106))
+
+    def custom_entry_price(self, pair, proposed_rate, **kwargs):
+        return 50 if pair == "FAR/USDT" else proposed_rate - 1
+
+    def custom_exit_price(self, proposed_rate, **kwargs):
+        return proposed_rate + 1
+
+    def adjust_entry_price(self, pair, current_order_rate, proposed_rate, **kwargs):
+        return {"MOVED/USDT": proposed_rate, "DROPPED/USDT": None}.get(pair, current_order_rate)
+
+    def check_entry_timeout(self, pair, order, **kwargs):
+        return pair == "CHECKED/USDT" and order.safe_remaining > 0
+"""
+    closes = {
+        "TOUCH": [100, 99, 100, 100, 95],
+        "FAR": [100, 97, 80],
+        "MOVED": [100, 101, 100],
+        "DROPPED": [100, 100, 95],
+        "CHECKED": [100, 100, 95],
+        "SOLD": [100, 98, 105, 107],
+        "FORCED": [100, 98, 105, 105, 104],
+    }
+    fills, result = backtest(body, closes)
+
+    assert fills == {
+        "FAR": [(1, 10.2, 98), (2, -10.2, 88.2)],
+        "MOVED": [(2, 10.1, 101)],
+        "SOLD": [(1, 10.1, 99), (3, -10.1, 106)],
+        "FORCED": [(1, 10.1, 99), (5, -10.1, 104)],
+    }
+
+
 def test_confirm_trade_exit_delays_a_target_but_not_a_stop(engine):
     body = """
     minimal_roi = {"0": 0.02}

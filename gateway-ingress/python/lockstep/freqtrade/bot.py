@@ -34,9 +34,6 @@ from lockstep.trade_rules import TradeRules
 
 _STATE_KEY = "freqtrade/1"
 _TRAILING_KEY = "freqtrade/trailing"
-# After a restart, the bot sees past positions, which lack the entries that it is sending late. By default, the engine
-# applies none that is older than this.
-_ENTRY_TIMEOUT_SECONDS = 60
 # The look-ahead check compares the signals of all pairs, and the indicators of this many.
 _DETAILED_PAIRS = 3
 # The taker fees that a backtest assumes.
@@ -93,7 +90,6 @@ class _Run(Adapter):
         self._is_live = not bot._lockstep.is_backtest
         if self._is_live:
             require_support(bot.features, "live")
-        report_differences(bot.features, self._is_live)
         self._buffers = bot._lockstep.market.shortest
         self._book = Book.current = Book(timedelta(microseconds=self._buffers[bot.symbols[0]].length_ns // 1000))
         self._book.now = bot.now
@@ -105,6 +101,7 @@ class _Run(Adapter):
         self._length_ns = self._buffers[bot.symbols[0]].length_ns
         self._closed_ns = 0
         self._strategy = strategy = self._create_strategy()
+        report_differences(bot.features, self._is_live, strategy)
         self._pairs = {each: pairs.pair_of(bot.instrument(each), strategy.stake_currency) for each in bot.symbols}
         self._select_pairs()
         self._candidates = set(strategy.config["exchange"]["pair_whitelist"])
@@ -256,7 +253,7 @@ class _Run(Adapter):
         self._enter(time_of(close_ns))
         self._follow_pair_list()
         if self._is_live or self._bot.open_positions() != len(self._book.open):
-            self._trader.reconcile(_ENTRY_TIMEOUT_SECONDS if self._is_live else 0)
+            self._trader.reconcile()
         due = due if self._is_live else [*due, *self._book.open]
         self._trader.on_candles({pair: self._analyses[pair] for pair in due if pair in self._analyses}, candles)
         self._save()

@@ -41,7 +41,7 @@ class Callbacks:
         self._truncate()
         try:
             result = getattr(self._strategy, name)(current_time=self._book.now, **arguments)
-            if arguments:
+            if arguments and name != "order_filled":  # only results can be compared
                 self.sample.add(name, self._book.now, arguments, result)
             return result
         except (Unsupported, ImportError):

@@ -39,11 +39,13 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
     pair_list = _pair_list(definition, strategy)
     traded = [pairs.in_market(pair, config.get("trading_mode")) for pair in traded]
     symbols = [pairs.symbol_of(pair) for pair in (*traded, *(pair for pair, _ in informative)) if traded]
-    settings = config["exchange"].get("name"), config.get("trading_mode"), config.get("margin_mode")
+    settings = definition.config.get("exchange", {}).get("name"), config.get("trading_mode"), config.get("margin_mode")
     warmup = {timeframe: 1 for _, timeframe in informative}
     warmup[strategy.timeframe] = int(strategy.startup_candle_count) + 1
     params = {name: each.to_param() for name, each in vars(strategy).items() if isinstance(each, Parameter)}
     params["stoploss"] = Param(round(float(strategy.stoploss), 8))
+    params["limit_orders"] = Param(bool(strategy.limit_orders))
+    params["limit_orders"].is_optimised = False
     names = _param_names(list(params))
     renamed = [
         Feature(definition.source.locate(name), name, "different", f"named {each} in --set and optimize")

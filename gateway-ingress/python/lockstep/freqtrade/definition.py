@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import atexit
 import copy
 import inspect
 import math
+import os
 import re
+import shutil
+import tempfile
 from collections.abc import Callable
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -25,10 +30,23 @@ OLD_NAMES = {
     "ignore_roi_if_entry_signal": "ignore_roi_if_buy_signal",
 }
 SETTINGS = tuple(IStrategy.__annotations__)
-_CALLBACKS = ("custom_", "confirm_", "min_roi_", "leverage", "bot_loop_start")
+_CALLBACKS = ("custom_", "confirm_", "min_roi_", "leverage", "bot_loop_start", "adjust_", "order_filled", "check_")
+# Release 0.4 sent only market orders, and rejected the strategies that have these.
+_PRICE_CALLBACKS = {
+    "custom_entry_price",
+    "custom_exit_price",
+    "adjust_entry_price",
+    "adjust_exit_price",
+    "adjust_order_price",
+}
 _TIMEFRAME = re.compile(r"[1-9][0-9]*[smhd]")
 
-_DEFAULTS: dict[str, Any] = {"exchange": {}, "stake_currency": "USDT", "tradable_balance_ratio": 0.99}
+_PRICING = {"price_side": "same", "use_order_book": True, "order_book_top": 1, "price_last_balance": 0}
+_DEFAULTS: dict[str, Any] = {"stake_currency": "USDT", "tradable_balance_ratio": 0.99, "bot_name": "freqtrade"}
+_PRICING_RULE = (
+    'an object whose price_side is "same", "other", "bid" or "ask"',
+    lambda value: value["price_side"] in ("same", "other", "bid", "ask") and 0 <= value["price_last_balance"] <= 1,
+)
 _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
     "timeframe": ("in minutes, hours or days, such as '5m'", _TIMEFRAME.fullmatch),
     "startup_candle_count": ("from 0 to 99999", lambda value: 0 <= value < 100_000),
@@ -40,7 +58,11 @@ _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
     "trailing_stop_positive": ("a fraction, such as 0.02", lambda value: value is None or abs(value) >= 0),
     "trailing_stop_positive_offset": ("a fraction, such as 0.03", lambda value: value is None or value >= 0),
     "protections": ("a list of objects with a method", lambda value: all(each["method"] for each in value)),
-    "entry_pricing": ("a JSON object", lambda value: isinstance(value, dict)),
+    "entry_pricing": _PRICING_RULE,
+    "exit_pricing": _PRICING_RULE,
+    "custom_price_max_distance_ratio": ("a fraction below 1, such as 0.02", lambda value: 0 <= value < 1),
+    "max_entry_position_adjustment": ("a count, or -1 for no limit", lambda value: value >= -1),
+    "limit_orders": ("true or false", lambda value: value in (True, False)),
     "max_open_trades": ("a count, or -1 for no limit", lambda value: value >= 0 or value == -1),
     "stake_amount": ('positive or "unlimited"', lambda value: value == "unlimited" or value > 0),
     "stake_currency": ('a currency such as "USDT"', str.isalnum),
@@ -92,16 +114,35 @@ class Definition:
             raise DefinitionError(f'{self.parameter_file}: params must have the form {{"buy": {{"rsi": 30}}}}')
         return spaces
 
+    @cached_property
+    def _user_data_dir(self) -> Path:
+        """Strategies keep files there. Without a folder that the bot can write, they last as long as the process."""
+        configured = [Path(str(self.config["user_data_dir"]))] if "user_data_dir" in self.config else []
+        for folder in (*configured, *(each for each in self.source.file.parents if each.name == "user_data")):
+            if folder.is_dir() and os.access(folder, os.W_OK):
+                return folder.resolve()
+        if not any(b"user_data_dir" in file.read_bytes() for file in set(self.source.nodes.values())):
+            return self.source.file.parent
+        temporary = tempfile.mkdtemp(prefix="lockstep-user-data-")
+        atexit.register(shutil.rmtree, temporary, ignore_errors=True)
+        return Path(temporary)
+
     def locate(self, name: str) -> str:
         return str(self.config_file) if name in self.config else self.source.locate(name)
 
     def create(self, runmode: RunMode, values: dict[str, Any]) -> IStrategy:
         """Returns an instance whose `config` has the final settings. `values` are those of the bot's parameters."""
         config = copy.deepcopy(_DEFAULTS | self.config)
-        config.update(runmode=runmode, dry_run=runmode is not RunMode.LIVE)
+        config.update(runmode=runmode, dry_run=runmode is not RunMode.LIVE, user_data_dir=self._user_data_dir)
+        config["strategy"], config["exchange"] = self.cls.__name__, {"name": "binance"} | config.get("exchange", {})
+        for name, old in (("entry_pricing", "bid_strategy"), ("exit_pricing", "ask_strategy")):
+            given = config.get(name, config.get(old, {}))
+            config[name] = _PRICING | given if isinstance(given, dict) else given
         overrides: dict[str, Any] = {"minimal_roi": self.saved["roi"]} if "roi" in self.saved else {}
         for space in ("stoploss", "trailing", "max_open_trades"):
             overrides |= self.saved.get(space, {})
+        if self.methods & _PRICE_CALLBACKS:
+            overrides["limit_orders"] = True
         overrides |= self.config | {new: config[old] for new, old in OLD_NAMES.items() if old in config}
         strategy = self.cls(config)
         strategy.config = config

@@ -11,6 +11,7 @@ from lockstep.freqtrade.analysis import Analysis
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book, Trade
 from lockstep.freqtrade.callbacks import Callbacks
+from lockstep.freqtrade.orders import order_type
 from lockstep.timers import NEVER
 
 _MAX_TRAILING_DISTANCE = 0.5
@@ -30,12 +31,12 @@ class Exits:
         self._wants_after_fill = "after_fill" in inspect.signature(strategy.custom_stoploss).parameters
         # The engine cannot wait for Python's consent, and its table of targets is the same for all trades.
         self._needs_consent = bool(callbacks.defined & {"confirm_trade_exit", "min_roi_reached"})
-        has_own_roi = (
-            self._needs_consent or strategy.ignore_roi_if_entry_signal or "min_roi_reached_entry" in callbacks.defined
-        )
+        has_own_roi = self._needs_consent or strategy.ignore_roi_if_entry_signal or strategy.use_custom_roi
+        has_own_roi = has_own_roi or "min_roi_reached_entry" in callbacks.defined
         is_futures = strategy.config["trading_mode"] == "futures"
         self._is_roi_per_trade = has_own_roi or is_futures
-        self._needs_each_close = has_own_roi or self._custom_exit or strategy.use_custom_stoploss
+        adjusts = strategy.position_adjustment_enable and "adjust_trade_position" in callbacks.defined
+        self._needs_each_close = has_own_roi or self._custom_exit or strategy.use_custom_stoploss or adjusts
         self._is_backtest = bot._lockstep.is_backtest
         self._targets: dict[str, float | None] = {}
         self.is_isolated = is_futures and strategy.config.get("margin_mode") == "isolated"
@@ -52,21 +53,28 @@ class Exits:
 
     def protect(self, symbol: str, trade: Trade, analysis: Analysis | None) -> None:
         """Sets the first stops: with the entry order, and again from the price of its fill."""
-        strategy = self._strategy
-        trade.min_rate = trade.max_rate = trade.open_rate
+        trade.min_rate = trade.max_rate = trade.first_rate = trade.open_rate
         self.reset_stop(symbol, trade)
+        self._follow_average(symbol, trade, trade.open_rate, analysis)
+
+    def on_adjusted(self, symbol: str, trade: Trade, rate: float, analysis: Analysis | None) -> None:
+        """The engine resizes the exits. A new average price moves the target, and can only tighten the stop."""
+        self._move_stop(symbol, trade, trade.open_rate, self._strategy.stoploss)
+        self._follow_average(symbol, trade, rate, analysis)
+
+    def _follow_average(self, symbol: str, trade: Trade, rate: float, analysis: Analysis | None) -> None:
         self.set_trailing_stop(symbol, trade)
         if trade.amount:
             if self._wants_after_fill:
-                self._custom_stop(symbol, trade, trade.open_rate, after_fill=True)
-            self._custom_stop(symbol, trade, trade.open_rate, after_fill=False)
+                self._custom_stop(symbol, trade, rate, after_fill=True)
+            self._custom_stop(symbol, trade, rate, after_fill=False)
         if self._is_roi_per_trade:
             self._targets.pop(symbol, None)
-            is_ignored = strategy.ignore_roi_if_entry_signal or (self._needs_consent and not trade.amount)
-            self._move_target(symbol, trade, trade.open_rate, analysis, is_ignored=is_ignored)
+            is_ignored = self._strategy.ignore_roi_if_entry_signal or (self._needs_consent and not trade.amount)
+            self._move_target(symbol, trade, rate, analysis, is_ignored=is_ignored)
 
     def reset_stop(self, symbol: str, trade: Trade) -> None:
-        self._move_stop(symbol, trade, trade.open_rate, self._strategy.stoploss, may_loosen=True)
+        self._move_stop(symbol, trade, trade.first_rate, self._strategy.stoploss, may_loosen=True)
         trade.initial_stop_loss = trade.stop_loss
 
     def set_trailing_stop(self, symbol: str, trade: Trade, *, replaces: bool = False) -> None:
@@ -87,7 +95,7 @@ class Exits:
     def _before_liquidation(self, trade: Trade, price: float) -> float:
         if not self.is_isolated or self._is_backtest:
             return price
-        limit = bankruptcy_rate(trade) / (1 - trade.sign * _MAINTENANCE_MARGIN)  # the account may have cross margin
+        limit = liquidation_rate(trade)  # the account may have cross margin
         return min(price, limit) if trade.is_short else max(price, limit)
 
     def _engine_distance(self, trade: Trade) -> float:
@@ -100,7 +108,7 @@ class Exits:
         strategy = self._strategy
         has_two_distances = strategy.trailing_stop_positive and not strategy.trailing_only_offset_is_reached
         follows = strategy.trailing_stop and (has_two_distances or not self._engine_distance(trade))
-        if self._needs_each_close or follows or trade.exit_reason or not trade.amount:
+        if self._needs_each_close or follows or trade.exit_reason or trade.open_order or not trade.amount:
             return 0
         steps = [trade.opened + 60 * int(age) for age in strategy.minimal_roi if self._is_roi_per_trade]
         signal_ns = analysis.next_exit_ns(trade.is_short) if strategy.use_exit_signal else NEVER
@@ -122,7 +130,8 @@ class Exits:
         ignores_roi = has_entry and strategy.ignore_roi_if_entry_signal
         if self._is_roi_per_trade:
             self._move_target(symbol, trade, rate, analysis, is_ignored=ignores_roi)
-        reason = self._signal(trade, analysis, rate, has_entry) if strategy.use_exit_signal else None
+        is_exiting = trade.open_order and trade.is_closed_by(trade.open_order)
+        reason = self._signal(trade, analysis, rate, has_entry) if strategy.use_exit_signal and not is_exiting else None
         if reason and self.confirm(trade, rate, reason):
             return reason
         if "min_roi_reached" in self._callbacks.defined and not ignores_roi and self._accepts_roi(trade, rate):
@@ -131,7 +140,8 @@ class Exits:
 
     def _accepts_roi(self, trade: Trade, rate: float) -> bool:
         profit = trade.calc_profit_ratio(rate) + 1e-8  # a target counts once it is exceeded
-        by_table = IStrategy.min_roi_reached(self._strategy, trade, profit, self._book.now)
+        target = self._target(trade)
+        by_table = target is not None and profit > target
         is_reached = self._callbacks.call("min_roi_reached", by_table, trade=trade, current_profit=profit)
         return bool(is_reached) and self.confirm(trade, rate, "roi")
 
@@ -144,7 +154,8 @@ class Exits:
         return None if not custom else custom if isinstance(custom, str) else "custom_exit"
 
     def confirm(self, trade: Trade, rate: float, reason: str) -> bool:
-        order = {"order_type": "market", "time_in_force": "GTC", "amount": trade.amount, "rate": rate}
+        kind = "market" if reason == "roi" else order_type(self._strategy, "exit")
+        order = {"order_type": kind, "time_in_force": "GTC", "amount": trade.amount, "rate": rate}
         reasons = {"exit_reason": reason, "sell_reason": reason}
         return bool(self._callbacks.call("confirm_trade_exit", True, pair=trade.pair, trade=trade, **order, **reasons))
 
@@ -184,11 +195,20 @@ class Exits:
             if not is_covered:
                 self._bot.stop_loss(symbol, self._before_liquidation(trade, price))
 
+    def _target(self, trade: Trade) -> float | None:
+        """The lower of `minimal_roi` and `custom_roi`."""
+        minutes = int(self._book.now.timestamp() - trade.opened) // 60
+        profits = [self._strategy.min_roi_reached_entry(minutes)[1]]
+        if self._strategy.use_custom_roi and trade.amount:
+            details = {"trade_duration": minutes, "entry_tag": trade.enter_tag, "side": trade.trade_direction}
+            profits.append(self._callbacks.call("custom_roi", None, pair=trade.pair, trade=trade, **details))
+        return min((each for each in profits if each is not None and not math.isnan(each)), default=None)
+
     def _move_target(
         self, symbol: str, trade: Trade, rate: float, analysis: Analysis | None, *, is_ignored: bool
     ) -> None:
         """Callbacks see only closed candles, so their answer before a candle is the one that they would give in it."""
-        profit = self._strategy.min_roi_reached_entry((self._book.now.timestamp() - trade.opened) // 60)[1]
+        profit = self._target(trade)
         tick = float(self._bot.instrument(symbol).tick_size)
         price = None if is_ignored or profit is None else max(trade.rate_at(min(profit, _MAX_PROFIT)), tick)
         if price and self._needs_consent and _may_reach(trade, price - 2 * trade.sign * tick, analysis):
@@ -219,6 +239,10 @@ def _best_rate(trade: Trade) -> float:
 def bankruptcy_rate(trade: Trade) -> float:
     """The price at which the whole stake is lost."""
     return trade.open_rate * (1 - trade.sign / trade.leverage)
+
+
+def liquidation_rate(trade: Trade) -> float:
+    return bankruptcy_rate(trade) / (1 - trade.sign * _MAINTENANCE_MARGIN)
 
 
 def _situation(trade: Trade, rate: float) -> dict[str, object]:

@@ -15,6 +15,7 @@ from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, PairLocks, Trade
 from lockstep.freqtrade.config import SERVICES
 from lockstep.freqtrade.definition import OLD_NAMES, SETTINGS, Definition, can_inform
 from lockstep.freqtrade.imports import INDICATORS, NAMES
+from lockstep.freqtrade.orders import order_type
 from lockstep.freqtrade.source import defined_name
 
 
@@ -31,6 +32,11 @@ def _by_name(names_by_note: dict[str, str]) -> dict[str, str]:
     return {name: note for note, names in names_by_note.items() for name in names.split()}
 
 
+_LIMIT_SETTINGS = (
+    *("order_types", "unfilledtimeout", "entry_pricing", "exit_pricing", "bid_strategy", "ask_strategy"),
+    *("check_entry_timeout", "check_exit_timeout", "check_buy_timeout", "check_sell_timeout"),
+)
+_OPT_IN = 'set "limit_orders": true in the configuration, or the parameter limit_orders, as init does'
 _SUPPORTED = {
     *SETTINGS,
     *OLD_NAMES.values(),
@@ -40,15 +46,16 @@ _SUPPORTED = {
     "plot_config",
     "HyperOpt",
     "set_leverage",
+    *("user_data_dir", "custom_price_max_distance_ratio", *_LIMIT_SETTINGS),
 }
 _DIFFERENT = _by_name(
     {
-        "orders are sent at market": "order_types order_time_in_force entry_pricing exit_pricing bid_strategy"
-        " ask_strategy",
-        "no effect, because market orders do not wait": "unfilledtimeout check_entry_timeout check_exit_timeout"
-        " check_buy_timeout check_sell_timeout cancel_open_orders_on_exit",
+        "only GTC orders are sent": "order_time_in_force",
+        "ignored: the engine runs the timeout of an open order": "cancel_open_orders_on_exit",
+        "called at each close. The order keeps its amount and timeout": "adjust_entry_price adjust_exit_price"
+        " adjust_order_price",
         "within a candle, the adverse extreme comes first, and the price pulls back": "trailing_stop",
-        "called at each close, with the closing price": "custom_exit custom_sell min_roi_reached",
+        "called at each close, with the closing price": "custom_exit custom_sell min_roi_reached adjust_trade_position",
         "called at each close, with the closing price and with a new best price": "custom_stoploss",
         "runs once for each candle": "bot_loop_start process_only_new_candles",
         "cannot cancel a stop; confirms the target of minimal_roi before each candle": "confirm_trade_exit",
@@ -73,11 +80,8 @@ _NO_EFFECT = _by_name(
 )
 _STOPPING = _by_name(
     {
-        "a trade has one entry and one exit: set position_adjustment_enable = False": "adjust_trade_position",
-        "orders are sent at market: remove it": "custom_entry_price custom_exit_price adjust_entry_price"
-        " adjust_exit_price adjust_order_price",
         "FreqAI and Edge are not available": "freqai edge set_freqai_targets populate_any_indicators",
-        "Lockstep would not call it: remove it": "custom_roi order_filled should_exit should_sell stop_loss_reached"
+        "Lockstep would not call it: remove it": "should_exit should_sell stop_loss_reached"
         " ft_stoploss_reached ft_stoploss_adjust advise_indicators advise_all_indicators advise_entry advise_exit"
         " advise_buy advise_sell analyze_ticker analyze_pair get_entry_signal get_exit_signal",
     }
@@ -102,6 +106,7 @@ _ABSENT = "Lockstep does not provide it"
 
 def features(definition: Definition, strategy: IStrategy) -> list[Feature]:
     found = (
+        _order_types(definition, strategy),
         *_declared(definition, strategy),
         *_structured(definition, strategy),
         *_candle_types(definition, strategy),
@@ -118,10 +123,22 @@ def require_support(found: list[Feature], run: Literal["all", "live"]) -> None:
         raise DefinitionError("\n".join(lines))
 
 
-def report_differences(found: list[Feature], is_live: bool) -> None:
-    unaffected = ("exchange", "dry_run") if is_live else ("exchange", "leverage", "margin_mode")
+def report_differences(found: list[Feature], is_live: bool, strategy: IStrategy) -> None:
+    unaffected: tuple[str, ...] = ("exchange", "dry_run") if is_live else ("exchange", "leverage", "margin_mode")
+    unaffected += _LIMIT_SETTINGS if strategy.limit_orders else ()
     if names := [each.name for each in found if each.status == "different" and each.name not in unaffected]:
         warn(f"these work differently than in Freqtrade: {', '.join(names)}. 'lockstep bot check' explains each")
+
+
+def _order_types(definition: Definition, strategy: IStrategy) -> Feature:
+    location = definition.locate("order_types")
+    if not strategy.limit_orders:
+        return Feature(location, "limit_orders", "supported", f"off, so all orders are sent at market: {_OPT_IN}")
+    entry, signal_exit = order_type(strategy, "entry"), order_type(strategy, "exit")
+    if not {entry, signal_exit} <= {"limit", "market"}:
+        return Feature(location, "order_types", "unsupported", 'entry and exit must be "limit" or "market"', "all")
+    note = f"on: entries are {entry} orders, and signal exits {signal_exit} orders. Stops and ROI exits are at market"
+    return Feature(location, "limit_orders", "supported", note)
 
 
 def _classified(location: str, name: str) -> Feature:
@@ -141,8 +158,12 @@ def _is_off(strategy: IStrategy, name: str) -> bool:
     return name in _SWITCHES and not getattr(strategy, _SWITCHES[name], False)
 
 
+def _is_unused(strategy: IStrategy, name: str) -> bool:
+    return name in _LIMIT_SETTINGS and not strategy.limit_orders
+
+
 def _is_never_called(strategy: IStrategy, name: str) -> bool:
-    return _is_off(strategy, name) or name.endswith(("HyperOpt", "_space", "_timeout"))
+    return _is_off(strategy, name) or name.endswith(("HyperOpt", "_space")) or _is_unused(strategy, name)
 
 
 def _declared(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
@@ -153,6 +174,8 @@ def _declared(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
             yield Feature(definition.locate(name), name, "supported", "disabled")
         elif name == "process_only_new_candles" and strategy.process_only_new_candles:
             yield Feature(definition.locate(name), name, "supported")
+        elif _is_unused(strategy, name):
+            yield Feature(definition.locate(name), name, "different", "no effect without limit_orders")
         elif name in known:
             yield _classified(definition.locate(name), name)
         elif name in definition.config and name != "pairlists":

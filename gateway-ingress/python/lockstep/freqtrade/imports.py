@@ -10,10 +10,10 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any
 
-from lockstep.freqtrade.api import dimensions, helpers, parameters, provider, qtpylib, strategy, trades
+from lockstep.freqtrade.api import dimensions, helpers, order, parameters, provider, qtpylib, strategy, trades
 from lockstep.freqtrade.api.partial import Placeholder
 
-_MODULES = (dimensions, helpers, parameters, provider, strategy, trades)
+_MODULES = (dimensions, helpers, order, parameters, provider, strategy, trades)
 NAMES = {name: vars(each)[name] for each in _MODULES for name in each.__all__}
 INDICATORS = {name: each for name, each in vars(qtpylib).items() if getattr(each, "__module__", "") == qtpylib.__name__}
 

@@ -49,7 +49,7 @@ class CallSample:
 
 
 def _copied(arguments: dict[str, Any]) -> dict[str, Any]:
-    if "trade" not in arguments:
+    if arguments.get("trade") is None:
         return arguments
     trade = copy.copy(arguments["trade"])
     trade.custom_data = copy.deepcopy(trade.custom_data)

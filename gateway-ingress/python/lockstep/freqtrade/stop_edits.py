@@ -31,7 +31,7 @@ class StopEdits:
         old = self._old_trades.get(trade.id)
         if old is None:
             return
-        new = stop_rate(trade, trade.open_rate, self._stoploss)
+        new = stop_rate(trade, trade.first_rate, self._stoploss)
         has_new_stoploss = not math.isclose(old.initial_stop_loss, new)
         if has_new_stoploss:
             trade.initial_stop_loss = new

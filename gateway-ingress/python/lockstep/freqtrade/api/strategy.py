@@ -24,13 +24,17 @@ class IStrategy(Locking):
     trailing_stop_positive_offset: float = 0
     trailing_only_offset_is_reached: bool = False
     use_custom_stoploss: bool = False
+    use_custom_roi: bool = False
     use_exit_signal: bool = True
     exit_profit_only: bool = False
     exit_profit_offset: float = 0
     ignore_roi_if_entry_signal: bool = False
     position_adjustment_enable: bool = False
+    max_entry_position_adjustment: int = -1
     process_only_new_candles: bool = True
     order_types: dict[str, Any] = {}
+    unfilledtimeout: dict[str, Any] = {}
+    limit_orders: bool = False
     protections: list[dict[str, Any]] = []
     stake_currency: str = "USDT"
     stake_amount: float | str = "unlimited"
@@ -75,5 +79,11 @@ class IStrategy(Locking):
     def _confirm(self, *arguments: object, **options: object) -> bool:
         return True
 
+    def _keep_price(self, *arguments: Any, **options: Any) -> Any:
+        return options["current_order_rate"] if "current_order_rate" in options else arguments[5]
+
     bot_start = bot_loop_start = custom_stoploss = custom_exit = custom_sell = version = _no_opinion
+    adjust_trade_position = order_filled = custom_roi = custom_entry_price = custom_exit_price = _no_opinion
+    check_entry_timeout = check_exit_timeout = check_buy_timeout = check_sell_timeout = _no_opinion
+    adjust_entry_price = adjust_exit_price = adjust_order_price = _keep_price
     confirm_trade_entry = confirm_trade_exit = _confirm

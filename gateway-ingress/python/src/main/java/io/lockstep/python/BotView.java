@@ -1,12 +1,12 @@
 package io.lockstep.python;
 
-import io.lockstep.statemachine.engine.portfolio.TradeHistory;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.OpenTrade;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.portfolio.TradeHistory;
 import java.util.Arrays;
 
 /**
@@ -64,7 +64,10 @@ final class BotView {
         if (writeIfChanged(out, Protocol.TRADE_HISTORY, leg, sentHistories[leg.index()])) {
             out.put(history.entries()).put(history.exits());
             for (int i = 0; i < history.size(); i++) {
-                out.put(history.orderId(i)).put(history.timeNs(i)).put(history.units(i)).put(history.valueUnits(i));
+                out.put(history.orderId(i))
+                        .put(history.timeNs(i))
+                        .put(history.units(i))
+                        .put(history.valueUnits(i));
             }
         }
     }

@@ -1,15 +1,14 @@
 package io.lockstep.backtest;
 
-import io.lockstep.strategyapi.Trade;
-import java.util.stream.IntStream;
-import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.lockstep.backtest.PaperMarket.Bar;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Timeframe;
+import io.lockstep.strategyapi.Trade;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Trade management on the real engine and paper venue. A script has one step for each hourly bar. */
@@ -88,7 +88,9 @@ final class TradeManagementTest {
         final BiConsumer<Portfolio, Instrument> look = (_, btc) -> {
             final Trade trade = btc.trade();
             seen.add(trade.entries() + " in, " + trade.exits() + " out: "
-                    + IntStream.range(0, trade.orders()).mapToObj(i -> trade.quantity(i) + "@" + trade.price(i)).toList());
+                    + IntStream.range(0, trade.orders())
+                            .mapToObj(i -> trade.quantity(i) + "@" + trade.price(i))
+                            .toList());
         };
         hour("100", (_, btc) -> {
             btc.targetPosition(2);
@@ -120,7 +122,9 @@ final class TradeManagementTest {
         hour("100", (_, btc) -> {
             final Trade trade = btc.trade();
             seen.addAll(List.of(trade.orders(), trade.entries(), trade.exits(), trade.quantity(0)));
-            seen.add(IntStream.range(0, trade.orders()).mapToDouble(trade::quantity).sum());
+            seen.add(IntStream.range(0, trade.orders())
+                    .mapToDouble(trade::quantity)
+                    .sum());
         });
 
         assertThat(seen).containsExactly(100, 87, 43, 1.0, 1.0);

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.hosting;
 
-import io.lockstep.strategyapi.Trade;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Money;
@@ -19,6 +18,7 @@ import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Timeframe;
+import io.lockstep.strategyapi.Trade;
 import io.lockstep.strategyapi.Variable;
 import java.time.Duration;
 import java.time.Instant;

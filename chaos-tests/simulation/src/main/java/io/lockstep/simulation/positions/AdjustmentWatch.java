@@ -38,7 +38,8 @@ final class AdjustmentWatch {
         final TradeHistory history = leg.trade().history();
         if (leg.trade().entryNs() != 0
                 && history.size() > 0
-                && IntStream.range(0, history.size()).mapToLong(history::units).sum() != leg.position().units()) {
+                && IntStream.range(0, history.size()).mapToLong(history::units).sum()
+                        != leg.position().units()) {
             report(leg, "has a trade whose orders do not add up to its position");
         }
     }
@@ -62,6 +63,7 @@ final class AdjustmentWatch {
 
     private void report(PortfolioLeg leg, String problem) {
         observer.onViolation(
-                Checker.MANAGED, "strategy " + leg.strategyId() + " on shard " + leg.shard().shardId() + " " + problem);
+                Checker.MANAGED,
+                "strategy " + leg.strategyId() + " on shard " + leg.shard().shardId() + " " + problem);
     }
 }

@@ -1,15 +1,15 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.codecs.log.BotClaimEncoder;
 import io.lockstep.codecs.log.BotDecisionEncoder;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
+import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.UnsequencedClient;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.bot.BotLease;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import java.util.SplittableRandom;
@@ -94,8 +94,9 @@ final class RandomBot {
         decision.reasonsCount(0);
         decision.checkpointCount(1).next().word(++messages);
         client.say(decision);
-        return (resizes ? "the bot resizes to " : "the bot targets ") + TradedWorld.quantity(lots) + " on shard " + shardId
-                + (hasLimit ? " with a limit" : "") + (resizes ? "" : ", stop " + TradedWorld.price(stopTicks));
+        return (resizes ? "the bot resizes to " : "the bot targets ") + TradedWorld.quantity(lots) + " on shard "
+                + shardId + (hasLimit ? " with a limit" : "")
+                + (resizes ? "" : ", stop " + TradedWorld.price(stopTicks));
     }
 
     private static boolean rarely(SplittableRandom random) {

@@ -7,7 +7,9 @@ final class LegTimers {
     /** {@link Long#MAX_VALUE} is never. */
     static long nextNs(PortfolioLeg leg) {
         return Math.min(
-                Math.min(orNever(leg.target().retryNs()), orNever(leg.target().limit().dueNs())),
+                Math.min(
+                        orNever(leg.target().retryNs()),
+                        orNever(leg.target().limit().dueNs())),
                 Math.min(orNever(leg.trade().dueNs()), orNever(leg.exits().retryNs())));
     }
 

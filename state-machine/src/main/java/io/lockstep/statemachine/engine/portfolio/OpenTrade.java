@@ -107,7 +107,8 @@ public final class OpenTrade {
                 || (target.isPending() && !TargetLimitOrders.applies(leg) && Long.signum(target.value()) != leg.side());
         if (leg.side() != 0 && Long.signum(lots) != -leg.side() && !isEnding) {
             final long kept = OrderSizes.toStep(leg.shard(), lots);
-            final boolean isRemainder = Math.abs(kept) < Math.abs(leg.lots()) && !OrderSizes.isTradable(leg.shard(), -kept);
+            final boolean isRemainder =
+                    Math.abs(kept) < Math.abs(leg.lots()) && !OrderSizes.isTradable(leg.shard(), -kept);
             leg.requestTarget(Target.Kind.LOTS, isRemainder ? 0 : kept);
         }
     }
