@@ -16,6 +16,7 @@ from candles import random_candles
 from lockstep.errors import DefinitionError
 from lockstep.freqtrade import protections
 from lockstep.freqtrade.api import helpers, qtpylib
+from lockstep.freqtrade.api.order import Order
 from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, Book, PairLocks, Trade
 from lockstep.freqtrade.config import read_config, read_json
 from lockstep.freqtrade.trader import Trader
@@ -68,6 +69,7 @@ def test_settings_and_parameters_have_freqtrades_precedence():
     bot = load_bot(*files)
 
     defaults = {name: each.default for name, each in Spec(bot).params.items()}
+    assert defaults.pop("limit_orders") is False
     assert defaults == {"buy_a": 1, "buy_b": 2, "buy_c": 3, "buy_fixed": 1, "close_5": "(1;2)", "stoploss": -0.3}
     strategy = bot.definition.create(helpers.RunMode.LIVE, {"close": "None", "stoploss": -0.4})
     assert (strategy.close.value, strategy.stoploss) == (None, -0.4)
@@ -95,9 +97,16 @@ def test_informative_pairs_are_declared():
             1,
             "candle type funding_rate",
         ),
-        ("def adjust_trade_position(self, trade): trade.orders", {}, 0, "Mine.py:5: adjust_trade_position: disabled"),
-        ("def adjust_trade_position(self): ...", {"position_adjustment_enable": True}, 1, "Mine cannot run,"),
-        ("def custom_exit(self, trade): trade.orders", {}, 1, "unsupported  Mine.py:5: trade.orders"),
+        ("def adjust_trade_position(self, trade): trade.other", {}, 0, "Mine.py:5: adjust_trade_position: disabled"),
+        ("def adjust_trade_position(self): ...", {"position_adjustment_enable": True}, 0, "Mine can run."),
+        ("order_types = {'entry': 'limit'}", {}, 0, "limit_orders: off, so all orders are sent at market"),
+        ("order_types = {'buy': 'market'}", {"limit_orders": True}, 0, "are market orders, and signal exits limit"),
+        ("def custom_exit_price(self): ...", {}, 0, "limit_orders: on"),
+        ("order_types = {'entry': 'Limit'}", {"limit_orders": True}, 1, 'must be "limit" or "market"'),
+        ("", {"exit_pricing": {"price_side": "mid"}}, 2, "exit_pricing must be an object whose price_side"),
+        ("unfilledtimeout = {'entry': '10m'}", {}, 2, "Mine.py:5: unfilledtimeout must be"),
+        ("def __init__(self, config): (config['user_data_dir'] / 'a').touch()", {}, 0, "Mine can run."),
+        ("def custom_exit(self, trade): trade.other", {}, 1, "unsupported  Mine.py:5: trade.other"),
         ("def custom_exit(self): Trade.get_trades()", {}, 1, "Mine cannot run live"),
         ("protections = [{'method': 'Other'}]", {}, 1, "unsupported  Mine.py:5: Other"),
         ("", {"pairlists": [{"method": "VolumePairList"}]}, 1, "unsupported  config.json: VolumePairList"),
@@ -117,8 +126,8 @@ def test_check(line, config, code, message, monkeypatch, capsys):
 
 
 def test_an_unsupported_feature_stops_the_run():
-    with pytest.raises(DefinitionError, match="^Mine.py:5: custom_entry_price is unsupported"):
-        load_bot(*write("def custom_entry_price(self): ..."))
+    with pytest.raises(DefinitionError, match="^Mine.py:5: should_exit is unsupported"):
+        load_bot(*write("def should_exit(self): ..."))
 
 
 def test_secrets_are_removed_from_all_files():
@@ -210,6 +219,8 @@ def test_a_full_book_survives_a_checkpoint():
         pair, rate, book.now = f"COIN{number % 50}/USDT", round(rng.uniform(1, 999), 9), START + number * HOUR
         opened = int(book.now.timestamp()) - 300 * rng.randrange(99)
         trade = book.open[pair] = Trade(number, pair, False, "dip", 1, 0.001, round(1000 / rate, 6), rate, opened)
+        trade.first_rate, trade.open_order = rate, Order(0, pair, "sell", "limit", "half", rate, 1)
+        trade.set_orders([], 1, 0)
         trade.stop_loss, trade.initial_stop_loss, trade.requested_amount = rate * 0.93, rate * 0.9, 1000 / rate
         trade.set_custom_data("n", np.int64(number))
         if number < MAX_CLOSED_TRADES:
@@ -228,6 +239,7 @@ def test_the_next_signal_repeats_an_entry_that_the_engine_gave_up(reason, filled
     monkeypatch.setattr("lockstep.freqtrade.trader.Exits", MagicMock())
     monkeypatch.setattr(Trader, "_size", lambda *_: None)
     bot, strategy, analyses = MagicMock(), MagicMock(), {"A/USDT": MagicMock(entries=np.ones(1), row=0)}
+    strategy.max_open_trades, strategy.limit_orders = 1, False
     strategy.dp.current_whitelist.return_value = ["A/USDT"]
     trader = Trader(bot, strategy, MagicMock(), {"A/USDT": "AUSDT"}, analyses)
     trader.on_candles(analyses, 1)

@@ -44,8 +44,10 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
     warmup[strategy.timeframe] = int(strategy.startup_candle_count) + 1
     params = {name: each.to_param() for name, each in vars(strategy).items() if isinstance(each, Parameter)}
     params["stoploss"] = Param(round(float(strategy.stoploss), 8))
-    params["limit_orders"] = Param(bool(strategy.limit_orders))
-    params["limit_orders"].is_optimised = False
+    # `init` sets the first, and leaves room for further entries if the second exists.
+    for switch in ["limit_orders"] + ["position_adjustment_enable"] * bool(strategy.position_adjustment_enable):
+        params[switch] = Param(bool(getattr(strategy, switch)))
+        params[switch].is_optimised = False
     names = _param_names(list(params))
     renamed = [
         Feature(definition.source.locate(name), name, "different", f"named {each} in --set and optimize")

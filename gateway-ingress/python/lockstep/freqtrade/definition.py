@@ -62,6 +62,10 @@ _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
     "exit_pricing": _PRICING_RULE,
     "custom_price_max_distance_ratio": ("a fraction below 1, such as 0.02", lambda value: 0 <= value < 1),
     "max_entry_position_adjustment": ("a count, or -1 for no limit", lambda value: value >= -1),
+    "unfilledtimeout": (
+        'numbers of minutes, such as {"entry": 10, "exit": 10}',
+        lambda value: all((each or 0) >= 0 for name, each in value.items() if name != "unit"),
+    ),
     "limit_orders": ("true or false", lambda value: value in (True, False)),
     "max_open_trades": ("a count, or -1 for no limit", lambda value: value >= 0 or value == -1),
     "stake_amount": ('positive or "unlimited"', lambda value: value == "unlimited" or value > 0),

@@ -82,6 +82,9 @@ final class StrategyOptions {
         final JsonNode config = strategy instanceof ListedStrategy.Bot python
                 ? python.code().freqtradeConfig()
                 : MissingNode.getInstance();
+        if (declares(strategy, "limit_orders") && !config.has("limit_orders")) {
+            parameters.putIfAbsent("limit_orders", "true");
+        }
         final String first = strategy.requireSymbols().getFirst();
         final String quote =
                 config.has("stake_currency") ? config.path("stake_currency").asText() : Pair.quoteOf(first);
@@ -119,12 +122,19 @@ final class StrategyOptions {
                 isSynthetic,
                 traded,
                 amount,
-                config.path("stake_amount").isNumber()
+                config.path("stake_amount").isNumber() && !declares(strategy, "position_adjustment_enable")
                         ? positive("stake_amount", config.path("stake_amount").asText())
                                 .min(amount)
                         : amount,
                 positive("the leverage", leverage),
                 config.path("fee").isNumber() ? config.path("fee").decimalValue() : null);
+    }
+
+    private static boolean declares(ListedStrategy strategy, String freqtradeParameter) {
+        return strategy instanceof ListedStrategy.Bot python
+                && python.code().spec().freqtrade().isPresent()
+                && python.code().spec().params().stream()
+                        .anyMatch(each -> each.name().equals(freqtradeParameter));
     }
 
     private Map<String, Object> entry(Path file, Prompt prompt) throws IOException {
