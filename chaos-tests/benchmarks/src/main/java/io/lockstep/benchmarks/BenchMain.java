@@ -1,5 +1,6 @@
 package io.lockstep.benchmarks;
 
+import io.lockstep.benchmarks.age.AgeCommand;
 import io.lockstep.benchmarks.backtest.BacktestCommand;
 import io.lockstep.benchmarks.cell.BackstopCommand;
 import io.lockstep.benchmarks.cell.CellCommand;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
             OrdersCommand.class,
             CellCommand.class,
             ScaleCommand.class,
+            AgeCommand.class,
             ClusterCommand.class,
             SnapshotCommand.class,
             ReplayCommand.class,

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.agrona.SystemUtil;
 
 /** One person's dry run, started with {@code init} and {@code up}. A separate paper venue is the exchange, and is not measured. Needs Linux. */
-final class SmallCell implements AutoCloseable {
+public final class SmallCell implements AutoCloseable {
     private static final int PAIRS = 20;
     private static final int EXCHANGE_PORT = 190;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -40,11 +40,11 @@ final class SmallCell implements AutoCloseable {
     private final Path directory;
     private final List<Process> started = new ArrayList<>();
 
-    private SmallCell(Path directory) throws IOException {
+    public SmallCell(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
     }
 
-    static boolean canRun() {
+    public static boolean canRun() {
         return SystemUtil.isLinux() && Python.isAvailable("pandas");
     }
 
@@ -54,17 +54,12 @@ final class SmallCell implements AutoCloseable {
             final Deployment deployment = cell.start("127.0.0.1", "5m", "0.001", "");
             await("the bot", () -> !runnersWith(deployment, RUNNING).isEmpty());
             pause(warmUpSeconds);
-            final ProcessHandle up = cell.started.getLast().toHandle();
-            final List<ProcessHandle> all =
-                    Stream.concat(Stream.of(up), up.descendants()).toList();
+            final List<ProcessHandle> all = cell.processes();
             final long startNs = System.nanoTime();
             final long cpuNs = cpuNs(all);
             pause(seconds);
             figures.add("cell.small.idleCores", (cpuNs(all) - cpuNs) / (double) (System.nanoTime() - startNs), "cores");
-            figures.add(
-                    "cell.small.megabytes",
-                    all.stream().mapToLong(SmallCell::pssBytes).sum() / 1e6,
-                    "MB");
+            figures.add("cell.small.megabytes", cell.megabytes(), "MB");
         }
     }
 
@@ -105,11 +100,24 @@ final class SmallCell implements AutoCloseable {
     }
 
     private Deployment start(String hosts, String timeframe, String speed, String settings) throws IOException {
+        final Deployment deployment = init(hosts, timeframe, "", speed, settings);
+        up();
+        return deployment;
+    }
+
+    /**
+     * Starts the exchange, and writes the deployment.
+     *
+     * @param onBar further lines of the bot's method of that name
+     */
+    public Deployment init(String hosts, String timeframe, String onBar, String speed, String settings)
+            throws IOException {
         final int base = FreePorts.findForCells(1);
         final String symbols = IntStream.rangeClosed(1, PAIRS)
                 .mapToObj(number -> "C" + number + "USDT")
                 .collect(Collectors.joining(","));
-        final Path bot = Files.writeString(directory.resolve("average.py"), """
+        final Path bot =
+                Files.writeString(directory.resolve("average.py"), """
     import time
     import pandas
     from lockstep import Bot
@@ -122,7 +130,7 @@ final class SmallCell implements AutoCloseable {
             self.state[bar.symbol] = float(pandas.Series(self.history(bar.symbol, 20).close).mean())
             if time.time() - bar.time.timestamp() < 1:
                 print("%s")
-    """.formatted(symbols, timeframe, CURRENT));
+    """.formatted(symbols, timeframe, CURRENT) + onBar);
         launch(
                 "venue-simulator",
                 "--config=/dev/null",
@@ -142,8 +150,31 @@ final class SmallCell implements AutoCloseable {
                 directory.resolve("lockstep.conf"),
                 "runner.offline = true\ndeployment.announce = false\n" + settings,
                 StandardOpenOption.APPEND);
-        launch("up", "--config=" + file);
         return Deployment.load(file);
+    }
+
+    public void up() throws IOException {
+        launch("up", "--config=" + directory.resolve("lockstep.conf"));
+    }
+
+    /** Ends the latest {@link #up}. */
+    public void down() {
+        stop(started.removeLast());
+    }
+
+    /** What the latest {@link #up} has printed. */
+    public String output() {
+        return read(directory.resolve("up.log"));
+    }
+
+    /** The proportional set size of all its processes. */
+    public double megabytes() {
+        return processes().stream().mapToLong(SmallCell::pssBytes).sum() / 1e6;
+    }
+
+    private List<ProcessHandle> processes() {
+        final ProcessHandle up = started.getLast().toHandle();
+        return Stream.concat(Stream.of(up), up.descendants()).toList();
     }
 
     private void launch(String... arguments) throws IOException {
@@ -191,7 +222,7 @@ final class SmallCell implements AutoCloseable {
                 .join();
     }
 
-    private static void await(String subject, BooleanSupplier condition) throws IOException {
+    public static void await(String subject, BooleanSupplier condition) throws IOException {
         final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
@@ -203,9 +234,11 @@ final class SmallCell implements AutoCloseable {
 
     @Override
     public void close() {
-        for (final Process process : started.reversed()) {
-            process.destroy();
-            process.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-        }
+        started.reversed().forEach(SmallCell::stop);
+    }
+
+    private static void stop(Process process) {
+        process.destroy();
+        process.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

@@ -55,11 +55,17 @@ public final class EngineSetup {
         }
         log.settle();
         for (int id = 0; id < instruments; id++) {
-            shard(id);
+            shard(id, id % ACCOUNTS);
         }
         log.settle();
         lease();
         log.settle();
+    }
+
+    /** An instrument with a live feed, and a shard of the same number. */
+    public void pair(int id, int account) {
+        instrument(id);
+        shard(id, account);
     }
 
     private void instrument(int id) {
@@ -72,12 +78,12 @@ public final class EngineSetup {
     }
 
     /** With limits that never stop an ordinary order. */
-    private void shard(int id) {
+    private void shard(int id, int account) {
         log.send(
                 Role.OPERATOR,
                 log.begin(Role.OPERATOR, new ShardDefinedEncoder())
                         .shardId(id)
-                        .accountId(id % ACCOUNTS)
+                        .accountId(account)
                         .instrumentId(id)
                         .positionSide(PositionSide.NET));
         log.send(
