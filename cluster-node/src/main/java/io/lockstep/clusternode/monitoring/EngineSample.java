@@ -45,6 +45,7 @@ import io.lockstep.statemachine.wire.OwnedPositions;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -92,7 +93,8 @@ final class EngineSample {
         forEach(state.shards(), sample::shard);
         forEach(state.accounts(), sample::account);
         forEach(state.strategies().end(), state.strategies()::find, sample::strategy);
-        forEach(state.books().end(), state.books()::find, sample::book);
+        final BitSet retired = retiredInstruments(state);
+        forEach(state.books().end(), id -> retired.get(id) ? null : state.books().find(id), sample::book);
         final Protection protection = new Protection(state);
         List.of(protection.positions()).forEach(sample::position);
         List.of(protection.monitored()).forEach(sample::unprotected);
@@ -239,6 +241,15 @@ final class EngineSample {
 
     private void strategy(StrategySlot strategy) {
         addStates(STRATEGY_STATE, strategy.name(), strategy.state());
+    }
+
+    /** Those with only retired shards. No feed serves them any more, so their state would raise alerts. */
+    private static BitSet retiredInstruments(EngineState state) {
+        final BitSet retired = new BitSet();
+        final BitSet traded = new BitSet();
+        forEach(state.shards(), shard -> (shard.isRetired() ? retired : traded).set(shard.instrument().instrumentId()));
+        retired.andNot(traded);
+        return retired;
     }
 
     private void book(Book book) {

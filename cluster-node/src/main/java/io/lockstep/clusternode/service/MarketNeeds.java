@@ -82,7 +82,7 @@ public final class MarketNeeds {
         addShards(state);
         for (int id = 0; id < state.strategies().end(); id++) {
             final StrategySlot slot = state.strategies().find(id);
-            if (slot != null) {
+            if (slot != null && !slot.isRetired()) {
                 addStrategy(slot);
             }
         }

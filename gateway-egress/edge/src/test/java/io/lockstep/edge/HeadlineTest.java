@@ -2,6 +2,7 @@ package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.commands.Retire;
 import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.statemachine.headline.Headline;
@@ -52,6 +53,20 @@ final class HeadlineTest {
                 .last()
                 .asString()
                 .startsWith("swing cannot trade: the bot is OFFLINE");
+    }
+
+    @Test
+    void shouldForgetARetiredBotUntilItIsDefinedAgain() throws IOException {
+        cell.tick(cell.nowNs() + 1);
+        final BotRegistry registry = new BotRegistry(commands);
+        final int retiredId = registry.define("swing", "bot:", registry.shards(List.of(0))).id();
+        commands.execute(new Retire(null, "swing"));
+        assertThat(lines()).startsWith("PAPER: 5 of 5 strategies can trade").noneMatch(line -> line.contains("swing"));
+
+        assertThat(registry.find("swing")).isNull();
+        registry.start(registry.define("swing", "bot:", registry.shards(List.of(0))));
+        assertThat(commands.directory().strategy("swing").id()).isEqualTo(retiredId);
+        assertThat(lines()).startsWith("PAPER: 5 of 6 strategies can trade");
     }
 
     @ParameterizedTest

@@ -83,7 +83,7 @@ public final class BotRegistry {
         }
         for (int tries = 1; ; tries++) {
             final Directory.Strategy known = find(name);
-            final int id = known == null ? commands.directory().freeStrategyId() : known.id();
+            final int id = known == null ? commands.directory().freeStrategyId(name) : known.id();
             final String exactName = known == null ? name : known.name();
             try {
                 final List<Integer> shardIds = new PortfolioLegs(commands).define(id, exactName, kind, shards);

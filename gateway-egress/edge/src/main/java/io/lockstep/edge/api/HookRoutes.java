@@ -185,7 +185,7 @@ public final class HookRoutes {
                 return known.id();
             }
         }
-        return directory.freeStrategyId();
+        return directory.freeStrategyId(name);
     }
 
     private void send(Call call, OperatorCommand command) {

@@ -10,6 +10,7 @@ import io.lockstep.edge.model.TrialBalance;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -42,6 +43,7 @@ public final class Accounts {
     public static List<ShardPosition> positions(EngineState state) {
         final Protection protection = new Protection(state);
         return Section.all(state.shards()).stream()
+                .filter(shard -> !shard.isRetired() || !Retirements.isIdle(shard))
                 .map(shard -> position(state, shard, protection))
                 .toList();
     }

@@ -62,7 +62,9 @@ public final class Quotes {
     static List<Quote> quotes(EngineState state) {
         final Map<Integer, Book> books = new TreeMap<>();
         for (final Shard shard : Section.all(state.shards())) {
-            books.put(shard.instrument().instrumentId(), shard.book());
+            if (!shard.isRetired()) {
+                books.put(shard.instrument().instrumentId(), shard.book());
+            }
         }
         return books.values().stream().map(book -> quote(state, book)).toList();
     }

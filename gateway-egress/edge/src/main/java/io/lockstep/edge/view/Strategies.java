@@ -31,7 +31,8 @@ public final class Strategies {
     public static Stream<StrategySlot> all(EngineState state) {
         return IntStream.range(0, state.strategies().end())
                 .mapToObj(state.strategies()::find)
-                .filter(Objects::nonNull);
+                .filter(Objects::nonNull)
+                .filter(slot -> !slot.isRetired());
     }
 
     static List<StrategyInfo> strategies(EngineState state) {

@@ -7,12 +7,16 @@ import io.lockstep.commands.InvalidCommandException.Kind;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
+import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +24,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param level the behaviour level in force
  * @param knownLevel the highest level that every member's build supports
+ * @param retired the strategies that {@code strategies} leaves out
  */
-public record Directory(List<Shard> shards, List<Strategy> strategies, int level, int knownLevel) {
+public record Directory(List<Shard> shards, List<Strategy> strategies, int level, int knownLevel, List<Strategy> retired) {
+    public Directory(List<Shard> shards, List<Strategy> all, int level, int knownLevel) {
+        this(
+                shards,
+                all.stream().filter(each -> !each.kind().equals(Strategies.RETIRED)).toList(),
+                level,
+                knownLevel,
+                all.stream().filter(each -> each.kind().equals(Strategies.RETIRED)).toList());
+    }
+
     /** In place of a shard's number: none. */
     public static final int NO_SHARD = 65_535;
 
@@ -81,13 +95,15 @@ public record Directory(List<Shard> shards, List<Strategy> strategies, int level
                 : Objects.requireNonNull(findStrategy(id)).name();
     }
 
-    /** An unused number for a bot or hook. Those below 100 are left to the cell file. */
-    public int freeStrategyId() {
+    /** The number for a new bot or hook: that of a retired namesake, whose limits stay, or an unused one. Those below 100 are left to the cell file. */
+    public int freeStrategyId(String name) {
+        final Strategy namesake = retired.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+        final Set<Integer> used = Stream.concat(strategies.stream(), retired.stream()).map(Strategy::id).collect(Collectors.toSet());
         int id = 100;
-        while (findStrategy(id) != null) {
+        while (used.contains(id)) {
             id++;
         }
-        return id;
+        return namesake == null ? id : namesake.id();
     }
 
     public @Nullable Strategy findStrategy(int id) {
