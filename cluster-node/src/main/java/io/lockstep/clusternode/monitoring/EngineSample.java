@@ -94,7 +94,10 @@ final class EngineSample {
         forEach(state.accounts(), sample::account);
         forEach(state.strategies().end(), state.strategies()::find, sample::strategy);
         final BitSet retired = retiredInstruments(state);
-        forEach(state.books().end(), id -> retired.get(id) ? null : state.books().find(id), sample::book);
+        forEach(
+                state.books().end(),
+                id -> retired.get(id) ? null : state.books().find(id),
+                sample::book);
         final Protection protection = new Protection(state);
         List.of(protection.positions()).forEach(sample::position);
         List.of(protection.monitored()).forEach(sample::unprotected);
@@ -247,7 +250,10 @@ final class EngineSample {
     private static BitSet retiredInstruments(EngineState state) {
         final BitSet retired = new BitSet();
         final BitSet traded = new BitSet();
-        forEach(state.shards(), shard -> (shard.isRetired() ? retired : traded).set(shard.instrument().instrumentId()));
+        forEach(
+                state.shards(),
+                shard -> (shard.isRetired() ? retired : traded)
+                        .set(shard.instrument().instrumentId()));
         retired.andNot(traded);
         return retired;
     }

@@ -59,7 +59,8 @@ final class HeadlineTest {
     void shouldForgetARetiredBotUntilItIsDefinedAgain() throws IOException {
         cell.tick(cell.nowNs() + 1);
         final BotRegistry registry = new BotRegistry(commands);
-        final int retiredId = registry.define("swing", "bot:", registry.shards(List.of(0))).id();
+        final int retiredId =
+                registry.define("swing", "bot:", registry.shards(List.of(0))).id();
         commands.execute(new Retire(null, "swing"));
         assertThat(lines()).startsWith("PAPER: 5 of 5 strategies can trade").noneMatch(line -> line.contains("swing"));
 

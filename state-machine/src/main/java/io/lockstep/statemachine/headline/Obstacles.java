@@ -41,7 +41,9 @@ public final class Obstacles {
         final Map<ShardGroup, Integer> counts = new LinkedHashMap<>();
         for (int id = 0; id < state.strategies().end(); id++) {
             final StrategySlot slot = state.strategies().find(id);
-            for (int leg = 0; slot != null && !slot.isRetired() && leg < slot.shards().end(); leg++) {
+            for (int leg = 0;
+                    slot != null && !slot.isRetired() && leg < slot.shards().end();
+                    leg++) {
                 final Found found = obstacles.find(slot, leg);
                 final int accountId = slot.shards().get(leg).account().accountId();
                 counts.merge(

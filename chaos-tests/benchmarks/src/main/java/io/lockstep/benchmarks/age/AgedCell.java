@@ -101,7 +101,7 @@ final class AgedCell {
     }
 
     private static void awaitHistory(Dashboard dashboard) throws IOException {
-        SmallCell.await("the edge's history", () -> {
+        SmallCell.await("the edge's history", TIMEOUT, () -> {
             final JsonNode summary = dashboard.tryGet("/v1/summary");
             return summary != null && !summary.path("data").hasNonNull("historySince");
         });

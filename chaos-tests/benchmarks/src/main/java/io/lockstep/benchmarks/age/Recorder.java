@@ -59,7 +59,9 @@ final class Recorder implements AutoCloseable {
 
     /** Another client, which the caller closes. */
     AeronArchive connect() {
-        return AeronArchive.connect(Node.localArchive(driver.mediaDriver().aeronDirectoryName()).idleStrategy(idle).messageTimeoutNs(TIMEOUT.toNanos()));
+        return AeronArchive.connect(Node.localArchive(driver.mediaDriver().aeronDirectoryName())
+                .idleStrategy(idle)
+                .messageTimeoutNs(TIMEOUT.toNanos()));
     }
 
     /** One recording. */

@@ -37,6 +37,12 @@ public final class SmallCell implements AutoCloseable {
     private static final String RUNNING = "running as strategy";
     private static final String CURRENT = "a current bar";
 
+    private static final String ON_BAR = """
+                    self.state[bar.symbol] = float(pandas.Series(self.history(bar.symbol, 20).close).mean())
+                    if time.time() - bar.time.timestamp() < 1:
+                        print("%s")
+            """.formatted(CURRENT);
+
     private final Path directory;
     private final List<Process> started = new ArrayList<>();
 
@@ -100,7 +106,7 @@ public final class SmallCell implements AutoCloseable {
     }
 
     private Deployment start(String hosts, String timeframe, String speed, String settings) throws IOException {
-        final Deployment deployment = init(hosts, timeframe, "", speed, settings);
+        final Deployment deployment = init(hosts, timeframe, ON_BAR, speed, settings);
         up();
         return deployment;
     }
@@ -108,7 +114,7 @@ public final class SmallCell implements AutoCloseable {
     /**
      * Starts the exchange, and writes the deployment.
      *
-     * @param onBar further lines of the bot's method of that name
+     * @param onBar the body of the bot's method of that name
      */
     public Deployment init(String hosts, String timeframe, String onBar, String speed, String settings)
             throws IOException {
@@ -116,8 +122,7 @@ public final class SmallCell implements AutoCloseable {
         final String symbols = IntStream.rangeClosed(1, PAIRS)
                 .mapToObj(number -> "C" + number + "USDT")
                 .collect(Collectors.joining(","));
-        final Path bot =
-                Files.writeString(directory.resolve("average.py"), """
+        final Path bot = Files.writeString(directory.resolve("average.py"), """
     import time
     import pandas
     from lockstep import Bot
@@ -127,10 +132,7 @@ public final class SmallCell implements AutoCloseable {
         timeframe = "%s"
 
         def on_bar(self, bar):
-            self.state[bar.symbol] = float(pandas.Series(self.history(bar.symbol, 20).close).mean())
-            if time.time() - bar.time.timestamp() < 1:
-                print("%s")
-    """.formatted(symbols, timeframe, CURRENT) + onBar);
+    """.formatted(symbols, timeframe) + onBar);
         launch(
                 "venue-simulator",
                 "--config=/dev/null",
@@ -223,10 +225,14 @@ public final class SmallCell implements AutoCloseable {
     }
 
     public static void await(String subject, BooleanSupplier condition) throws IOException {
-        final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        await(subject, TIMEOUT, condition);
+    }
+
+    public static void await(String subject, Duration timeout, BooleanSupplier condition) throws IOException {
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IOException("timed out after " + TIMEOUT.toSeconds() + " s, waiting for " + subject);
+                throw new IOException("timed out after " + timeout.toSeconds() + " s, waiting for " + subject);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }

@@ -28,7 +28,8 @@ final class OldSnapshotsTest {
     @Test
     void shouldCompressOneADayAndReplayFromIt(@TempDir Path directory) throws IOException {
         final NodeConfig config = NodeConfig.load(
-                null, List.of("data-dir=" + directory, "cell-identity=\"0123456789abcdef\"", "retain.thin-snapshots=true"));
+                null,
+                List.of("data-dir=" + directory, "cell-identity=\"0123456789abcdef\"", "retain.thin-snapshots=true"));
         assertThat(PastTrading.generate(config, 4, END_NS, false)).isEqualTo(4 * PastTrading.TRADES_PER_YEAR / 365);
         final Path archive = directory.resolve("archive");
         assertThat(SegmentNames.list(archive)).hasSize(1 + 2 * 4 * 24);
@@ -41,7 +42,9 @@ final class OldSnapshotsTest {
             assertThat(retention.tidy(snapshots.old(3))).isFalse();
         }
 
-        assertThat(SegmentNames.list(archive)).as("the log, two days, and the first of the week").hasSize(1 + 2 * 49);
+        assertThat(SegmentNames.list(archive))
+                .as("the log, two days, and the first of the week")
+                .hasSize(1 + 2 * 49);
         final Map<Long, ?> compressed = SegmentNames.list(directory.resolve(SegmentNames.OLD_SNAPSHOTS));
         assertThat(compressed).hasSize(2);
         final History history = History.open(directory, null);

@@ -26,14 +26,19 @@ import org.jspecify.annotations.Nullable;
  * @param knownLevel the highest level that every member's build supports
  * @param retired the strategies that {@code strategies} leaves out
  */
-public record Directory(List<Shard> shards, List<Strategy> strategies, int level, int knownLevel, List<Strategy> retired) {
+public record Directory(
+        List<Shard> shards, List<Strategy> strategies, int level, int knownLevel, List<Strategy> retired) {
     public Directory(List<Shard> shards, List<Strategy> all, int level, int knownLevel) {
         this(
                 shards,
-                all.stream().filter(each -> !each.kind().equals(Strategies.RETIRED)).toList(),
+                all.stream()
+                        .filter(each -> !each.kind().equals(Strategies.RETIRED))
+                        .toList(),
                 level,
                 knownLevel,
-                all.stream().filter(each -> each.kind().equals(Strategies.RETIRED)).toList());
+                all.stream()
+                        .filter(each -> each.kind().equals(Strategies.RETIRED))
+                        .toList());
     }
 
     /** In place of a shard's number: none. */
@@ -97,8 +102,13 @@ public record Directory(List<Shard> shards, List<Strategy> strategies, int level
 
     /** The number for a new bot or hook: that of a retired namesake, whose limits stay, or an unused one. Those below 100 are left to the cell file. */
     public int freeStrategyId(String name) {
-        final Strategy namesake = retired.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
-        final Set<Integer> used = Stream.concat(strategies.stream(), retired.stream()).map(Strategy::id).collect(Collectors.toSet());
+        final Strategy namesake = retired.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
+        final Set<Integer> used = Stream.concat(strategies.stream(), retired.stream())
+                .map(Strategy::id)
+                .collect(Collectors.toSet());
         int id = 100;
         while (used.contains(id)) {
             id++;
