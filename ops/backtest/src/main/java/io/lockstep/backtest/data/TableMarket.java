@@ -230,23 +230,24 @@ final class TableMarket implements PastMarket {
             }
         }
         final var rules = RecordingRules.findListed(paths, List.copyOf(traded.values()));
+        final List<String> names = traded.values().stream().map(InstrumentKey::symbol).toList();
         for (int place = 0; place < all.size(); place++) {
             final InstrumentKey key = traded.get(place);
             if (key == null) {
                 makers.add(_ -> null);
             } else {
-                add(all.get(place), Objects.requireNonNull(samples.get(place)), key.venue(), rules.get(key));
+                add(all.get(place), Objects.requireNonNull(samples.get(place)), key.venue(), rules.get(key), names);
             }
         }
     }
 
-    private void add(SourceInstrument source, Sample sample, Venue venue, RecordingRules.@Nullable Found listed)
+    private void add(SourceInstrument source, Sample sample, Venue venue, RecordingRules.@Nullable Found listed, List<String> symbols)
             throws IOException {
         final boolean isSpot = source.market() == Market.SPOT;
         final int number = instruments.size();
         // Today's price bounds and market order sizes say nothing about the time of the table.
         final FeedInstrument instrument = listed == null
-                ? TableRules.of(number, source, sample, venue)
+                ? TableRules.of(number, source, sample, venue, symbols)
                 : listed.instrument().withFilters(FeedFilters.NONE);
         instruments.add(instrument);
         byPlace.put(makers.size(), instrument);

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import java.util.Comparator;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Venue;
@@ -34,12 +35,11 @@ final class TableRules {
 
     private TableRules() {}
 
-    static FeedInstrument of(int number, SourceInstrument instrument, Sample sample, Venue venue) throws IOException {
+    static FeedInstrument of(
+            int number, SourceInstrument instrument, Sample sample, Venue venue, List<String> symbols)
+            throws IOException {
         final String symbol = instrument.symbol();
-        final String quoteAsset = QUOTE_ASSETS.stream()
-                .filter(asset -> symbol.length() > asset.length() && symbol.endsWith(asset))
-                .findFirst()
-                .orElse("");
+        final String quoteAsset = quoteAsset(symbol, symbols);
         final boolean isSpot = VenueRegistry.isSpot(venue);
         final String settleAsset = quoteAsset.isEmpty() ? USUAL_ASSET : quoteAsset;
         final String baseAsset = symbol.substring(0, symbol.length() - quoteAsset.length());
@@ -63,6 +63,14 @@ final class TableRules {
                 MAX_LOTS,
                 0,
                 isSpot ? FeedTerms.spot(settleAsset) : FeedTerms.perpetual(settleAsset));
+    }
+
+    /** BNBUSD can be BN in BUSD or BNB in USD. An asset that all symbols of the backtest end with is preferred. */
+    private static String quoteAsset(String symbol, List<String> symbols) {
+        return QUOTE_ASSETS.stream()
+                .filter(asset -> symbol.length() > asset.length() && symbol.endsWith(asset))
+                .max(Comparator.comparing(asset -> symbols.stream().allMatch(other -> other.endsWith(asset))))
+                .orElse("");
     }
 
     /** The step of the sampled prices, within the limits on significant digits. */

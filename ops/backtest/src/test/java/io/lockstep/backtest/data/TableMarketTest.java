@@ -196,6 +196,16 @@ final class TableMarketTest {
     }
 
     @Test
+    void shouldPreferTheQuoteAssetThatAllSymbolsShare() throws IOException {
+        final String trade = "time,price,quantity\n1704067200000,1,1\n";
+        market("BNBUSD-trades.csv", trade);
+
+        assertThat(market("DOTUSD-trades.csv", trade).instruments())
+                .extracting(FeedInstrument::baseAsset)
+                .containsExactly("BNB", "DOT");
+    }
+
+    @Test
     void shouldSayWhatThereIsWhereNothingIsWanted() throws IOException {
         Files.writeString(folder.resolve("ETHUSDT-trades.csv"), "time,price,quantity\n1704067200000,1,1\n");
         assertThatThrownBy(() -> Sources.open(List.of(folder.toString()), List.of("BTCUSDT")))
