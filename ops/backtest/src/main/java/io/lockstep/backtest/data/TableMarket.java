@@ -230,7 +230,8 @@ final class TableMarket implements PastMarket {
             }
         }
         final var rules = RecordingRules.findListed(paths, List.copyOf(traded.values()));
-        final List<String> names = traded.values().stream().map(InstrumentKey::symbol).toList();
+        final List<String> names =
+                traded.values().stream().map(InstrumentKey::symbol).toList();
         for (int place = 0; place < all.size(); place++) {
             final InstrumentKey key = traded.get(place);
             if (key == null) {
@@ -241,7 +242,12 @@ final class TableMarket implements PastMarket {
         }
     }
 
-    private void add(SourceInstrument source, Sample sample, Venue venue, RecordingRules.@Nullable Found listed, List<String> symbols)
+    private void add(
+            SourceInstrument source,
+            Sample sample,
+            Venue venue,
+            RecordingRules.@Nullable Found listed,
+            List<String> symbols)
             throws IOException {
         final boolean isSpot = source.market() == Market.SPOT;
         final int number = instruments.size();

@@ -1,6 +1,5 @@
 package io.lockstep.backtest.data;
 
-import java.util.Comparator;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Venue;
@@ -10,6 +9,7 @@ import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 
 /** Infers the tick and lot size of an instrument without known trading rules from its data. There is no minimum notional. */
@@ -35,8 +35,7 @@ final class TableRules {
 
     private TableRules() {}
 
-    static FeedInstrument of(
-            int number, SourceInstrument instrument, Sample sample, Venue venue, List<String> symbols)
+    static FeedInstrument of(int number, SourceInstrument instrument, Sample sample, Venue venue, List<String> symbols)
             throws IOException {
         final String symbol = instrument.symbol();
         final String quoteAsset = quoteAsset(symbol, symbols);
