@@ -79,6 +79,6 @@ def test_the_readme(engine: Engine, wheel_user: UserEnvironment) -> None:
             if arguments[0] == "simulate":
                 engine.run(*arguments)
             elif arguments == ["demo"]:
-                shell.run(Step("lockstep demo --for 5s", "nothing lost"))
+                shell.run(Step("lockstep demo --for 5s --data-dir data/demo", "nothing lost"))
             else:
                 shell.run(Step(step.command.removeprefix("./"), "running as" if arguments == ["up"] else step.shown))
