@@ -9,6 +9,7 @@ import io.lockstep.codecs.segment.SegmentNames;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,13 +137,13 @@ final class AgedCell {
         results.put(
                 "restoreSeconds",
                 seconds(() -> lockstep("backup", "--from=" + backup, "--to=" + directory.resolve("restored"))));
-        results.put(
-                "replaceSeconds",
-                seconds(() -> lockstep("replace", "--config=" + deployment.file(), "--id=0", "--from=" + backup)));
     }
 
     /** The space on disk of the files with a prefix; segments are sparse. */
     private static double size(Path folder, String prefix) throws IOException {
+        if (Files.notExists(folder)) {
+            return 0;
+        }
         final String lines = Shell.withTimeout(TIMEOUT)
                 .require(List.of("find", folder.toString(), "-type", "f", "-name", prefix + "*", "-printf", "%k\\n"));
         return lines.lines().mapToLong(Long::parseLong).sum() * 1_024 / 1e6;
