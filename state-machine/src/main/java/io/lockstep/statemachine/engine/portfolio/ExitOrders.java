@@ -189,6 +189,8 @@ final class ExitOrders {
         for (ExitKind kind : KINDS) {
             if (leg.target().closeOut() != Target.CloseOut.EXIT_TRIGGERED) {
                 update(leg, kind, protects && !isBeingClosed);
+            } else if (leg.shard().owners().areSeparate()) {
+                cancelIfReversed(leg, kind);
             }
         }
         exits.acceptChanges();
@@ -197,6 +199,14 @@ final class ExitOrders {
         }
         if (leg.trade().review()) {
             update(leg);
+        }
+    }
+
+    /** An assignment can reverse a position without a fill. */
+    private void cancelIfReversed(PortfolioLeg leg, ExitKind kind) {
+        final SyntheticOrder exit = open(leg, kind);
+        if (exit != null && exit.isArmed() && exit.side().sign() * leg.lots() > 0) {
+            cancel(leg, kind, exit);
         }
     }
 

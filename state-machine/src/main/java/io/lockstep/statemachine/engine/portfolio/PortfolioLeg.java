@@ -97,6 +97,10 @@ public final class PortfolioLeg {
         tightenStop(side, ticks);
         if (Long.signum(target.value()) == side.sign() && !reliesOnStop()) {
             target.setCloseOut(Target.CloseOut.EXIT_TRIGGERED);
+            target.setFailures(0);
+            if (target.orderId() == SyntheticOrder.NONE) {
+                target.setRetryNs(0);
+            }
             markChanged();
         }
     }
