@@ -9,26 +9,22 @@ import io.lockstep.edge.model.Json;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** Starts {@code lockstep bot run} for an assignment. Each bot has a folder with its package, unpacked code, log and process ID. */
 final class BotLauncher {
-    private static final Pattern INHERITED_OPTION = Pattern.compile(
-            "(--add-opens|--sun-misc|--enable-native-access|-Xm[xsn]|-Xlog:aot|-XX:\\+Use|-XX:Tiered|-XX:AOTCache="
-                    + "|-XX:(TrimNative|M..HeapFree)|-Djava\\.io\\.tmpdir=|-Dlockstep\\.(home|log|nap\\.millis)=).*");
     private static final String PID = "pid";
 
     private final RunnerConfig config;
     private final AssignmentSource source;
+    private final BotJvm jvm = BotJvm.likeThisOne();
 
     /** @throws IOException if bots cannot run with these settings */
     BotLauncher(RunnerConfig config, AssignmentSource source) throws IOException {
@@ -91,7 +87,7 @@ final class BotLauncher {
         }
         environment.computeIfPresent(
                 "LOCKSTEP_PYTHON", (_, python) -> python.contains("/") ? absolute(python) : python);
-        environment.put("CLASSPATH", System.getProperty("java.class.path"));
+        environment.putAll(jvm.environment());
         environment.compute(
                 "LOCKSTEP_HISTORY",
                 (_, given) ->
@@ -126,13 +122,8 @@ final class BotLauncher {
 
     private List<String> command(Assignments.Bot bot, BotPackage.Manifest manifest, Path principals)
             throws IOException {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(INHERITED_OPTION.asMatchPredicate())
-                .forEach(command::add);
-        command.addAll(List.of(
-                "io.lockstep.bots.BotMain", "run", "./" + manifest.entry(), "--name=" + bot.name(), "--keep-stopped"));
+        final List<String> command = new ArrayList<>(jvm.command());
+        command.addAll(List.of("run", "./" + manifest.entry(), "--name=" + bot.name(), "--keep-stopped"));
         manifest.params().forEach((name, value) -> command.add("--param=" + name + "=" + value));
         if (config.isOffline()) {
             command.add("--offline");
