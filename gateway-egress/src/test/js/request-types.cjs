@@ -30,7 +30,7 @@ function parse(request) {
   }
   const [target, body] = request.split(" ");
   const [path, query] = target.split("?");
-  const verb = body || /(countdownCancelAll|leverage|marginType)$/.test(path) ? "post" : "get";
+  const verb = body || /(countdownCancelAll|leverage|marginType|order\/test)$/.test(path) ? "post" : "get";
   return { verb, name: path.slice(1), params: body ? JSON.parse(body) : Object.fromEntries(new URLSearchParams(query)) };
 }
 
@@ -52,8 +52,8 @@ function calls(line) {
   assert(method, `${library} has no method for ${line}`);
   [...AUTHENTICATION, ...(verb || (market === "BINANCE_SPOT" && name === "order.place") ? ["timestamp"] : [])].forEach((key) => delete params[key]);
 
-  // A query string has no types, and Binance accepts a number as text.
-  const json = JSON.stringify(params).replace(/^{}$/, "");
+  // A query string has no types, and Binance accepts a number as text. Bybit's client takes the margin mode without its object.
+  const json = JSON.stringify(params.setMarginMode ?? params).replace(/^{}$/, "");
   const argument = verb === "get" || library === "binance" ? json.replace(/"[0-9.]+"|\d{13}/g, "numeric") : json;
   const first = /^\w+\(market/.test(String(method[1].value)) ? '"usdm", ' : "";
   return [`({} as import("${library}").${client}).${method[0]}(${first}${argument.replace(/XA[A-Z]/g, "XAA")});`];
