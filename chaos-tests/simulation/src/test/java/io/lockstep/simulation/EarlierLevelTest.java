@@ -1,5 +1,7 @@
 package io.lockstep.simulation;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.simulation.world.Checker;
@@ -29,7 +31,7 @@ final class EarlierLevelTest {
             the owners of a closed shard stay open      |    9 | CLOSED      | .* its owners keep positions
             a stop that cannot trigger is accepted      |   66 | PROTECTED   | .* can never trigger
             """)
-    void shouldFindTheDefect(String defect, long seed, Checker checker, String message) {
+    void shouldFindTheDefect(String defect, long seed, Checker checker, String message) throws IOException {
         assertThat(Campaign.run(atLevel8(seed), Set.of(checker), null).violations())
                 .as(defect)
                 .anyMatch(each -> each.what().matches(message + ".*"));
@@ -53,7 +55,8 @@ final class EarlierLevelTest {
                 .isEqualTo(exitCode);
     }
 
-    private static Trace atLevel8(long seed) {
-        return new Trace(seed, Knobs.of(seed, true).atLevel(8).atExchangeOf(seed));
+    /** The random script that this seed once drew. It is stored, because each new kind of action changes what a seed draws. */
+    private static Trace atLevel8(long seed) throws IOException {
+        return Trace.parse(Files.readString(Path.of("src/test/resources/simulate/level-8", seed + ".json")));
     }
 }

@@ -24,7 +24,7 @@ final class PositionWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {75, 89, 93, 116, 169, 284, 400, 431, 475, 596, 1311, 1718, 1946, 8_000_021, 8_003_919})
+    @ValueSource(longs = {75, 89, 93, 116, 169, 284, 400, 431, 475, 596, 1311, 1718, 1946, 9_000_083, 9_000_907})
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
                         .violations())

@@ -26,7 +26,7 @@ final class SignalWatch {
 
     void onApplied(LogEntry entry, EngineState state) {
         final StrategySlot slot = state.strategies().find(Traders.HOOK);
-        if (slot == null) {
+        if (slot == null || slot.portfolio() == null) { // undefined, or retired
             return;
         }
         for (PortfolioLeg leg : Objects.requireNonNull(slot.portfolio()).legs()) {
