@@ -13,7 +13,8 @@ public enum Obstacle {
             "its code has failed",
             "Find the error in the bot's or a member's log, correct it, and start the strategy again"),
     BOT_OFFLINE(
-            "the bot is OFFLINE", "Read its log (./lockstep bot logs %s if it is supervised), and start its process"),
+            "the bot is OFFLINE",
+            "A runner starts it within a minute; if not, read the runner's output. Without a runner, start %s with ./lockstep bot run"),
     KILLED("the kill switch has halted %s, and suspends its stops", "To resume: ./lockstep command unkill%s"),
     REDUCE_ONLY("an operator has made %s reduce-only", "To resume: ./lockstep command unkill%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT("the daily loss limit has halted %s", "Trading resumes at midnight UTC"),
@@ -28,7 +29,8 @@ public enum Obstacle {
     RESTRICTED("the engine has restricted %s", "./lockstep command show prints the cause, and how to resume"),
     LOW_DISK_SPACE("the members' disks are nearly full", "Free disk space"),
     NO_LIMITS("no limits are set for %s", "Run ./lockstep command apply"),
-    NO_GATEWAY("no gateway serves %s", "Start the gateway, or read its log"),
+    NO_GATEWAY(
+            "no gateway serves %s", "./lockstep status shows whether its gateway is down, or the exchange rejects it"),
     KILL_FILE("a gateway's kill file blocks %s", "Delete the file, which ./lockstep status names"),
     GATEWAY_NOT_TRADING(
             "the gateway of %s is disconnected, reconciling or blocked",

@@ -58,7 +58,8 @@ public final class Transfers {
         final PaperAccount account = table.findAccount(apiKey);
         if (account == null) {
             throw new IllegalArgumentException(
-                    "no account has the API key \"" + apiKey + "\". An account is opened by its first request");
+                    "no account has the API key \"" + apiKey
+                            + "\". An account is opened by its first request. A cell from init has the key paper-0 for account 0");
         }
         if (!ASSET.matcher(asset).matches()) {
             throw new IllegalArgumentException(

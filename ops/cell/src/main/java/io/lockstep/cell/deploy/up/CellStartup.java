@@ -7,6 +7,7 @@ import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.headline.Headline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,8 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
     /** After this time, the status is printed with the reasons why the cell cannot trade. */
     private static final long TRADING_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
+    private static final long BOT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(45);
+
     /** @return whether the processes became ready before it was told to stop */
     boolean await(BooleanSupplier isStopping) {
         try (ProcessProbe client = new ProcessProbe(launcher.deployment())) {
@@ -34,7 +37,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             }
             final boolean willTrade = status.ready() || configureIfNew(status);
             final long startNs = System.nanoTime();
-            while (willTrade && !status.ready() && System.nanoTime() - startNs < TRADING_TIMEOUT_NS) {
+            while (willTrade && isStarting(status, System.nanoTime() - startNs)) {
                 if (isStopping.getAsBoolean()) {
                     return true;
                 }
@@ -44,6 +47,17 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             status.print(lines);
             return true;
         }
+    }
+
+    /** A runner starts its bots only once the cell is ready. */
+    private boolean isStarting(CellStatus status, long waitedNs) {
+        if (!status.ready()) {
+            return waitedNs < TRADING_TIMEOUT_NS;
+        }
+        return waitedNs < BOT_TIMEOUT_NS
+                && !launcher.deployment().all(ProcessKind.RUNNER).isEmpty()
+                && status.headline().strategies().stream()
+                        .anyMatch(each -> !each.isStopped() && each.canTrade() == Headline.Verdict.NO);
     }
 
     private CellStatus awaitProcesses(ProcessProbe client, BooleanSupplier isStopping) {
