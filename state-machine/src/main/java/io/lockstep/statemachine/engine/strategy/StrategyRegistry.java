@@ -83,8 +83,10 @@ final class StrategyRegistry {
         final Slots<Shard> shards = new Slots<>();
         shards.add(shard);
         return new StrategySlot(
-                strategyId, Strategies.RETIRED, name, new Strategy() {}, contexts.create(strategyId, shards));
+                strategyId, Strategies.RETIRED, name, new Retired(), contexts.create(strategyId, shards));
     }
+
+    private static final class Retired implements Strategy {}
 
     private RejectReason construct(
             int strategyId, String kind, String name, Slots<Shard> shards, @Nullable StrategySlot known) {
