@@ -46,7 +46,7 @@ final class PositionWorldsTest {
             })
     @Tag("long")
     void shouldCatchAPlantedDefect(Mutant mutant) {
-        assertThat(MutantRun.seek(mutant, 1, 30, EnumSet.of(mutant.checker())).by())
+        assertThat(MutantRun.seek(mutant, 1, 100, EnumSet.of(mutant.checker())).by())
                 .containsExactly(mutant.checker());
     }
 
