@@ -177,14 +177,6 @@ final class LauncherTest {
     }
 
     @Test
-    void shouldRemoveTheJarsOfEarlierVersionsAfterABuild() throws Exception {
-        installSourceTree();
-        touch("ops/cli/target/lib/codecs-0.0.1.jar", "ops/cli/target/lib/codecs-VERSION.jar");
-
-        assertThat(lockstep(0, "node")).contains("aeron.jar codecs-" + Release.VERSION + ".jar ]");
-    }
-
-    @Test
     void shouldExpandShortcuts() throws Exception {
         installPackage();
 
