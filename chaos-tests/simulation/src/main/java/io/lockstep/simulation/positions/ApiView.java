@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.simulation.stops.UserView;
 import io.lockstep.statemachine.engine.EngineState;
@@ -18,6 +19,7 @@ public record ApiView(EngineState state) implements UserView {
         final SyntheticOrder order = Objects.requireNonNull(state.orders().find(orderId));
         return new Terms(
                 OrderType.valueOf(order.terms().type().name()),
+                TriggerBy.valueOf(order.terms().triggerBy().name()),
                 order.terms().triggerTicks(),
                 order.terms().isReduceOnly(),
                 order.parentId(),

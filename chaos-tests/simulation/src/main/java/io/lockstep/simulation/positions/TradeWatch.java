@@ -55,7 +55,10 @@ final class TradeWatch {
     private void check(SyntheticOrder order, long sinceNs, Set<Integer> occupied) {
         final int shardId = order.shard().shardId();
         final OrderType type = order.terms().type();
-        final boolean isEntry = !type.isTriggered() && occupied.add(shardId) && order.orderId() > lastOrderId;
+        final boolean isEntry = !type.isTriggered()
+                && !order.role().reduces()
+                && occupied.add(shardId)
+                && order.orderId() > lastOrderId;
         lastOrderId = Math.max(lastOrderId, order.orderId());
         if (isEntry && occupied.size() > SimulatedStrategies.MAX_POSITIONS) {
             report(order, "exceeds the limit on open positions");

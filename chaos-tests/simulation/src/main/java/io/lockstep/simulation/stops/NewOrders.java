@@ -75,6 +75,9 @@ record NewOrders(CellRecord cell) {
                         ? Role.CLOSE
                         : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
+        if (order.isArmed()) {
+            order.triggerBy = terms.triggerBy();
+        }
         if (role == Role.BACKSTOP && event.state() == OrderState.IN_DOUBT) { // adopted after a restore
             order.attempt = event.attempt();
             order.liveLots = event.quantityLots();

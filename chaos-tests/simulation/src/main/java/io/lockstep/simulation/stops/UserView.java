@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.outbox.OrderType;
 import java.util.List;
 
@@ -8,6 +9,7 @@ public interface UserView {
     /** The further fields of an order's event. An absent number is 0. The owner is that in the client order id. */
     record Terms(
             OrderType type,
+            TriggerBy triggerBy,
             long triggerTicks,
             boolean isReduceOnly,
             long parentId,
