@@ -16,6 +16,9 @@ Cause: TypeAlias = Literal["target", "limit", "stop_loss", "take_profit", "trail
 _ZERO = amount(0)
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 
+# The most levels on each side of an OrderBook.
+MAX_DEPTH = 1_000
+
 
 def time_of(time_ns: int) -> datetime:
     return EPOCH + timedelta(microseconds=time_ns // 1000)

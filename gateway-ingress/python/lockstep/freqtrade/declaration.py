@@ -7,6 +7,7 @@ import re
 from typing import Any
 
 from lockstep.bot import Bot
+from lockstep.events import MAX_DEPTH
 from lockstep.freqtrade import pair_lists, pairs
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.parameters import Parameter
@@ -17,7 +18,6 @@ from lockstep.freqtrade.definition import Definition, can_inform
 from lockstep.freqtrade.features import Feature, features
 from lockstep.pair_list import PairList
 from lockstep.params import MAX_NAME_LENGTH, Param
-from lockstep.runtime.spec import MAX_DEPTH
 
 _ANY_BASE = "ANYBASE"
 # For a number of levels that is not a literal.

@@ -13,6 +13,7 @@ from lockstep.bot import Bot
 from lockstep.bridge.market import Timeframe
 from lockstep.bridge.protocol import text, words
 from lockstep.errors import DefinitionError, collect_warnings, warn
+from lockstep.events import MAX_DEPTH
 from lockstep.pair_list import PairList
 from lockstep.params import MAX_NAME_LENGTH, Param
 from lockstep.runtime.loading import locate
@@ -21,7 +22,6 @@ from lockstep.trade_rules import TradeRules
 from lockstep.version import __version__
 
 MAX_BARS = 100_000
-MAX_DEPTH = 1_000
 MAX_TIMEFRAMES = 8
 MAX_SYMBOLS = 1_000
 
