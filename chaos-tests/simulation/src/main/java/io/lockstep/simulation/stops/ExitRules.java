@@ -148,7 +148,12 @@ record ExitRules(CellRecord cell) {
 
     private void checkPrice(Order stop) {
         final long ticks = -stop.side * stop.holding.requestedStopTicks;
-        if (ticks > 0 && stop.isArmed() && !stop.hasSeenTrigger && !stop.isEnded && stop.triggerTicks > 0 && stop.triggerTicks != ticks) {
+        if (ticks > 0
+                && stop.isArmed()
+                && !stop.hasSeenTrigger
+                && !stop.isEnded
+                && stop.triggerTicks > 0
+                && stop.triggerTicks != ticks) {
             cell.verdicts.owe(stop, MOVE, Set.of());
         }
     }

@@ -69,7 +69,8 @@ final class TargetLimitOrders {
         return !applies(leg)
                 || leg.target().limit().isExpired()
                 || order.terms().priceTicks() != priceTicks(leg, side)
-                || order.leavesLots() > side * (OrderSizes.toStep(leg.shard(), leg.target().value()) - heldLots) + roundingLots;
+                || order.leavesLots()
+                        > side * (OrderSizes.toStep(leg.shard(), leg.target().value()) - heldLots) + roundingLots;
     }
 
     /** An order that a person has cancelled is final. A reduction that the venue or a halt has ended may continue at market. */
