@@ -54,7 +54,7 @@ final class InstrumentWatcher<T> {
         return 2 * group.stream().filter(released::contains).count() > group.size();
     }
 
-    /** Opens the rest of a group anew, or returns null if nothing is left. Its released instruments can then be added again. */
+    /** Reopens the rest of a group, or returns null if nothing is left. Its released instruments can then be added again. */
     @Nullable
     T reopen(List<Integer> group) throws IOException {
         final List<InstrumentKey> rest = group.stream()
