@@ -7,6 +7,8 @@ import io.lockstep.cell.CellReport;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.Shell;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.services.Await;
 import io.lockstep.services.Programs;
 import java.io.IOException;
@@ -124,6 +126,19 @@ final class PackagedCell implements AutoCloseable {
         background.getLast().start();
     }
 
+    /** Ends what {@link #spawn} has started under this name. */
+    void stop(String name) {
+        background.stream().filter(process -> process.name().equals(name)).forEach(ChildProcess::stop);
+    }
+
+    /** The setting {@code members}, in HOCON. */
+    String members() {
+        return Deployment.load(directory.resolve("lockstep.conf")).all(ProcessKind.MEMBER).stream()
+                .map(member -> "\"" + member.address() + "\"")
+                .toList()
+                .toString();
+    }
+
     /** Repeats a command until its output matches. */
     void awaitOutput(String line, String regex) throws Exception {
         Await.until(
@@ -135,10 +150,14 @@ final class PackagedCell implements AutoCloseable {
 
     /** Requests a change that needs four-eyes approval, and returns its number. */
     String request(String line) throws IOException {
-        final String output = run(line, 1);
-        final Matcher change = Pattern.compile("approve (\\d+)").matcher(output);
-        assertThat(change.find()).as(output).isTrue();
-        return change.group(1);
+        return find("approve (\\d+)", run(line, 1));
+    }
+
+    /** The first group of the first match. */
+    static String find(String regex, String text) {
+        final Matcher match = Pattern.compile(regex).matcher(text);
+        assertThat(match.find()).as("%s in %s", regex, text).isTrue();
+        return match.group(1);
     }
 
     /** The lines of one kind in the venue's own ledger. */
