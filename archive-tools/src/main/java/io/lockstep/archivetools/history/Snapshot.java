@@ -43,7 +43,7 @@ final class Snapshot {
         this.log = log;
     }
 
-    /** Of the log, just behind the entry that asked for it. */
+    /** The log position just after the entry that requested it. */
     long position() {
         return position;
     }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * archive tools also read the compressed ones.
  */
 public final class SnapshotThinning {
-    /** What becomes of a snapshot. */
+    /** The retention decision for a snapshot. */
     public enum Fate {
         KEEP,
         COMPRESS,

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What a gateway process stores about an account for its next run, besides the send journal. */
+/** An account's state that survives a gateway's restart, besides the send journal. */
 public final class AccountRestart {
     private final AccountGateway gateway;
     private final LogWriter writer;

@@ -164,7 +164,7 @@ public final class SmallCell implements AutoCloseable {
         stop(started.removeLast());
     }
 
-    /** What the latest {@link #up} has printed. */
+    /** The output of the latest {@link #up}. */
     public String output() {
         return read(directory.resolve("up.log"));
     }

@@ -130,7 +130,7 @@ public record Deployment(
         return mode == Mode.PAPER && ConfigFiles.loadPartly("trading", file).getBoolean("synthetic");
     }
 
-    /** What a mode means in this deployment. */
+    /** Describes a mode for this deployment. */
     public String banner(Mode shown) {
         return shown.banner() + (isSynthetic() ? " on synthetic prices" : "");
     }

@@ -29,7 +29,7 @@ public final class PnlAttribution implements EventListener {
     /** One bucket of a day. */
     public record Row(String strategy, String shard, int account, String asset, Pnl pnl) {}
 
-    /** What a stream needs besides the rows of its days to continue after an entry. */
+    /** The state with which a stream continues after an entry, besides its daily rows. */
     public record State(long day, long startNs, PnlTracker.State tracker) {}
 
     private final NavigableMap<Long, Map<PnlKey, Pnl>> byDay = new TreeMap<>();

@@ -30,7 +30,7 @@ public final class PnlTracker implements EventListener {
         void onChange(Shard shard, String strategy, String asset, Pnl change);
     }
 
-    /** What a snapshot of the engine lacks, by shard id. */
+    /** The state that the engine's snapshot lacks, by shard id. */
     public record State(Map<Integer, ShardState> shards, Map<Integer, String> lastTraders) {}
 
     /** @param unrealised the unrealised PnL that has been reported, by owner */
