@@ -19,6 +19,7 @@ import static io.lockstep.clusternode.monitoring.TradingGauge.TRADING_STATE;
 
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -252,7 +253,7 @@ final class EngineSample {
         final BitSet traded = new BitSet();
         forEach(
                 state.shards(),
-                shard -> (shard.isRetired() ? retired : traded)
+                shard -> (Retirements.isDormant(shard) ? retired : traded)
                         .set(shard.instrument().instrumentId()));
         retired.andNot(traded);
         return retired;

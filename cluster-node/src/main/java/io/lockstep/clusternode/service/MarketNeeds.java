@@ -4,6 +4,7 @@ import io.lockstep.codecs.outbox.DataNeed;
 import io.lockstep.codecs.outbox.MarketDataNeedsEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderEncoder;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotKind;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
@@ -55,6 +56,7 @@ public final class MarketNeeds {
     private final MarketDataNeedsEncoder encoder = new MarketDataNeedsEncoder();
     private final BitSet tickByTick = new BitSet();
     private final BitSet exposed = new BitSet();
+    private final BitSet retiredInUse = new BitSet();
     private final Int2IntHashMap barSeconds = new Int2IntHashMap(-1);
     private final BitSet reduced = new BitSet();
     private int uncheckedAdded;
@@ -78,6 +80,7 @@ public final class MarketNeeds {
         final boolean isDiskFull = state.disks().ofMajority() == DiskSpace.HARDLY_ANY;
         tickByTick.clear();
         exposed.clear();
+        retiredInUse.clear();
         barSeconds.clear();
         addShards(state);
         for (int id = 0; id < state.strategies().end(); id++) {
@@ -103,6 +106,9 @@ public final class MarketNeeds {
             if (shard != null
                     && (shard.position().lots() != 0 || !shard.owners().areFlat())) {
                 exposed.set(shard.instrument().instrumentId());
+            }
+            if (shard != null && shard.isRetired() && !Retirements.isDormant(shard)) {
+                retiredInUse.set(shard.instrument().instrumentId());
             }
             if (shard != null && shard.limit(RiskLimit.STALE_AFTER_NS) < MIN_STALE_AFTER_NS) {
                 tickByTick.set(shard.instrument().instrumentId());
@@ -171,7 +177,9 @@ public final class MarketNeeds {
     }
 
     private DataNeed need(EngineState state, int instrumentId, boolean isDiskFull) {
-        final DataNeed prices = state.triggers().hasUnchecked(instrumentId) ? DataNeed.TICKS : DataNeed.PRICES;
+        final DataNeed prices = state.triggers().hasUnchecked(instrumentId) || retiredInUse.get(instrumentId)
+                ? DataNeed.TICKS
+                : DataNeed.PRICES;
         if (isDiskFull) {
             return exposed.get(instrumentId) ? prices : DataNeed.NONE;
         }

@@ -83,7 +83,7 @@ public final class MarketFilter implements MarketData {
     }
 
     /** Drops all data of these instruments, from the next needs on. */
-    void release(Set<Integer> instrumentIds) {
+    public void release(Set<Integer> instrumentIds) {
         released = instrumentIds;
     }
 
@@ -117,7 +117,9 @@ public final class MarketFilter implements MarketData {
         for (final MarketDataNeedsDecoder.InstrumentsDecoder each : needs.instruments()) {
             final Instrument instrument = instruments.get(each.instrumentId());
             if (instrument != null) {
-                final boolean isReleased = !released.isEmpty() && released.contains(each.instrumentId());
+                // The leader requests more than prices for a position on a retired shard.
+                final boolean isReleased =
+                        each.need() == DataNeed.PRICES && !released.isEmpty() && released.contains(each.instrumentId());
                 final DataNeed need = isReleased ? DataNeed.NONE : applies ? each.need() : DataNeed.ALL;
                 instrument.trades.setBarLength(
                         need == DataNeed.PRICES ? TimeUnit.SECONDS.toNanos(each.barSeconds()) : 0);

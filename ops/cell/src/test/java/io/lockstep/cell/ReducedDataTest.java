@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.agrona.CloseHelper;
@@ -262,6 +263,26 @@ final class ReducedDataTest {
             run.play(3);
             assertThat(run.resynchronised).containsExactly(0, 1, 2, 3);
             assertThat(run.book(1).isFresh(run.timerNs, SECOND_NS)).isTrue();
+        }
+    }
+
+    @Test
+    void shouldResumeTheDataOfAReleasedPairOnlyWhileItsRetiredShardHasAPosition() throws IOException {
+        try (Run run = new Run("synthetic", false, Trader::new)) {
+            final Shard shard =
+                    Objects.requireNonNull(run.cell.engine().shards().find(0));
+            for (int i = 0; i < 300 && shard.position().lots() == 0; i++) {
+                run.play(1);
+            }
+            assertThat(shard.position().lots()).isPositive();
+            shard.setRetired(true);
+            run.filter.release(Set.of(0, 1));
+            run.needs.publish(run.cell.engine(), (message, _) -> run.filter.onMessage(message, 0));
+            run.play(120);
+
+            assertThat(shard.position().lots()).isZero();
+            assertThat(run.book(0).feedState()).hasToString("STALE");
+            assertThat(run.book(1).feedState()).hasToString("STALE");
         }
     }
 }

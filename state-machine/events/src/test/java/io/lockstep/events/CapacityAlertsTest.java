@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The alerts about capacities and retired shards, on a real engine. */
@@ -75,5 +76,35 @@ final class CapacityAlertsTest {
         pass(60);
 
         assertThat(notifications(Topic.STALE_FEED)).isEmpty();
+    }
+
+    private void addStrategyAndPassADay(int id) {
+        log.send(
+                OPERATOR,
+                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                        .strategyId(id)
+                        .otherShardId(65_535)
+                        .kind("momentum")
+                        .name("s" + id));
+        log.elapse(Duration.ofDays(1));
+        pass(2);
+    }
+
+    /** Five ids a day fill the 256 on day 51, and reach 80 % only on day 41. */
+    @Test
+    void shouldWarnAMonthBeforeAGrowingTableIsFull() {
+        IntStream.rangeClosed(1, 14).forEach(day -> addStrategyAndPassADay(5 * day));
+        assertThat(notifications(Topic.CAPACITY)).isEmpty();
+        IntStream.rangeClosed(15, 20).forEach(day -> addStrategyAndPassADay(5 * day));
+        assertThat(notifications(Topic.CAPACITY))
+                .extracting(Notification::status)
+                .containsExactly(Notification.Status.FIRING);
+    }
+
+    /** The ids of bots and hooks begin at 100. */
+    @Test
+    void shouldNotTakeOneStepForATrend() {
+        IntStream.of(5, 6, 7, 100, 101).forEach(this::addStrategyAndPassADay);
+        assertThat(notifications(Topic.CAPACITY)).isEmpty();
     }
 }

@@ -82,6 +82,11 @@ public final class Retirements {
         }
     }
 
+    /** Whether a shard is retired and unused. Its gateway may still report a trade, and that position needs its exits. */
+    public static boolean isDormant(Shard shard) {
+        return shard.isRetired() && (shard.isWithheld() || isIdle(shard));
+    }
+
     /** Whether a shard has no position, order, backstop or attempt in doubt. */
     public static boolean isIdle(Shard shard) {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {

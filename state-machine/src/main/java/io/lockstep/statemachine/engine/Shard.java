@@ -226,7 +226,7 @@ public final class Shard {
         return isRetired;
     }
 
-    void setRetired(boolean retired) {
+    public void setRetired(boolean retired) {
         isRetired = retired;
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.headline;
 
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
@@ -65,7 +66,7 @@ public enum ShardWarning {
             final LeverageRequest request = shard.leverageRequest();
             final long lots = shard.position().lots();
             return Stream.of(values())
-                    .filter(warning -> !shard.isRetired()
+                    .filter(warning -> !Retirements.isDormant(shard)
                             && switch (warning) {
                                 case REMAINDER -> hasRemainder(shard);
                                 case DELISTING -> endsSoon(shard.instrument());

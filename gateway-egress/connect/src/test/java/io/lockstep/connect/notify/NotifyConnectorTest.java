@@ -78,7 +78,8 @@ final class NotifyConnectorTest {
                                 Objects.requireNonNullElse(outbox.monitor().cursor(), Cursor.START);
                         outbox.add(
                                 all.subList((int) cursor.position(), all.size()),
-                                new MonitorState("", Cursor.endOf(all.size()), now, List.of(), Map.of(), null, null));
+                                new MonitorState(
+                                        "", Cursor.endOf(all.size()), now, List.of(), Map.of(), null, null, null));
                         progress++;
                     }
                     return progress;

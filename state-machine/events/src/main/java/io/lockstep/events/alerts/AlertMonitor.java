@@ -59,6 +59,7 @@ public final class AlertMonitor implements EventListener {
     private final Supplier<Set<Integer>> disconnectedAccounts;
     private final Sink sink;
     private final AlertTracker tracker;
+    private final CapacityTrend trend;
     private final MonitorState.@Nullable Day restoredDay;
     private final long notBeforeNs;
     private final List<Event> entryEvents = new ArrayList<>();
@@ -80,6 +81,7 @@ public final class AlertMonitor implements EventListener {
         this.disconnectedAccounts = disconnectedAccounts;
         this.sink = sink;
         tracker = new AlertTracker(thresholds.delay(), restored);
+        trend = new CapacityTrend(restored.capacities());
         restoredDay = restored.day();
         notBeforeNs = restored.cursor() == null ? EpochNanos.of(restored.time()) : 0;
         checkedSecond = restored.cursor() == null ? -1 : restored.time().getEpochSecond();
@@ -191,6 +193,7 @@ public final class AlertMonitor implements EventListener {
         alerts.addAll(external);
         rules().risks().addTo(alerts, tracker);
         rules().outages().addTo(alerts, disconnectedAccounts.get());
+        new CapacityConditions(rules().context().state(), trend).addTo(alerts);
         return alerts;
     }
 
@@ -215,7 +218,8 @@ public final class AlertMonitor implements EventListener {
                 tracker.conditions(),
                 tracker.recentEvents(),
                 rules().summary().day(),
-                Headline.environment(rules().context().state()));
+                Headline.environment(rules().context().state()),
+                trend.samples());
     }
 
     /** Sets the conditions that the log does not record. Any thread may call it. */

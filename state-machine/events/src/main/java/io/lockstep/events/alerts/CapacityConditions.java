@@ -6,8 +6,8 @@ import io.lockstep.statemachine.engine.deployment.Deployments;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds the engine's tables that grow with a cell's age, and are nearly full. */
-record CapacityConditions(EngineState state) {
+/** Finds the engine's tables that grow with a cell's age, and are nearly full or will be within a month. */
+record CapacityConditions(EngineState state, CapacityTrend trend) {
     private static final int WARNING_PERCENT = 80;
 
     /** New ids follow the highest one, so that one counts, and not the number of entries. */
@@ -19,7 +19,7 @@ record CapacityConditions(EngineState state) {
         add(alerts, Limit.ASSETS, state.assets().end());
         add(alerts, Limit.LEDGER_ACCOUNTS, state.ledger().size());
         final int bots = state.deployments().size();
-        if (isNearlyFull(bots, Deployments.CAPACITY)) {
+        if (isNearlyFull("DEPLOYED_BOTS", bots, Deployments.CAPACITY)) {
             alerts.add(alert(
                     "DEPLOYED_BOTS", Deployments.CAPACITY - bots, "Remove or retire the bots that have stopped."));
         }
@@ -28,13 +28,14 @@ record CapacityConditions(EngineState state) {
     private void add(List<Alert> alerts, Limit limit, int used) {
         final int free = state.limits().idBound(limit) - used;
         final int capacity = state.limits().of(limit);
-        if (isNearlyFull(capacity - free, capacity)) {
+        if (isNearlyFull(limit.name(), capacity - free, capacity)) {
             alerts.add(alert(limit.name(), free, remedy(limit)));
         }
     }
 
-    private static boolean isNearlyFull(long used, long capacity) {
-        return 100 * used >= WARNING_PERCENT * capacity;
+    private boolean isNearlyFull(String name, int used, long capacity) {
+        return trend.forecast(name, used, state.clock().nowNs()) >= capacity
+                || 100L * used >= WARNING_PERCENT * capacity;
     }
 
     private String remedy(Limit limit) {
@@ -53,7 +54,7 @@ record CapacityConditions(EngineState state) {
                 name.toLowerCase(Locale.ROOT),
                 Severity.WARNING,
                 List.of(),
-                "The capacity " + name + " is nearly used up",
+                "The capacity " + name + " is running out",
                 "It has room for " + free + " more. " + remedy);
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param time of the entry at the cursor. Without a cursor, entries before this time are history and produce no notification
  * @param recentEvents by key: when a repeatable event was last reported
  * @param environment null until the monitor has read an entry
+ * @param capacities the recent sizes of each table; null in the state of an older release
  */
 public record MonitorState(
         String cell,
@@ -25,7 +26,11 @@ public record MonitorState(
         List<Condition> conditions,
         Map<String, Instant> recentEvents,
         @Nullable Day day,
-        @Nullable VenueEnvironment environment) {
+        @Nullable VenueEnvironment environment,
+        @Nullable Map<String, List<Usage>> capacities) {
+    /** The size of a table at the start of a day. */
+    public record Usage(long epochDay, int used) {}
+
     /**
      * A condition that holds, or has only just ended.
      *
@@ -50,12 +55,12 @@ public record MonitorState(
 
     /** For a monitor that ignores what happened before this time, but reports the conditions that still hold then. */
     public static MonitorState startingAt(Instant time) {
-        return new MonitorState("", null, time, List.of(), Map.of(), null, null);
+        return new MonitorState("", null, time, List.of(), Map.of(), null, null, Map.of());
     }
 
     /** Gives up a cursor that the log does not have. The conditions stay, so that they resolve and do not fire again. */
     public MonitorState restartedAt(Instant newTime) {
-        return new MonitorState("", null, newTime, conditions, recentEvents, null, environment);
+        return new MonitorState("", null, newTime, conditions, recentEvents, null, environment, capacities);
     }
 
     public StreamStart streamStart() {

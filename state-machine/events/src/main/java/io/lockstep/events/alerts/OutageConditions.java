@@ -4,6 +4,7 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
@@ -44,7 +45,7 @@ final class OutageConditions {
     void addTo(List<Alert> alerts, Set<Integer> disconnectedAccounts) {
         final Map<Integer, List<Shard>> staleByInstrument = new TreeMap<>();
         for (final Shard shard : labels.shards()) {
-            if (shard.isRetired()) {
+            if (Retirements.isDormant(shard)) {
                 continue;
             }
             if (isStale(shard)) {
@@ -65,7 +66,6 @@ final class OutageConditions {
         }
         addDisks(alerts);
         addBots(alerts);
-        new CapacityConditions(state).addTo(alerts);
     }
 
     /** A supervised bot that fails at its start has a deployment, but no strategy yet. */
