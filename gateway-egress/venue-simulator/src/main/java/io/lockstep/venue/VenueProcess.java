@@ -17,6 +17,7 @@ import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.process.wake.Bell;
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.LedgerCheckpoint;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
@@ -27,6 +28,8 @@ import io.lockstep.venue.server.VenueServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -53,6 +56,8 @@ public final class VenueProcess implements WorkLoop.Worker {
     private final FaultPlan faults;
     private final DiskMark hardlyAnyRoom;
     private final Pulse pulse = new Pulse();
+    private final ScheduledExecutorService checkpoints = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("venue-checkpoint").factory());
     private final StatusServer statusServer;
     private boolean finishedTold;
     private long statusNs;
@@ -112,6 +117,16 @@ public final class VenueProcess implements WorkLoop.Worker {
                 config.httpHost(),
                 statusServer.port());
         VenueUrls.of(config.host(), server.port(), config.frontEnds()).forEach(line -> LOG.info("{}", line));
+        final var _ = checkpoints.scheduleWithFixedDelay(this::advanceCheckpoint, 0, 1, TimeUnit.DAYS);
+    }
+
+    private void advanceCheckpoint() {
+        try {
+            LedgerCheckpoint.advance(
+                    venue.ledger().file(), venue.listings(), venue.ledger().latestNs());
+        } catch (IOException e) {
+            LOG.warn("cannot write the ledger's checkpoint, so the next start takes longer: {}", e.getMessage());
+        }
     }
 
     /** The exchange decides which instruments there are, and then the venue can be opened. */
@@ -223,6 +238,6 @@ public final class VenueProcess implements WorkLoop.Worker {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, server, player, venue);
+        CloseHelper.quietCloseAll(statusServer, server, player, checkpoints, venue);
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.venue.exchange;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.FundingPayments;
+import io.lockstep.venue.exchange.account.LedgerCheckpoint;
 import io.lockstep.venue.exchange.account.OrderList;
 import io.lockstep.venue.exchange.account.OrderTable;
 import io.lockstep.venue.exchange.account.PaperAccount;
@@ -127,8 +128,10 @@ public final class PaperVenue implements AutoCloseable {
             Path ledgerFile)
             throws IOException {
         final VenueTime time = new VenueTime(monotonicNs, epochNs);
-        final OrderTable table = new OrderTable(time, listings, startUnits);
-        final VenueLedger ledger = VenueLedger.open(ledgerFile, table::apply);
+        final LedgerCheckpoint checkpoint =
+                LedgerCheckpoint.load(ledgerFile, () -> new OrderTable(time, listings, startUnits));
+        final OrderTable table = checkpoint.table();
+        final VenueLedger ledger = VenueLedger.open(ledgerFile, checkpoint.mark(), table::apply);
         final PaperVenue venue = new PaperVenue(time, listings, fees, latency, ledger, table);
         venue.entry.settleRestored();
         venue.lists.settleRestored();

@@ -41,4 +41,8 @@ public final class AlgoTable {
     public long nextId() {
         return nextId;
     }
+
+    void restore(long newNextId) {
+        nextId = newNextId;
+    }
 }

@@ -3,6 +3,7 @@ package io.lockstep.venue.exchange.account;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.PaperTrade;
 import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
@@ -185,5 +186,36 @@ public final class Holding {
             }
         }
         return low;
+    }
+
+    /** @param lastTrades at most one, from which a gateway continues */
+    record Totals(
+            Market market,
+            String symbol,
+            int priceExponent,
+            int quantityExponent,
+            List<Position.Totals> positions,
+            List<PaperTrade> lastTrades) {}
+
+    Totals totals() {
+        return new Totals(
+                listing.market(),
+                listing.symbol(),
+                listing.rules().priceExponent(),
+                listing.rules().quantityExponent(),
+                positions.values().stream().map(Position::totals).toList(),
+                trades.isEmpty() ? List.of() : List.of(trades.getLast()));
+    }
+
+    void restore(Totals totals) {
+        if (totals.priceExponent != listing.rules().priceExponent()
+                || totals.quantityExponent != listing.rules().quantityExponent()) {
+            throw new IllegalStateException("the tick or lot of " + listing + " has changed");
+        }
+        totals.positions.forEach(each -> position(each.side()).restore(each));
+        held.clear();
+        positions.values().stream().filter(each -> each.lots() != 0).forEach(held::add);
+        trades.clear();
+        trades.addAll(totals.lastTrades);
     }
 }

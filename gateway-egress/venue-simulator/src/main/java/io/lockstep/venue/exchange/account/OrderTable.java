@@ -40,13 +40,8 @@ public final class OrderTable {
     private final Long2ObjectHashMap<PaperOrder> orders = new Long2ObjectHashMap<>();
     private final Deque<PaperOrder> ended = new ArrayDeque<>();
     private final Map<String, Long> insuranceUnits = new TreeMap<>();
-    private long nextOrderId = 1;
-    private long nextListId = 1;
-    private long nextTradeId = 1;
-    private long nextTransactionId = 1;
+    private TableTotals.Counters counters = new TableTotals.Counters();
     private boolean truncatesPnl = true;
-    private long acceptedCount;
-    private long rejectedCount;
     private long openCount;
     private @Nullable PaperTrade latestTrade;
 
@@ -61,7 +56,7 @@ public final class OrderTable {
         switch (fact) {
             case Fact.Received order -> {
                 undecided.put(order.orderId(), order);
-                nextOrderId = order.orderId() + 1;
+                counters.nextOrderId = order.orderId() + 1;
             }
             case Fact.Accepted accepted -> accept(accepted);
             case Fact.Listed list -> list(list);
@@ -71,7 +66,7 @@ public final class OrderTable {
             case Fact.Triggered triggered -> require(triggered.orderId()).trigger(triggered.timeNs());
             case Fact.Rejected rejected -> {
                 decide(rejected.orderId());
-                rejectedCount++;
+                counters.rejectedCount++;
             }
             case Fact.Filled fill -> fill(fill);
             case Fact.Amended amended -> amend(amended);
@@ -94,7 +89,7 @@ public final class OrderTable {
             case Fact.Funded funded -> fund(funded);
             case Fact.Transferred transfer -> {
                 account(transfer.account()).book(transfer);
-                nextTransactionId = transfer.transactionId() + 1;
+                counters.nextTransactionId = transfer.transactionId() + 1;
             }
         }
     }
@@ -119,7 +114,7 @@ public final class OrderTable {
         if (listing.market() == Market.USDM) {
             account.settings().onOrder(order.terms().positionSide());
         }
-        acceptedCount++;
+        counters.acceptedCount++;
         openCount++;
     }
 
@@ -131,7 +126,7 @@ public final class OrderTable {
         final OrderList list = new OrderList(fact, listing);
         fact.orderIds().forEach(orderId -> listed.put(orderId, list));
         account(fact.account()).add(list);
-        nextListId = fact.listId() + 1;
+        counters.nextListId = fact.listId() + 1;
     }
 
     /** The newest of an account; only to be asked for where there is one. */
@@ -175,13 +170,13 @@ public final class OrderTable {
 
     /** Reserves the id of an order that is executed without facts, in a venue that keeps no ledger. */
     public long takeOrderId() {
-        acceptedCount++;
-        return nextOrderId++;
+        counters.acceptedCount++;
+        return counters.nextOrderId++;
     }
 
     public void book(PaperAccount account, Listing listing, PaperTrade trade) {
         latestTrade = trade;
-        nextTradeId = trade.tradeId() + 1;
+        counters.nextTradeId = trade.tradeId() + 1;
         if (listing.market() == Market.SPOT) {
             account.bookSpot(listing, trade);
             return;
@@ -195,8 +190,8 @@ public final class OrderTable {
     private void book(
             PaperAccount account, Listing listing, PaperIncome.Kind kind, long units, String asset, PaperTrade trade) {
         if (units != 0) {
-            account.book(
-                    new PaperIncome(nextTransactionId++, listing, kind, units, asset, trade.timeNs(), trade.tradeId()));
+            account.book(new PaperIncome(
+                    counters.nextTransactionId++, listing, kind, units, asset, trade.timeNs(), trade.tradeId()));
         }
     }
 
@@ -214,7 +209,7 @@ public final class OrderTable {
                         funded.asset(),
                         funded.timeNs(),
                         0));
-        nextTransactionId = funded.transactionId() + 1;
+        counters.nextTransactionId = funded.transactionId() + 1;
     }
 
     private void amend(Fact.Amended amended) {
@@ -333,7 +328,7 @@ public final class OrderTable {
     }
 
     public long nextOrderId() {
-        return nextOrderId;
+        return counters.nextOrderId;
     }
 
     public AlgoTable algos() {
@@ -341,15 +336,15 @@ public final class OrderTable {
     }
 
     public long nextListId() {
-        return nextListId;
+        return counters.nextListId;
     }
 
     public long nextTradeId() {
-        return nextTradeId;
+        return counters.nextTradeId;
     }
 
     public long nextTransactionId() {
-        return nextTransactionId;
+        return counters.nextTransactionId;
     }
 
     /** Only to be asked for where there has been one. */
@@ -362,15 +357,15 @@ public final class OrderTable {
 
     /** Order requests that ever arrived. */
     public long receivedCount() {
-        return nextOrderId - 1;
+        return counters.nextOrderId - 1;
     }
 
     public long acceptedCount() {
-        return acceptedCount;
+        return counters.acceptedCount;
     }
 
     public long rejectedCount() {
-        return rejectedCount;
+        return counters.rejectedCount;
     }
 
     public long openCount() {
@@ -378,6 +373,20 @@ public final class OrderTable {
     }
 
     public long tradeCount() {
-        return nextTradeId - 1;
+        return counters.nextTradeId - 1;
+    }
+
+    TableTotals totals() {
+        final var ofAccounts = accounts().stream().map(PaperAccount::totals).toList();
+        return new TableTotals(counters, algos.nextId(), truncatesPnl, insuranceUnits, ofAccounts);
+    }
+
+    /** Replaces all sums and ids, and keeps the orders. */
+    void restore(TableTotals totals) {
+        counters = totals.counters();
+        algos.restore(totals.nextAlgoId());
+        truncatesPnl = totals.truncatesPnl();
+        insuranceUnits.putAll(totals.insuranceUnits());
+        totals.accounts().forEach(each -> account(each.name()).restore(each, listings));
     }
 }

@@ -5,9 +5,11 @@ import io.lockstep.venue.exchange.common.VenueLimits;
 import io.lockstep.venue.exchange.common.VenueTime;
 import io.lockstep.venue.exchange.ledger.Fact;
 import io.lockstep.venue.exchange.listing.Listing;
+import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.OrderSide;
 import io.lockstep.venue.exchange.order.PaperTrade;
+import io.lockstep.venue.exchange.order.PositionSide;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -245,5 +248,38 @@ public final class PaperAccount {
             throw new IllegalStateException("the paper account has no balances in the market " + market);
         }
         return ofMarket;
+    }
+
+    /** @param changes of the balances since the account's start */
+    record Totals(
+            String name,
+            Map<Market, Map<String, BigInteger>> changes,
+            Map<String, Long> fractionMicros,
+            boolean isHedged,
+            List<Holding.Totals> holdings) {}
+
+    /** Only for an account without start balances. */
+    Totals totals() {
+        return new Totals(
+                name,
+                balances,
+                fractionMicros,
+                settings.isHedged(),
+                holdings.values().stream().map(Holding::totals).toList());
+    }
+
+    void restore(Totals totals, Listings listings) {
+        totals.changes.forEach((market, changes) -> {
+            balances.put(market, new TreeMap<>(changes));
+            startUnits.forEach((asset, units) -> move(market, asset, units));
+        });
+        fractionMicros.putAll(totals.fractionMicros);
+        incomes.clear();
+        settings.onOrder(totals.isHedged ? PositionSide.LONG : PositionSide.BOTH);
+        for (final Holding.Totals each : totals.holdings) {
+            holding(Objects.requireNonNull(
+                            listings.find(each.market(), each.symbol()), each.symbol() + " is not listed"))
+                    .restore(each);
+        }
     }
 }

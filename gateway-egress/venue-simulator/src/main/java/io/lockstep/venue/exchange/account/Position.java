@@ -96,4 +96,17 @@ public final class Position {
     public String entryPrice() {
         return listing.averagePrice(Math.abs(costUnits), Math.abs(lots));
     }
+
+    record Totals(PositionSide side, long lots, long costUnits, long realisedUnits, long roundingUnits) {}
+
+    Totals totals() {
+        return new Totals(side, lots, costUnits, realisedUnits, roundingUnits);
+    }
+
+    void restore(Totals totals) {
+        lots = totals.lots;
+        costUnits = totals.costUnits;
+        realisedUnits = totals.realisedUnits;
+        roundingUnits = totals.roundingUnits;
+    }
 }

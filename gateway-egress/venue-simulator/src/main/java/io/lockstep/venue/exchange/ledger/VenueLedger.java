@@ -1,9 +1,7 @@
 package io.lockstep.venue.exchange.ledger;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -78,6 +76,7 @@ public final class VenueLedger implements AutoCloseable {
     private long lines;
     private long cutBytes;
     private long committedBytes;
+    private volatile long latestNs;
 
     private VenueLedger(Path file, @Nullable FileChannel channel) {
         this.file = file;
@@ -92,10 +91,10 @@ public final class VenueLedger implements AutoCloseable {
     /**
      * Opens a ledger, or begins one, and reads back what it holds.
      *
-     * @param reader is told every fact in the file
+     * @param reader is told every fact after the mark
      * @throws IOException where the file cannot be read, is another venue's at the moment, or holds a line that is none
      */
-    public static VenueLedger open(Path file, Consumer<Fact> reader) throws IOException {
+    public static VenueLedger open(Path file, LedgerReader.Mark from, Consumer<Fact> reader) throws IOException {
         final Path directory = file.toAbsolutePath().getParent();
         if (directory != null) {
             Files.createDirectories(directory);
@@ -106,7 +105,7 @@ public final class VenueLedger implements AutoCloseable {
         try {
             lock(file, channel);
             final VenueLedger ledger = new VenueLedger(file, channel);
-            ledger.readBack(channel, reader);
+            ledger.readBack(channel, from, reader);
             isOpen = true;
             return ledger;
         } finally {
@@ -129,33 +128,21 @@ public final class VenueLedger implements AutoCloseable {
     }
 
     /** A last line without its end was being written when the venue died: nobody was told of it, so it goes. */
-    private void readBack(FileChannel channel, Consumer<Fact> reader) throws IOException {
-        long wholeBytes = 0;
-        final ByteArrayOutputStream line = new ByteArrayOutputStream();
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
-            for (int b = in.read(); b >= 0; b = in.read()) {
-                line.write(b);
-                if (b == '\n') {
-                    tell(reader, line.toByteArray());
-                    wholeBytes += line.size();
-                    line.reset();
-                }
-            }
-        }
-        cutBytes = line.size();
-        channel.truncate(wholeBytes);
-        channel.position(wholeBytes);
-        committedBytes = wholeBytes;
+    private void readBack(FileChannel channel, LedgerReader.Mark from, Consumer<Fact> reader) throws IOException {
+        final LedgerReader.Mark end = LedgerReader.read(file, from, Long.MAX_VALUE, fact -> {
+            latestNs = fact.timeNs();
+            reader.accept(fact);
+        });
+        lines = end.lines();
+        committedBytes = end.bytes();
+        cutBytes = channel.size() - committedBytes;
+        channel.truncate(committedBytes);
+        channel.position(committedBytes);
     }
 
-    /** A line that cannot be read, or tells of what cannot have happened, stops the venue before it forgets anything. */
-    private void tell(Consumer<Fact> reader, byte[] line) throws IOException {
-        lines++;
-        try {
-            reader.accept(FactJson.read(line, lines));
-        } catch (IOException | RuntimeException failure) {
-            throw new IOException(file + ", line " + lines + ": " + failure.getMessage(), failure);
-        }
+    /** The time of the last fact. Any thread may call it. */
+    public long latestNs() {
+        return latestNs;
     }
 
     /**
@@ -166,6 +153,7 @@ public final class VenueLedger implements AutoCloseable {
     public long append(Fact fact) {
         lines++;
         if (channel != null) {
+            latestNs = fact.timeNs();
             uncommitted.writeBytes(FactJson.write(lines, fact));
         }
         return lines;
