@@ -73,7 +73,7 @@ class Transport:
         elif request.method != "GET" and body is None:
             body = json.dumps(fields, sort_keys=True).encode()  # a repeated command must have the same bytes
         if Schemas.is_command(operation):
-            status, response = self._command(request.method, target, body, str(uuid.uuid4() if key is None else key))
+            status, response = self._command(request.method, target, body, key)
         else:
             status, response = self._exchange(request.method, target, body, {})
         result = self.schemas().decode_response(operation, status, response)
@@ -89,12 +89,14 @@ class Transport:
         rows = rows[: int(min(limit, len(rows)))]
         return [{**row["data"], "cursor": row["at"]} if "at" in row else row for row in rows]
 
-    def _command(self, method: str, target: str, body: bytes | None, key: str) -> tuple[int, Any]:
+    def _command(self, method: str, target: str, body: bytes | None, given_key: object) -> tuple[int, Any]:
+        key = str(uuid.uuid4() if given_key is None else given_key)
         deadline = time.monotonic() + self._timeout
         doubt = ""
         while True:
+            headers = {"Idempotency-Key": key, "Idempotency-Key-New": json.dumps(given_key is None and not doubt)}
             try:
-                status, response = self._exchange(method, target, body, {"Idempotency-Key": key})
+                status, response = self._exchange(method, target, body, headers)
                 if response["outcome"] != "unknown":
                     return status, response
                 doubt = "the cell has not responded"

@@ -77,6 +77,13 @@ test('sends an order once that had no answer, and says so', async () => {
   assert.match(cell.notes.at(-1).text, /accepted/);
 });
 
+test('keeps the key of an unanswered order while the edge is not ready', async () => {
+  for (answer of [isLost, () => new Response('{}', { status: 503 }), () => json({ outcome: 'done' })]) {
+    await call('POST', '/v1/orders', { side: 'SELL', quantity: '1' });
+  }
+  assert.equal(new Set(asked.map(({ key }) => key)).size, 1);
+});
+
 test('gives up a connection that does not open', (context) => {
   answer = () => new Promise(() => {});
   const began = Date.now();

@@ -37,7 +37,7 @@ final class ApiSchemas {
     private static String generate() throws IOException {
         try (Edge edge = PlayMain.edge(new PlayCell(1_700_000_000_000_000_000L, 1), 0)) {
             final Request request =
-                    new Request("GET", "/v1", Map.of(), Map.of(), null, null, "127.0.0.1", 0, new byte[0]);
+                    new Request("GET", "/v1", Map.of(), Map.of(), null, null, false, "127.0.0.1", 0, new byte[0]);
             return new String(edge.api().answer(request).body(), StandardCharsets.UTF_8) + "\n";
         }
     }

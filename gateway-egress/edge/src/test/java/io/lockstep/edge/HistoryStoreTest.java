@@ -14,6 +14,7 @@ import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.statemachine.engine.session.Writers;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -297,5 +299,29 @@ final class HistoryStoreTest {
             edge.assertSameAnswersAtEnd();
         }
         assertThat(rebuilds).isEmpty();
+    }
+
+    @Test
+    void shouldReportThatItLacksOlderCommandsUntilItHasRebuiltThem() throws IOException, InterruptedException {
+        final List<PlayCell.Entry> entries = new CopyOnWriteArrayList<>();
+        final PlayCell cell = new PlayCell(START_NS, 2, CellConfig.load(null, List.of()), entries::add);
+        IntStream.rangeClosed(1, 100).forEach(tick -> cell.tick(START_NS + tick * TICK_NS));
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser user = new Browser(edge.linkFor("operator"))) {
+            for (int i = 0; i <= Writers.REMEMBERED; i++) {
+                user.send("POST", "/v1/halts", "{}");
+            }
+        }
+        final int snapshot = entries.size();
+        cell.tick(cell.nowNs() + TICK_NS);
+        final long first = cell.history().outcomes().writerOfKey(0, 0);
+
+        try (Follower edge = new Follower(new Log(entries, List.of(snapshot, entries.size()), Map.of()), 0)) {
+            assertThat(edge.history.outcomes().writerOfKey(-1, first)).isNull();
+            assertThat(edge.history.outcomes().lacksOlder()).isTrue();
+            edge.readUntil(1).awaitHistory();
+            assertThat(edge.history.outcomes().writerOfKey(-1, first)).isEqualTo(first);
+            assertThat(edge.history.outcomes().lacksOlder()).isFalse();
+        }
     }
 }

@@ -301,4 +301,22 @@ final class OrderApiTest {
         assertThat(send("PUT", INTERVAL, "'value': '500'").get("detail")).contains("must have a unit");
         assertThat(send("PUT", INTERVAL, "'value': '500ms'")).containsEntry("outcome", "done");
     }
+
+    @Test
+    void shouldNotExecuteAPossibleRetryBeforeTheHistoryIsLoaded() throws IOException, InterruptedException {
+        final String recent = place(BUY, "Idempotency-Key", "recent").get("order");
+        cell.history().outcomes().setLacksOlder(true);
+
+        assertThat(place(BUY, "Idempotency-Key", "old")).containsEntry("status", "503");
+        assertThat(place("'shard': 99, 'side': 'BUY', 'quantity': '1'", "Idempotency-Key", "old"))
+                .containsEntry("status", "503");
+        assertThat(user.get("/v1/outcomes/old").statusCode()).isEqualTo(503);
+        assertThat(place(BUY, "Idempotency-Key", "recent")).containsEntry("order", recent);
+        assertThat(place(BUY)).containsEntry("outcome", "done");
+        final String[] fresh = {"Idempotency-Key", "fresh", "Idempotency-Key-New", "true"};
+        assertThat(place(BUY, fresh))
+                .containsEntry("outcome", "done")
+                .containsEntry("order", place(BUY, fresh).get("order"));
+        assertThat(send("POST", "/v1/halts", "", "Idempotency-Key", "halt")).containsEntry("outcome", "done");
+    }
 }

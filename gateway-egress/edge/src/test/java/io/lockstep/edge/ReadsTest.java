@@ -79,7 +79,16 @@ final class ReadsTest {
         final Map<String, String> query = new HashMap<>();
         parts.parameters().forEach((name, values) -> query.put(name, values.getLast()));
         final Request request = new Request(
-                "GET", parts.rawPath(), query, Map.of(Request.cookie(0), session), null, null, "here", 0, new byte[0]);
+                "GET",
+                parts.rawPath(),
+                query,
+                Map.of(Request.cookie(0), session),
+                null,
+                null,
+                false,
+                "here",
+                0,
+                new byte[0]);
         return new String(api.answer(request).body(), StandardCharsets.UTF_8);
     }
 

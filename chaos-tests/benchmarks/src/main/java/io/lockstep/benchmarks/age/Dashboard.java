@@ -61,7 +61,8 @@ final class Dashboard implements AutoCloseable {
             final HttpRequest.Builder request = post(
                             "/v1/trade-closes", "{\"shard\":\"" + shard + "\",\"owner\":\"" + owner + "\"}")
                     .header("Cookie", cookie)
-                    .header("Idempotency-Key", UUID.randomUUID().toString());
+                    .header("Idempotency-Key", UUID.randomUUID().toString())
+                    .header("Idempotency-Key-New", "true");
             return send(request).statusCode() / 100 == 2;
         } catch (IOException _) {
             return false;

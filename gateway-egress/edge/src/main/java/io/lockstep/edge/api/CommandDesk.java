@@ -9,6 +9,7 @@ import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
+import io.lockstep.edge.http.Request;
 import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Scope;
@@ -81,6 +82,10 @@ public final class CommandDesk {
         final Person person = call.caller().person();
         final String principal = principal(person);
         final String key = key(call);
+        // Read before the lookups, because the history may arrive in between.
+        final boolean mayBeOlder = outcomes.lacksOlder()
+                && call.request().commandKey() != null
+                && !call.request().isNewKey();
         // Older builds derived the ID from the user alone. A retry across an upgrade must not execute twice.
         final long sharedId = CommandKeys.writerId(person.name(), key, call.request());
         if (outcomes.writerOfKey(-1L, sharedId) != null) {
@@ -95,7 +100,8 @@ public final class CommandDesk {
             return replay(outcomes.of(writerId), key, replayReceipt(validation, receipts, closesPosition));
         }
         // An invalid command does not use up its key.
-        final ValidCommand valid = validate(validation);
+        final ValidCommand valid =
+                mayBeOlder && known == null ? requireRepeatable(validation, key) : validate(validation);
         final Receipt usual = Problem.unlessInvalid(() -> receipts.apply(valid));
         final Receipt receipt = closesPosition && replica.isBehind() ? usual.withWarning(BEHIND_WARNING) : usual;
         if (known != null && known != writerId) {
@@ -122,6 +128,30 @@ public final class CommandDesk {
      */
     public CommandResult send(Person person, OperatorCommand command) {
         return send(person, validate(() -> validator.validate(command)), TIMEOUT_SECONDS);
+    }
+
+    /** A command that is invalid now may also have been executed before. */
+    private ValidCommand requireRepeatable(Supplier<ValidCommand> validation, String key) {
+        final ValidCommand valid;
+        try {
+            valid = validate(validation);
+        } catch (Problem _) {
+            throw historyNotLoaded(key);
+        }
+        if (!valid.isUrgent()) {
+            throw historyNotLoaded(key);
+        }
+        return valid;
+    }
+
+    private static Problem historyNotLoaded(String key) {
+        return new Problem(
+                        ProblemType.NOT_READY,
+                        "the edge is loading its history, and cannot check yet whether the Idempotency-Key \"" + key
+                                + "\" was used")
+                .withRemedy("Try again later. For a key that was never sent before, add the header " + Request.NEW_KEY
+                        + ": true.")
+                .withHeader("Retry-After", "5");
     }
 
     /** An old state cannot show that a command is invalid. */
@@ -206,9 +236,12 @@ public final class CommandDesk {
 
     private Reply<CommandResult> lookUp(Call call) {
         final String key = call.path("key");
+        final boolean mayBeOlder = outcomes.lacksOlder();
         final Long own = writerOf(CommandKeys.client(call), key);
         final Long writerId = own == null ? writerOf(call.caller().person().name(), key) : own;
-        if (writerId == null) {
+        if (writerId == null && mayBeOlder) {
+            throw historyNotLoaded(key);
+        } else if (writerId == null) {
             throw new Problem(
                             ProblemType.NOT_FOUND,
                             "the edge has no record of a command with the Idempotency-Key \"" + key + '"')

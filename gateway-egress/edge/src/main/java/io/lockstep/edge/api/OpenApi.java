@@ -128,6 +128,10 @@ final class OpenApi {
         if (!route.method().equals("GET") && success.type() == CommandResult.class) {
             parameter(operation, "Idempotency-Key", "header", String.class)
                     .put("description", "A command that is repeated with the same key is executed at most once");
+            parameter(operation, Request.NEW_KEY, "header", Boolean.class)
+                    .put(
+                            "description",
+                            "The key was generated for this request, so the edge need not wait for its history");
         }
         if (route.body() == Route.Zip.class) {
             content(operation.putObject("requestBody").put("required", true), Route.Zip.TYPE, String.class);

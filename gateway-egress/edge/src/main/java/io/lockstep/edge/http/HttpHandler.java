@@ -156,6 +156,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                         ? authorization.substring(BEARER.length()).strip()
                         : null,
                 headers.get("Idempotency-Key"),
+                "true".equals(headers.get(Request.NEW_KEY)),
                 forwardedFor.client(peer, headers.getAll("X-Forwarded-For")),
                 port,
                 body);

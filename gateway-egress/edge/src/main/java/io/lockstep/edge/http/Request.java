@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param path still percent-encoded, so that a segment can contain a slash
  * @param bearer the API key or access token from the Authorization header
  * @param commandKey the Idempotency-Key header
+ * @param isNewKey whether the client declares that it has only just generated that key
  * @param from the client's address, without the port
  * @param port the edge's port as the client sees it, which differs through a tunnel
  */
@@ -21,9 +22,12 @@ public record Request(
         Map<String, String> cookies,
         @Nullable String bearer,
         @Nullable String commandKey,
+        boolean isNewKey,
         String from,
         int port,
         byte[] body) {
+    public static final String NEW_KEY = "Idempotency-Key-New";
+
     public Request {
         query = Map.copyOf(query);
         cookies = Map.copyOf(cookies);
@@ -43,6 +47,6 @@ public record Request(
     public Request without(String parameter) {
         final Map<String, String> rest = new HashMap<>(query);
         rest.remove(parameter);
-        return new Request(method, path, rest, cookies, bearer, commandKey, from, port, body);
+        return new Request(method, path, rest, cookies, bearer, commandKey, isNewKey, from, port, body);
     }
 }

@@ -10,6 +10,7 @@ import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.EventStream;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.statemachine.engine.session.Writers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +64,7 @@ public final class HistoryKeeper implements EventListener, AutoCloseable {
         this.replica = replica;
         this.file = file;
         this.streams = streams;
+        history.outcomes().setLacksOlder(true);
         store = open(false);
         withStore(opened -> awaited = opened.checkpoint());
     }
@@ -109,6 +112,7 @@ public final class HistoryKeeper implements EventListener, AutoCloseable {
         entryTimeNs = 0;
         writer = null;
         awaited = null;
+        history.outcomes().setLacksOlder(hasForgottenWriters(started));
         if (started.position() == 0) {
             withStore(opened -> {
                 opened.clear();
@@ -119,6 +123,13 @@ public final class HistoryKeeper implements EventListener, AutoCloseable {
         } else if (checkpoint != null && checkpoint.position() > started.position()) {
             awaited = checkpoint;
         }
+    }
+
+    /** A snapshot has only the latest commands of each source. */
+    private boolean hasForgottenWriters(EventContext started) {
+        return IntStream.range(history.firstSource(), history.firstSource() + CellHistory.SOURCES)
+                .mapToObj(started.state().sources()::find)
+                .anyMatch(source -> source != null && source.writers().size() == Writers.REMEMBERED);
     }
 
     @Override

@@ -30,6 +30,16 @@ public final class Outcomes {
     private record Row(long writerId, Outcome outcome) {}
 
     private final Map<Long, CompletableFuture<Outcome>> byWriter = new LinkedHashMap<>();
+    private volatile boolean lacksOlder;
+
+    /** Whether an unknown key may belong to a command that is in the history, which is not loaded yet. */
+    public boolean lacksOlder() {
+        return lacksOlder;
+    }
+
+    public void setLacksOlder(boolean lacks) {
+        lacksOlder = lacks;
+    }
 
     /** What became of it, or will. */
     public synchronized CompletableFuture<Outcome> of(long writerId) {
@@ -94,5 +104,6 @@ public final class Outcomes {
         }
         known.values().removeIf(CompletableFuture::isDone);
         byWriter.putAll(known);
+        lacksOlder = false;
     }
 }

@@ -239,10 +239,11 @@ const unanswered = new Map();
 export async function call(method, path, body, withinMs) {
   const said = `${method} ${path} ${JSON.stringify(body)}`;
   const isOnce = ONCE.has(`${method} ${path}`);
+  const isNew = !unanswered.has(said);
   const key = unanswered.get(said) ?? crypto.randomUUID();
   try {
     /** @type {Record<string, string>} */
-    const headers = method === 'GET' ? {} : { 'Idempotency-Key': key };
+    const headers = method === 'GET' ? {} : { 'Idempotency-Key': key, 'Idempotency-Key-New': String(isNew) };
     if (isOnce) {
       unanswered.set(said, key);
     }
@@ -252,7 +253,7 @@ export async function call(method, path, body, withinMs) {
     const signal = withinMs === undefined ? undefined : AbortSignal.timeout(withinMs);
     const answer = await fetch(said === HALT_ALL_CELLS ? path : inCell(path), { method, headers, body: body && JSON.stringify(body), signal });
     const data = answer.status === 204 ? {} : await answer.json();
-    if (data.outcome !== 'unknown') {
+    if (data.outcome !== 'unknown' && (isNew || answer.status !== 503)) {
       unanswered.delete(said);
     }
     return answer.ok ? { data, isRepeated: answer.headers.has('Idempotent-Replayed') } : { problem: data };

@@ -86,7 +86,8 @@ public final class EdgeClient {
     /** Sends a command, and repeats it under the same idempotency key while its outcome is unknown. */
     JsonNode command(String method, String path, byte[] body) throws IOException {
         final HttpRequest.Builder request = request(method, path, body)
-                .header("Idempotency-Key", UUID.randomUUID().toString());
+                .header("Idempotency-Key", UUID.randomUUID().toString())
+                .header("Idempotency-Key-New", "true");
         for (int attempt = 0; attempt < COMMAND_ATTEMPTS; attempt++) {
             final JsonNode result = json(send(request, TRANSFER_TIMEOUT));
             if (!result.path("outcome").asText().equals("unknown")) {
