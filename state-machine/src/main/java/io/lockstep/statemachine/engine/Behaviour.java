@@ -273,7 +273,7 @@ public enum Behaviour {
             "The strategy only stopped, and its position stayed open."),
     STALE_QUOTES(
             9,
-            "When a market loses its last feed, the engine cancels the resting limit entries of its tick strategies.",
+            "When a market loses its last feed, the engine cancels the resting limit entries of its strategies.",
             "A market maker's quotes stayed at the venue at old prices.");
 
     private final int level;

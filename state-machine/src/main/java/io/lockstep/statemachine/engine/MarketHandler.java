@@ -13,8 +13,8 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.outbox.Outbox;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
-import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** What feeds say: into the books, and on to the strategies. */
@@ -207,22 +207,34 @@ final class MarketHandler implements MarketInputs {
         SyntheticOrder order = orders.firstOpen();
         while (order != null) {
             final SyntheticOrder next = orders.after(order);
-            if (order.shard().book() == book && isQuote(order)) {
-                desk.cancel(order);
+            if (order.shard().book() == book) {
+                cancelIfEntry(order);
             }
             order = next != null && next.isEnded() ? orders.firstOpen() : next;
         }
     }
 
-    /** Only a tick strategy relies on market data to move its prices. Operators and portfolios choose prices that last. */
-    private boolean isQuote(SyntheticOrder order) {
-        final StrategySlot slot = strategies.find(order.strategyId());
-        return slot != null
-                && slot.portfolio() == null
-                && !order.role().reduces()
-                && !order.isHeld()
-                && order.terms().type() == OrderType.LIMIT
-                && !order.terms().isImmediate();
+    /** An operator's order stays: nothing would place it again after each reconnect of the feed. */
+    private void cancelIfEntry(SyntheticOrder order) {
+        if (strategies.find(order.strategyId()) == null
+                || order.role().reduces()
+                || order.isHeld()
+                || order.terms().type() != OrderType.LIMIT
+                || order.terms().isImmediate()) {
+            return;
+        }
+        final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
+        if (leg == null) {
+            desk.cancel(order);
+        } else if (order.goal() != SyntheticOrder.Goal.CANCEL && !onlyReduces(leg, order)) {
+            leg.target().limit().onWithdrawal(order.orderId());
+            desk.cancel(order);
+        }
+    }
+
+    /** On a derivative, a portfolio's plain limit order has the role of an entry even if it closes the position. */
+    private static boolean onlyReduces(PortfolioLeg leg, SyntheticOrder order) {
+        return order.leavesLots() <= -order.side().sign() * leg.lots();
     }
 
     /** Nobody feeds any longer what this source fed. */

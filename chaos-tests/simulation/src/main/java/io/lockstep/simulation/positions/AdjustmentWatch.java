@@ -4,6 +4,7 @@ import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
@@ -52,6 +53,11 @@ final class AdjustmentWatch {
         final long ageNs = nowNs - firstSeenNs.computeIfAbsent(limit.orderId(), _ -> nowNs);
         if (ageNs > SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos() && limit.goal() != SyntheticOrder.Goal.CANCEL) {
             report(leg, "keeps order " + limit.orderId() + " beyond its timeout");
+        }
+        if (leg.shard().book().feedState() == FeedState.STALE
+                && limit.goal() != SyntheticOrder.Goal.CANCEL
+                && !limit.role().reduces()) {
+            report(leg, "keeps the entry " + limit.orderId() + " without a feed");
         }
         for (SyntheticOrder order = leg.shard().orders().first(); order != null; order = order.nextInShard()) {
             final OrderType type = order.terms().type();

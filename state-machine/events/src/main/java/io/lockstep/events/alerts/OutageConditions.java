@@ -112,7 +112,7 @@ final class OutageConditions {
                 "Market data of " + instrument + " is stale",
                 "New orders are rejected, and "
                         + (state.levels().has(Behaviour.STALE_QUOTES)
-                                ? "tick strategies' quotes are cancelled once no feed is left. Other"
+                                ? "strategies' limit entries are cancelled once no feed is left. Other"
                                 : "open")
                         + " orders stay at the venue. Check the feed's /status and log.");
     }

@@ -89,12 +89,19 @@ public final class TargetLimit {
         return state[IS_LAST_ORDER] != 0;
     }
 
-    /** Whether the rebalancer itself has cancelled the order. */
+    /** Whether the engine itself has cancelled the order. */
     boolean isWithdrawn() {
         return state[IS_WITHDRAWN] != 0;
     }
 
     void setWithdrawn() {
         state[IS_WITHDRAWN] = 1;
+    }
+
+    /** If this is the target's order, the target stays, and sends another order as soon as it can. */
+    public void onWithdrawal(long orderId) {
+        if (orderId == orderId()) {
+            setWithdrawn();
+        }
     }
 }
