@@ -15,8 +15,11 @@ import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.options.SettingsOptions;
+import io.lockstep.process.status.ProcessInfo;
+import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,9 +82,22 @@ public final class EdgeMain implements Callable<Integer> {
     public Integer call() {
         return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
             final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = cells(file, all);
-            return () ->
-                    WorkLoop.run("edge", () -> new Restarting(cells, new Running(cells, linkFor, resetSecondFactor)));
+            return () -> WorkLoop.run("edge", () -> {
+                final Running first = new Running(cells, linkFor, resetSecondFactor);
+                publishInfo(Objects.requireNonNull(cells.firstEntry().getValue().people())
+                        .resolveSibling(ProcessInfo.EDGE_FILE));
+                return new Restarting(cells, first);
+            });
         });
+    }
+
+    private static void publishInfo(Path file) {
+        try {
+            Files.writeString(file, StatusJson.write(ProcessInfo.now()));
+        } catch (IOException e) {
+            System.err.println(
+                    "warning: cannot write " + file + ", so every upgrade restarts the edge: " + e.getMessage());
+        }
     }
 
     private static SequencedMap<FirmDirectory.Entry, EdgeConfig> cells(@Nullable Path file, List<String> settings) {

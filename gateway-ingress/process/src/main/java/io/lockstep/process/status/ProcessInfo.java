@@ -19,6 +19,9 @@ public record ProcessInfo(
         String version, @Nullable String commit, String instance, long timeMicros, Map<String, String> settings) {
     public static final String ROUTE = "/info";
 
+    /** The edge writes this file into its directory instead, because its only port is public. */
+    public static final String EDGE_FILE = "edge-info.json";
+
     private static final String INSTANCE = ProcessHandle.current().pid() + "-" + ProcessClock.epochMs();
     private static volatile Map<String, String> startSettings = Map.of();
 
@@ -29,6 +32,11 @@ public record ProcessInfo(
     /** The process's {@link Release#BUILD}. */
     public String build() {
         return Release.build(version, Objects.requireNonNullElse(commit, ""));
+    }
+
+    /** For a process of this machine. */
+    public boolean isRunning() {
+        return ProcessHandle.of(Long.parseLong(instance.split("-", 2)[0])).isPresent();
     }
 
     public static ProcessInfo now() {

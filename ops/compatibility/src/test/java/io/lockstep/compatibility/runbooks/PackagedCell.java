@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +31,7 @@ final class PackagedCell implements AutoCloseable {
     static final Path ROOT =
             Path.of(System.getProperty("lockstep.root", "../..")).toAbsolutePath();
 
-    private static final Shell SHELL = Shell.withTimeout(Duration.ofMinutes(5));
+    private static final Shell SHELL = Shell.withTimeout(Duration.ofMinutes(10));
 
     /** One market maker, and timeouts for a busy machine. */
     private static final String SETTINGS = """
@@ -49,6 +50,7 @@ final class PackagedCell implements AutoCloseable {
 
     private final Path directory;
     private final List<ChildProcess> background = new ArrayList<>();
+    private final List<ProcessHandle> successors = new ArrayList<>();
 
     PackagedCell(Path directory) {
         this.directory = directory;
@@ -108,6 +110,11 @@ final class PackagedCell implements AutoCloseable {
     Shell.Result attempt(String line) throws IOException {
         final Shell.Result result = SHELL.run(bash(line));
         System.out.println("$ " + line + "\n" + result.output());
+        Pattern.compile("in the background as process (\\d+)")
+                .matcher(result.output())
+                .results()
+                .forEach(match ->
+                        ProcessHandle.of(Long.parseLong(match.group(1))).ifPresent(successors::add));
         return result;
     }
 
@@ -126,9 +133,14 @@ final class PackagedCell implements AutoCloseable {
         background.getLast().start();
     }
 
-    /** Ends what {@link #spawn} has started under this name. */
-    void stop(String name) {
-        background.stream().filter(process -> process.name().equals(name)).forEach(ChildProcess::stop);
+    /** Ends the processes that {@code upgrade} has left in the background. */
+    void stopSuccessors() {
+        successors.forEach(ProcessHandle::destroy);
+        successors.forEach(each -> each.onExit()
+                .completeOnTimeout(each, 1, TimeUnit.MINUTES)
+                .join()
+                .destroyForcibly());
+        successors.clear();
     }
 
     /** The setting {@code members}, in HOCON. */
@@ -204,6 +216,7 @@ final class PackagedCell implements AutoCloseable {
 
     @Override
     public void close() {
+        stopSuccessors();
         for (final ChildProcess process : background.reversed()) {
             final List<ProcessHandle> children = process.isAlive() ? process.children() : List.of();
             process.stop();

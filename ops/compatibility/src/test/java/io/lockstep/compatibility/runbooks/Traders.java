@@ -108,11 +108,6 @@ final class Traders {
         cell.spawn("swing", "lockstep bot run swing.py --offline --set capital=10000");
     }
 
-    void stopBots() {
-        cell.stop("runner");
-        cell.stop("swing");
-    }
-
     private void signal(String position) throws IOException {
         final String json = """
             {"time": "%s", "symbol": "ETHUSDT", "position": "%s", "stop": "20%%"}""".formatted(Instant.now(), position);

@@ -48,22 +48,27 @@ final class UpgradeRunbookTest {
             cell.run(page.command("certify"));
             cell.run(page.command("backup --from"));
             swapAndRestart(cell, page);
+            awaitFill(connectors, "swing", Instant.now());
             swapAndRestart(cell, page); // the rollback
-            final String outdated = swapAndRestart(cell, page);
-            assertThat(outdated).contains("(lockstep bot runner)", "(lockstep bot run swing.py)");
-            if (hasNewLevel) {
-                assertThat(cell.run(page.command("command upgrade"), 1))
-                        .containsPattern("process \\d+ .*; process \\d+ ")
-                        .contains("swing.py");
-            }
-            traders.stopBots();
+            cell.stopSuccessors();
             traders.startBots();
+            awaitFill(connectors, "swing", Instant.now());
+            cell.run(SWAP);
+            if (hasNewLevel) {
+                for (int id = 0; id < (isSmall ? 1 : 3); id++) {
+                    cell.run("lockstep process restart member-" + id + "; lockstep status --wait 4m");
+                }
+                cell.awaitOutput(page.command("command upgrade"), "process \\d+ .*swing.py");
+            }
+            final String outdated = cell.run(page.command("lockstep upgrade"));
+            assertThat(outdated).containsPattern("restarting .*bot runner").containsPattern("restarting .*swing.py");
             cell.run(PackagedCell.find("(kill -KILL \\d+)", outdated));
             cell.spawn("new-up", "lockstep up");
             cell.awaitOutput(
                     page.command("command upgrade"),
                     "behaviour level (\\d+ → )?" + Levels.NEWEST + "( is already|\\n)");
             final String lastUpgrade = cell.run(page.command("lockstep upgrade"));
+            assertThat(lastUpgrade).contains("all processes are up to date");
             page.assertAllUsedExcept("--kubernetes");
 
             traders.awaitProtectedPositions();
@@ -73,7 +78,7 @@ final class UpgradeRunbookTest {
             final Instant raised = Instant.now();
             traders.causeTrades();
             for (final String name : Traders.NAMES) {
-                connectors.awaitCount("fills WHERE strategy = '" + name + "' AND time > '" + raised + "'", 1);
+                awaitFill(connectors, name, raised);
             }
             assertThat(resting).noneMatch(order -> cell.has("cancelled", order));
 
@@ -81,7 +86,6 @@ final class UpgradeRunbookTest {
             Await.until("the cancellations", () -> resting.stream().allMatch(order -> cell.has("cancelled", order)));
             connectors.assertEachFillOnce(cell.facts("fill").size());
             cell.audit();
-            assertThat(lastUpgrade).contains("all processes are up to date");
         }
     }
 
@@ -93,12 +97,15 @@ final class UpgradeRunbookTest {
                 : Path.of(built);
     }
 
-    /** Exchanges the installed version with the other one, and returns the output of {@code upgrade}. */
-    private static String swapAndRestart(PackagedCell cell, Runbook page) throws Exception {
+    /** Exchanges the installed version with the other one. */
+    private static void swapAndRestart(PackagedCell cell, Runbook page) throws Exception {
         cell.run(SWAP);
         final String output = cell.run(page.command("lockstep upgrade"));
         assertThat(output).contains("restarting member-0", "restarting gateway-1", "restarting connect-1");
         cell.awaitTrading();
-        return output;
+    }
+
+    private static void awaitFill(Connectors connectors, String strategy, Instant since) throws Exception {
+        connectors.awaitCount("fills WHERE strategy = '" + strategy + "' AND time > '" + since + "'", 1);
     }
 }

@@ -135,7 +135,7 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
         }
     }
 
-    private static List<String> asRoot(String... words) {
+    static List<String> asRoot(String... words) {
         final List<String> command = new ArrayList<>(List.of(words));
         if (!"root".equals(System.getProperty("user.name"))) {
             command.addAll(0, List.of("sudo", "-n"));

@@ -21,12 +21,12 @@ public record OutdatedProcess(long pid, String command) {
     /** The other commands either are in the deployment file, or end by themselves. */
     private static final Pattern UNLISTED = Pattern.compile("(up|bot run|bot runner|calc|shadow|top|record)( .*)?");
 
-    /** Those that {@code upgrade} does not restart. A runner's bots end with it, and are left out. */
+    /** Those that no other process of Lockstep supervises. */
     public static List<OutdatedProcess> unlisted() {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.parent()
                         .flatMap(parent -> command(read(parent, "cmdline")))
-                        .filter("bot runner"::equals)
+                        .filter(UNLISTED.asMatchPredicate())
                         .isEmpty())
                 .flatMap(process -> of(process).stream())
                 .filter(each -> UNLISTED.matcher(each.command).matches())
@@ -61,13 +61,18 @@ public record OutdatedProcess(long pid, String command) {
                         .collect(Collectors.joining(" ")));
     }
 
-    private static List<String> read(ProcessHandle process, String file) {
+    static List<String> read(ProcessHandle process, String file) {
         try {
             final byte[] bytes = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), file));
             return bytes.length == 0 ? List.of() : List.of(new String(bytes, StandardCharsets.UTF_8).split("\0", 0));
         } catch (IOException _) {
             return List.of();
         }
+    }
+
+    /** The others need their terminal, or do not read the log. */
+    public boolean isRestartable() {
+        return command.matches("(bot run|bot runner|calc|shadow)( .*)?");
     }
 
     public String problem() {
@@ -78,6 +83,8 @@ public record OutdatedProcess(long pid, String command) {
     public String remedy() {
         return command.equals("up")
                 ? "replace it without stopping the cell: kill -KILL " + pid + ", then ./lockstep up"
-                : "stop it, and start it again";
+                : isRestartable()
+                        ? "run ./lockstep upgrade --unlisted, or stop it and start it again"
+                        : "stop it, and start it again";
     }
 }

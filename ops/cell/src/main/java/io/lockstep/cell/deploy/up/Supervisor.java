@@ -24,7 +24,7 @@ final class Supervisor implements AutoCloseable {
     private static final long MAX_LOG_LENGTH = 64 << 20;
 
     /** In its own session, a child does not receive the terminal's Ctrl-C before its turn. */
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
+    static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final FileChannel lock;
     private final Map<DeployedProcess, SupervisedProcess> children = new LinkedHashMap<>();

@@ -12,8 +12,12 @@ import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
+import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +52,43 @@ final class Machines implements Platform {
         this.client = client;
         this.shell = shell;
         this.restartCommand = restartCommand;
-        for (final DeployedProcess process : deployment.processes()) {
-            processes.put(
-                    new Unit(
-                            process.name(),
-                            Group.of(process.kind()),
-                            restartsAll
-                                    || client.info(process)
-                                            .map(info -> isOutdated(deployment, process, info))
-                                            .orElse(true)),
-                    process);
+        final Set<String> outdated = deployment.processes().stream()
+                .filter(process -> restartsAll
+                        || info(process)
+                                .map(info -> isOutdated(deployment, process, info))
+                                .orElse(true))
+                .map(this::jvmOf)
+                .collect(Collectors.toCollection(HashSet::new));
+        // A shared JVM restarts once, with the precautions of its most important process.
+        deployment.processes().stream()
+                .sorted(Comparator.comparing(process -> Group.of(process.kind())))
+                .forEachOrdered(process -> processes.put(
+                        new Unit(process.name(), Group.of(process.kind()), outdated.remove(jvmOf(process))), process));
+    }
+
+    private String jvmOf(DeployedProcess process) {
+        return (process.isLocal() ? "" : process.host()) + "/" + deployment.serviceOf(process);
+    }
+
+    private Optional<ProcessInfo> info(DeployedProcess process) {
+        if (process.kind() != ProcessKind.EDGE) {
+            return client.info(process);
+        }
+        if (deployment.isShared(process)) {
+            final Optional<DeployedProcess> neighbour = deployment.processes().stream()
+                    .filter(each -> !each.equals(process) && jvmOf(each).equals(jvmOf(process)))
+                    .findFirst();
+            if (neighbour.isPresent()) {
+                return client.info(neighbour.get());
+            }
+        }
+        try {
+            return StatusJson.read(
+                            Files.readString(deployment.dataDirOf(process).resolve(ProcessInfo.EDGE_FILE)),
+                            ProcessInfo.class)
+                    .filter(info -> process.isLocal() && info.isRunning());
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 
@@ -114,13 +145,7 @@ final class Machines implements Platform {
             if (process.isLocal()) {
                 local.restart(client);
             } else {
-                shell.require(List.of(
-                        "ssh",
-                        "-o",
-                        "BatchMode=yes",
-                        "--",
-                        process.host().replaceAll("[\\[\\]]", ""),
-                        remoteCommand(deployment, process)));
+                shell.require(ssh(process.host(), new Launcher(deployment).restart(process)));
             }
         } catch (IOException e) {
             throw new IOException(
@@ -131,12 +156,16 @@ final class Machines implements Platform {
         }
     }
 
-    /** For the shell of the process's machine. */
-    private static String remoteCommand(Deployment deployment, DeployedProcess process) {
-        return new Launcher(deployment)
-                .restart(process).stream()
+    static List<String> ssh(String host, List<String> command) {
+        return List.of(
+                "ssh",
+                "-o",
+                "BatchMode=yes",
+                "--",
+                host.replaceAll("[\\[\\]]", ""),
+                command.stream()
                         .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                        .collect(Collectors.joining(" "));
+                        .collect(Collectors.joining(" ")));
     }
 
     @Override

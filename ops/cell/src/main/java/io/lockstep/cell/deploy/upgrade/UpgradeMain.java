@@ -6,8 +6,12 @@ import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
 import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.cell.deploy.up.Launcher;
 import io.lockstep.cell.deploy.up.OutdatedProcess;
+import io.lockstep.cell.deploy.up.UnlistedRestart;
+import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,6 +51,12 @@ public final class UpgradeMain extends DeploymentCommand {
     private boolean restartsAll;
 
     @Option(
+            names = "--unlisted",
+            description =
+                    "Restart only this machine's bots, runners, workers and shadows that were started by hand. Needs Linux, and no deployment file.")
+    private boolean restartsOnlyUnlisted;
+
+    @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Durations.class,
@@ -84,11 +94,17 @@ public final class UpgradeMain extends DeploymentCommand {
     @Override
     protected int run() throws IOException {
         final Shell shell = Shell.withTimeout(timeout);
-        if (isKubernetes) {
-            return upgrade(kubernetes(shell));
+        if (restartsOnlyUnlisted && (isKubernetes || restartsAll || restartCommand != null)) {
+            throw new IllegalArgumentException(
+                    "--unlisted cannot be combined with --kubernetes, --all or --restart-command");
+        } else if (isKubernetes) {
+            return finish(upgrade(kubernetes(shell)), List.of());
         }
         if (release != null || namespace != null || context != null) {
             throw new IllegalArgumentException("--release, --namespace and --context apply only with --kubernetes");
+        }
+        if (restartsOnlyUnlisted) {
+            return finish(restartUnlisted(shell), OutdatedProcess.unlisted());
         }
         final Deployment deployment = deployment();
         final Findings findings = Doctor.settings(deployment);
@@ -97,7 +113,12 @@ public final class UpgradeMain extends DeploymentCommand {
             throw new IllegalArgumentException("nothing was restarted, because the settings are invalid");
         }
         try (ProcessProbe client = new ProcessProbe(deployment)) {
-            return upgrade(new Machines(deployment, client, shell, restartCommand, restartsAll));
+            final int count = upgrade(new Machines(deployment, client, shell, restartCommand, restartsAll))
+                    + restartUnlisted(shell);
+            if (!isDryRun) {
+                restartUnlistedElsewhere(deployment, shell);
+            }
+            return finish(count, OutdatedProcess.unlisted());
         }
     }
 
@@ -123,8 +144,53 @@ public final class UpgradeMain extends DeploymentCommand {
             upgrade.plan().forEach(unit -> print("would restart " + unit.name()));
             return 0;
         }
-        final int count = upgrade.run();
-        final List<OutdatedProcess> others = isKubernetes ? List.of() : OutdatedProcess.unlisted();
+        return upgrade.run();
+    }
+
+    /** A process that cannot be restarted, but still runs, is only reported. */
+    private int restartUnlisted(Shell shell) throws IOException {
+        int count = 0;
+        for (final OutdatedProcess each : OutdatedProcess.unlisted().stream()
+                .filter(OutdatedProcess::isRestartable)
+                .toList()) {
+            final String name = "process " + each.pid() + " (lockstep " + each.command() + ")";
+            print((isDryRun ? "would restart " : "restarting ") + name);
+            try {
+                if (!isDryRun) {
+                    print(new UnlistedRestart(each).run(shell, timeout));
+                    count++;
+                }
+            } catch (IOException e) {
+                final String problem = "cannot restart " + name + ": " + FileErrors.text(e);
+                if (ProcessHandle.of(each.pid()).isEmpty()) {
+                    throw new IOException(problem + ". Start it yourself, and run the upgrade again", e);
+                }
+                print(problem);
+            }
+        }
+        return count;
+    }
+
+    private void restartUnlistedElsewhere(Deployment deployment, Shell shell) throws IOException {
+        for (final String host : deployment.processes().stream()
+                .filter(each -> !each.isLocal())
+                .map(DeployedProcess::host)
+                .distinct()
+                .toList()) {
+            final Shell.Result result = restartCommand != null
+                    ? new Shell.Result(1, "")
+                    : shell.run(Machines.ssh(host, Launcher.lockstep(List.of("upgrade", "--unlisted"))));
+            result.output().lines().forEach(line -> print(host + ": " + line));
+            if (result.exitCode() != 0) {
+                print(host + ": for bots that were started by hand, run ./lockstep upgrade --unlisted there");
+            }
+        }
+    }
+
+    private int finish(int count, List<OutdatedProcess> others) {
+        if (isDryRun) {
+            return 0;
+        }
         others.forEach(each -> print(each.problem() + ": " + each.remedy()));
         print(
                 count == 0

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.cli.LockstepMain;
 import io.lockstep.codecs.Release;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -41,5 +42,20 @@ final class OutdatedProcessTest {
         assertThat(find(HOME, build(Release.VERSION, Release.COMMIT))).isEmpty();
         assertThat(find("/opt/other", build("0.0.1", ""))).isEmpty();
         assertThat(find(HOME, List.of())).isEmpty();
+    }
+
+    @Test
+    void shouldRestartABotWithoutStartingItsStoppedStrategy() {
+        final List<String> once = UnlistedRestart.successor(List.of("bot", "run", "a.py"));
+        assertThat(UnlistedRestart.successor(once)).containsExactly("bot", "run", "--keep-stopped", "a.py");
+        assertThat(UnlistedRestart.successor(List.of("bot", "runner"))).containsExactly("bot", "runner");
+    }
+
+    @Test
+    void shouldRestartAServiceThroughItsManager() throws IOException {
+        assertThat(UnlistedRestart.systemctl("0::/system.slice/bot@a.service\n"))
+                .endsWith("systemctl", "restart", "bot@a.service");
+        assertThat(UnlistedRestart.systemctl("0::/user.slice/user-1.slice/user@1.service/app.slice/bot.service\n"))
+                .containsExactly("systemctl", "--user", "restart", "bot.service");
     }
 }

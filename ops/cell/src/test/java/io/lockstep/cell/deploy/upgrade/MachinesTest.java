@@ -89,4 +89,18 @@ final class MachinesTest {
         assertThatThrownBy(() -> restartFirst(null, new Shell.Result(5, "Unit not found.")))
                 .hasMessageContainingAll("cannot restart member-0", "Unit not found", "--restart-command");
     }
+
+    @Test
+    void shouldRestartASharedJvmOnce() throws IOException {
+        final Path file =
+                Files.writeString(Cli.init(directory).file(), "deployment.compact = true\n", StandardOpenOption.APPEND);
+        final Deployment deployment = Deployment.load(file);
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
+            assertThat(new Machines(deployment, client, _ -> new Shell.Result(0, ""), null, true).units())
+                    .filteredOn(Platform.Unit::isOutdated)
+                    .extracting(Platform.Unit::name)
+                    .contains("member-0", "gateway-1")
+                    .doesNotContain("edge", "venue");
+        }
+    }
 }
