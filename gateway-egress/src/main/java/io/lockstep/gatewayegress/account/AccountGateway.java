@@ -213,6 +213,11 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     }
 
     @Override
+    public void onOutboxComplete() {
+        orders.onOutboxComplete();
+    }
+
+    @Override
     public void onShard(VenueShard shard) {
         final boolean isNew = shards.put(shard.shardId(), shard) == null;
         tradeReader.startAt(shard.shardId(), shard.lastTradeId());

@@ -58,6 +58,10 @@ final class KnownOrders implements Sender.Outcome {
     /** Backstops that the engine did not know, with the time until which it may adopt them. */
     private final Map<AttemptId, Long> lostStops = new LinkedHashMap<>();
 
+    /** Unmanaged orders that a missing outbox entry may still claim. */
+    private final Set<AttemptId> unclaimed = new LinkedHashSet<>();
+
+    private boolean isOutboxComplete;
     private long nowNs;
 
     /** @param free is told of each order that ended, and not by trading all of it */
@@ -81,6 +85,8 @@ final class KnownOrders implements Sender.Outcome {
         onTheWay.clear();
         changed.clear();
         lostStops.clear();
+        unclaimed.clear();
+        isOutboxComplete = false;
         onBook.clear();
         onBook.addAll(believedOnBook);
         believedOnBook.forEach(ended::remove);
@@ -89,11 +95,20 @@ final class KnownOrders implements Sender.Outcome {
         believedOnBook.forEach(shrunk::onInherited);
     }
 
+    void onOutboxComplete() {
+        if (!isOutboxComplete) {
+            isOutboxComplete = true;
+            unclaimed.forEach(this::cancelUnworked);
+            unclaimed.clear();
+        }
+    }
+
     /** Looks up an attempt that may have been sent under an earlier lease. */
     void resolve(ResolveRequest request, boolean isProvenUnsent) {
         if (isProvenUnsent) {
             reports.report(request.id(), ExecutionKind.NOT_SENT, 0, NotSentCause.LEASE_CHANGED.code());
         } else {
+            unclaimed.remove(request.id());
             shrunk.onInherited(request.id());
             doubts.add(request.id(), request.deadlineNs());
         }
@@ -146,6 +161,7 @@ final class KnownOrders implements Sender.Outcome {
         final Set<AttemptId> all = new LinkedHashSet<>(onBook);
         all.addAll(onTheWay);
         all.addAll(lostStops.keySet());
+        all.addAll(unclaimed);
         all.addAll(doubts.ids());
         return all;
     }
@@ -216,6 +232,7 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     private void end(AttemptId id) {
+        unclaimed.remove(id);
         onBook.remove(id);
         ended.add(id);
         cancels.forget(id);
@@ -260,8 +277,12 @@ final class KnownOrders implements Sender.Outcome {
     }
 
     private void cancelUnworked(AttemptId id) {
-        ended.add(id);
-        cancels.cancel(id);
+        if (isOutboxComplete) {
+            ended.add(id);
+            cancels.cancel(id);
+        } else {
+            unclaimed.add(id);
+        }
     }
 
     @Override

@@ -42,6 +42,9 @@ public final class OutboxReader {
         /** This gateway acts for the account from now on; what is on the book must be reconciled first. */
         void onLease(long epoch, List<VenueShard> shards, List<AttemptId> onBook);
 
+        /** A renewal has confirmed that no entry is missing. Until the first one, attempts in doubt may still arrive. */
+        default void onOutboxComplete() {}
+
         /** The account has one shard more. */
         void onShard(VenueShard shard);
 
@@ -309,6 +312,8 @@ public final class OutboxReader {
             renewedNs = nowNs;
             if (message.lastSequence() > taken || message.shardCount() > shards.size()) {
                 askToResume(nowNs);
+            } else {
+                listener.onOutboxComplete();
             }
         }
         return message.accountId() == accountId;

@@ -264,6 +264,7 @@ abstract class AccountFixture {
     void lease(long epoch) {
         gateway.onGranted(nowNs);
         gateway.onLease(epoch, List.of(shard(3, "BTC"), shard(4, "ETH")), List.of());
+        gateway.onOutboxComplete();
     }
 
     VenueShard shard(int shardId, String base) {

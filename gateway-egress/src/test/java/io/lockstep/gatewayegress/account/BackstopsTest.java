@@ -38,6 +38,7 @@ final class BackstopsTest extends AccountFixture {
         respond("algoOrder", algo(STOP.clientOrderId(1), "NEW", ""));
         respond("openAlgoOrders", "[" + algo(STOP.clientOrderId(1), "NEW", "") + "]");
         gateway.onLease(7, List.of(shard(3, "BTC")), known);
+        gateway.onOutboxComplete();
         run(2);
         assertThat(gateway.isTrading()).isTrue();
     }

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.ResolveRequest;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,23 @@ final class OpenOrdersTest extends AccountFixture {
         run(FOUND_WITHIN_S);
         assertThat(executions).contains("ACCEPTED of 40-0");
         assertThat(asked).contains("order.cancel");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCancelNothingBeforeTheOutboxIsComplete(boolean isInDoubt) {
+        open.add(open(OURS, 7));
+        foundAs = "\"status\":\"NEW\"";
+        gateway.onLease(7, List.of(shard(3, "BTC")), List.of());
+        run(2);
+        assertThat(asked).doesNotContain("order.cancel");
+
+        if (isInDoubt) {
+            gateway.onResolve(new ResolveRequest(ATTEMPT, 2, 6, nowNs - SECOND_NS, nowNs));
+        }
+        gateway.onOutboxComplete();
+        run(2);
+        assertThat(asked.contains("order.cancel")).isEqualTo(!isInDoubt);
     }
 
     /** It is asked after behind each refusal, and found open: that does not make it one that is worked. */

@@ -225,6 +225,7 @@ final class PaperRig implements AutoCloseable {
         sendBookmark();
         gateway.onGranted(nowNs);
         gateway.onLease(++epoch, leased, onBook);
+        gateway.onOutboxComplete();
         await(120, gateway::isTrading);
     }
 
