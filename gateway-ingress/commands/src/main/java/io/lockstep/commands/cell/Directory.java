@@ -83,6 +83,13 @@ public record Directory(
         return find(Kind.NOT_FOUND, "strategy", nameOrNumber, strategies, Strategy::name, Strategy::id);
     }
 
+    /** Includes the retired strategies, whose halts and limits stay. */
+    public Strategy anyStrategy(String nameOrNumber) {
+        final List<Strategy> all =
+                Stream.concat(strategies.stream(), retired.stream()).toList();
+        return find(Kind.NOT_FOUND, "strategy", nameOrNumber, all, Strategy::name, Strategy::id);
+    }
+
     /** @throws InvalidCommandException that lists the existing shards */
     public Shard shard(String nameOrNumber) {
         return find(Kind.INVALID_VALUE, "shard", nameOrNumber, shards, Shard::name, Shard::id);

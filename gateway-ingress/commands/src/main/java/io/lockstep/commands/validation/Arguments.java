@@ -137,7 +137,7 @@ final class Arguments {
         } else if (shard != null) {
             return Target.of(cell.directory().shard(shard));
         } else if (strategy != null) {
-            return Target.of(cell.directory().strategy(strategy));
+            return Target.of(cell.directory().anyStrategy(strategy));
         }
         return account == null ? Target.EVERYTHING : Target.account(id("account", account));
     }
