@@ -111,6 +111,18 @@ final class QuarantineTest implements StrategyFactory {
     }
 
     @Test
+    void shouldNotTakeTheCauseOfThePreviousInput() {
+        run("time +1ms", "quote 0 50@99 50@101");
+        ofNextEntry = id -> id == 1;
+        run("time +1ms");
+
+        final var cancel = world.host().state().accounts().get(0).firstUnsettled();
+        assertThat(Objects.requireNonNull(cancel).causeTimeNs())
+                .as("a snapshot does not have it")
+                .isZero();
+    }
+
+    @Test
     void shouldRejectAMessageWithoutLeavingAGap() {
         ofNextEntry = id -> id == StrategyCalls.NONE;
         assertThat(run("trade 0 SELL 1@100")).contains("MALFORMED", "LOG_LOSS");
