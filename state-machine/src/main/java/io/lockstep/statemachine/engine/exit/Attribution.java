@@ -262,6 +262,7 @@ final class Attribution implements ExitPolicy.Trades {
     private static boolean isSignalExit(SyntheticOrder order) {
         return order.terms().type() == OrderType.MARKET
                 && order.strategyId() != Owner.OPERATOR
+                && order.strategyId() == order.ownerId()
                 && order.shard().orders().followPosition()
                 && (order.terms().isReduceOnly()
                         || order.shard().instrument().kind().isSpot());

@@ -207,8 +207,10 @@ final class ExitSender {
         } else if (attempt.state() == OrderState.NOT_SENT && attempt.venueCode() == NotSentCause.OVER_BUDGET.code()) {
             pause(exit, RejectReason.NONE, SECOND_NS); // other orders were first, which is no reason to back off
         } else if (attempt.filledLots() == 0) {
-            final int doublings = Math.min(
-                    purpose.failures(), exit.role() == OrderRole.TARGET ? MAX_TARGET_DOUBLINGS : MAX_STOP_DOUBLINGS);
+            // A portfolio's take-profit has replaced its stop.
+            final boolean keepsStop =
+                    exit.role() == OrderRole.TARGET && !exit.shard().owners().isExit(exit);
+            final int doublings = Math.min(purpose.failures(), keepsStop ? MAX_TARGET_DOUBLINGS : MAX_STOP_DOUBLINGS);
             purpose.setFailures(doublings + 1);
             if (Holdings.openingLots(exit) > 0 && (attempt.state() == OrderState.REJECTED || doublings > 0)) {
                 purpose.setExtraLots(0);

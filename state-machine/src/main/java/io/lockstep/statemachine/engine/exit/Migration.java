@@ -114,7 +114,7 @@ final class Migration {
             terms.purpose().set(Roles.ofExit(terms), holderId, 0);
         } else if (terms.type().isTriggered()
                 || (order.listKind() == ListKind.OCO && terms.type() == OrderType.LIMIT)) {
-            Roles.setConditional(shard, holderId, terms, order.leavesLots());
+            Roles.setConditional(state.strategies(), shard, holderId, terms, order.leavesLots());
         } else {
             // Earlier levels marked a close that displaces other orders by giving it a child.
             final boolean isClose = order.listKind() == ListKind.SINGLE && order.childId() != SyntheticOrder.NONE;

@@ -20,16 +20,19 @@ import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 
 /** Gives new orders their roles, and rejects those that would interfere with another owner or with a due exit. */
 final class OrderAdmission implements ExitPolicy.Admission {
     private final RiskScopes scopes;
+    private final StrategyRuntime strategies;
     private final RiskEngine risk;
     private final BackstopAgenda backstops;
     private final NewExits exits;
 
     OrderAdmission(ExitPolicies.Parts parts, NewExits exits) {
         scopes = parts.state().scopes();
+        strategies = parts.state().strategies();
         risk = parts.risk();
         backstops = parts.desk().backstopAgenda();
         this.exits = exits;
@@ -50,7 +53,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
             } else if (isProtected && !Roles.mustReduce(shard, senderId, terms)) {
                 terms.purpose().set(OrderRole.PROTECTED_ENTRY, senderId, 0);
             } else if (terms.type().isTriggered() || (kind == ListKind.OCO && terms.type() == OrderType.LIMIT)) {
-                Roles.setConditional(shard, senderId, terms, terms.quantityLots());
+                Roles.setConditional(strategies, shard, senderId, terms, terms.quantityLots());
             } else {
                 Roles.setPlain(shard, senderId, terms, isHeld);
             }

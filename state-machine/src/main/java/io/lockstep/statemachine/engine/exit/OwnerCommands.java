@@ -70,7 +70,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
     @Override
     public int resolveOwner(Shard shard, int ownerId) {
         if (ownerId == Owner.OPERATOR) {
-            return Roles.managedOwner(shard);
+            return Roles.managedOwner(parts.state().strategies(), shard);
         }
         return LostFills.isOwner(parts.state(), shard, ownerId) ? ownerId : NO_OWNER;
     }

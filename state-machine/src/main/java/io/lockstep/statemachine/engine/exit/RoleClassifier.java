@@ -57,7 +57,8 @@ final class RoleClassifier implements ExitPolicy.Classifier {
         } else if (order.shard().instrument().kind().isSpot()) {
             return order.terms().isReduceOnly();
         } else if (!isOffsetExit(order)) {
-            return order.onlyCloses();
+            // If a halt ended its entry part meanwhile, a reduce-only excess would be taken from other owners.
+            return order.onlyCloses() && Holdings.openingLots(order) == 0;
         }
         return order.ownerId() == Owner.ANY || order.attempt().quantityLots() <= Claims.reduceOnlyLots(order);
     }

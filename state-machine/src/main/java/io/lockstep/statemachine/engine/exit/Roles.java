@@ -9,6 +9,8 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Rules 2 and 5: the one place that derives an order's role and owner from its terms. */
 final class Roles {
@@ -71,11 +73,11 @@ final class Roles {
     }
 
     /** An order with a trigger, or the limit order of an OCO. */
-    static void setConditional(Shard shard, int senderId, OrderTerms terms, long lots) {
+    static void setConditional(StrategyRuntime strategies, Shard shard, int senderId, OrderTerms terms, long lots) {
         final Side side = terms.side();
         final boolean mustReduce =
                 mustReduce(shard, senderId, terms) || shard.owners().find(senderId) != null;
-        final int managedId = senderId == Owner.OPERATOR ? managedOwner(shard) : senderId;
+        final int managedId = senderId == Owner.OPERATOR ? managedOwner(strategies, shard) : senderId;
         final int ownerId = Holdings.lots(shard, managedId, side) >= (mustReduce ? 1 : lots) ? managedId : senderId;
         final long heldLots = Holdings.lots(shard, ownerId, side);
         final long extraLots = mustReduce ? 0 : extraLots(shard, ownerId, side, lots, heldLots);
@@ -124,10 +126,12 @@ final class Roles {
     }
 
     /** The owner that an operator means without naming one: the operator, or else the only tick strategy with a position. */
-    static int managedOwner(Shard shard) {
+    static int managedOwner(StrategyRuntime strategies, Shard shard) {
         int foundId = Owner.OPERATOR;
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
-            if (owner.leg() == null && !Holdings.isFlat(shard, owner.id())) {
+            // A portfolio keeps the remainder of a dropped pair without a leg.
+            final StrategySlot slot = strategies.find(owner.id());
+            if ((slot == null || slot.portfolio() == null) && !Holdings.isFlat(shard, owner.id())) {
                 if (owner.id() == Owner.OPERATOR || foundId != Owner.OPERATOR) {
                     return Owner.OPERATOR;
                 }

@@ -330,8 +330,10 @@ public final class Executions implements Leases.Listener {
             backstops.onAttempt(order, event);
         } else if (event == ExecutionKind.CANCEL_REJECTED && !order.isEnded()) {
             desk.worker().changed(order); // it lives on, or its end is on its way: asking again would not help
-        } else {
-            goOn(order);
+        } else if (event == ExecutionKind.FILL
+                || !from.isFinal()
+                || !order.role().isExit()) {
+            goOn(order); // but a further report of an ended attempt must not cut an exit's pause short
         }
         if (releasesExit) {
             desk.worker().rules().onExitReleased(shard);

@@ -191,7 +191,9 @@ public final class Protection {
             state = unlessBlocked(
                     shard.inDoubt() > 0
                             ? StopState.BLOCKED
-                            : leg.isExitFailing() ? StopState.REFUSED : StopState.TRIGGERED,
+                            : leg.isExitFailing() || hasWaitingTarget(shard, ownerId)
+                                    ? StopState.REFUSED
+                                    : StopState.TRIGGERED,
                     shard,
                     ownerId,
                     lots,
@@ -219,6 +221,16 @@ public final class Protection {
                 hasStalePrices(shard, nowNs),
                 shard.account().hasKillFile(shard.shardId()),
                 Backstop.of(orders, shard, ownerId, lots, needsBackstop, nowNs)));
+    }
+
+    /** A portfolio's take-profit replaces its stop when it triggers. */
+    private static boolean hasWaitingTarget(Shard shard, int ownerId) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.ownerId() == ownerId && order.role() == OrderRole.TARGET && order.isReady()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A restored log cannot show whether its lost end set a stop. The included strategies set none. */
@@ -280,6 +292,9 @@ public final class Protection {
         final boolean isWithdrawn = stop.role() == OrderRole.STOP && stop.goal() == SyntheticOrder.Goal.REPLACE;
         if (awaitsOthers || isWithdrawn || stop.attempt().isDeferred() || stop.state() == OrderState.IN_DOUBT) {
             return StopState.BLOCKED;
+        }
+        if (stop.role() == OrderRole.STOP && stop.state() == OrderState.WAITING && stop.reason() != RejectReason.NONE) {
+            return StopState.REFUSED; // also after a partial fill, and between slices
         }
         final boolean isRetried =
                 stop.sliceTimerId() != Timers.NONE || stop.attempt().number() > 1;
