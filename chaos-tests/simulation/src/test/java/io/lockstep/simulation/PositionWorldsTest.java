@@ -24,7 +24,29 @@ final class PositionWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {75, 89, 93, 116, 169, 284, 400, 431, 475, 596, 1311, 1718, 1946, 9_000_083, 9_000_907})
+    @ValueSource(
+            longs = {
+                75,
+                89,
+                93,
+                116,
+                169,
+                284,
+                400,
+                431,
+                475,
+                596,
+                1311,
+                1718,
+                1946,
+                9_000_083,
+                9_000_477,
+                9_000_907,
+                10_000_717,
+                10_001_959,
+                10_002_676,
+                10_005_030
+            })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
                         .violations())

@@ -47,6 +47,11 @@ final class Owner {
                 sum(exit -> exit.isStop && exit.direction == direction ? quantity.applyAsLong(exit) : 0));
     }
 
+    /** Whether closes are due for the whole position in this direction. */
+    boolean isClosing(int direction) {
+        return sum(exit -> !exit.isStop && exit.direction == direction ? exit.dueLots : 0) >= held(direction);
+    }
+
     void trade(long signedLots) {
         final int before = Long.signum(lots);
         lots += signedLots;

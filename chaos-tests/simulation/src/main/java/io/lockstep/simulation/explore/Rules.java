@@ -80,8 +80,8 @@ final class Rules {
         if (venue.restingLots(VenueOrder.Type.LIMIT, -1) > (restriction.suspendsExits() ? 0 : targetLots)) {
             return "rules 4 and 7: a target exceeds its position, or rests during a kill";
         }
-        final String ofLongs = outstandingBackstop(1);
-        return ofLongs != null ? ofLongs : outstandingBackstop(-1);
+        final String ofLongs = outstandingBackstop(1, restriction);
+        return ofLongs != null ? ofLongs : outstandingBackstop(-1, restriction);
     }
 
     private boolean isExcessDue(Exit exit) {
@@ -91,13 +91,17 @@ final class Rules {
                 && (!setup.isSpot() || positions.unownedLots() > 0);
     }
 
-    private @Nullable String outstandingBackstop(int direction) {
+    private @Nullable String outstandingBackstop(int direction, Restriction restriction) {
         final long lots = venue.restingLots(VenueOrder.Type.BACKSTOP, -direction);
 
         if (lots < positions.sum(owner -> owner.covered(direction, exit -> exit.minLots) - owner.held(-direction))) {
             return "rule 9: a stop has no backstop";
         }
-        return lots > positions.sum(owner -> owner.covered(direction, exit -> exit.maxLots))
+        // Rule 9: a backstop also stays for a close that cannot be sent.
+        return lots
+                        > positions.sum(owner -> restriction.suspendsExits() && owner.isClosing(direction)
+                                ? owner.held(direction)
+                                : owner.covered(direction, exit -> exit.maxLots))
                 ? "rule 4: a backstop exceeds its stop or position"
                 : null;
     }

@@ -26,7 +26,8 @@ public record ApiView(EngineState state) implements UserView {
                 order.partnerId(),
                 order.ownerId(),
                 order.role().reduces() || order.terms().isReduceOnly(),
-                order.purpose().extraLots());
+                order.purpose().extraLots(),
+                order.leavesLots());
     }
 
     @Override

@@ -108,8 +108,9 @@ public final class Drill {
     private void close(int shardId) throws IOException {
         for (int round = 0; round < CLOSE_SECONDS && stops.closableLots(shardId) != 0; round++) {
             final long before = stops.closableLots(shardId);
+            final long fills = stops.fills(shardId);
             console.send(ClosePosition.class, "shard=" + shardId + " force");
-            if (!await(CLOSE_SECONDS, () -> stops.closableLots(shardId) != before)) {
+            if (!await(CLOSE_SECONDS, () -> stops.closableLots(shardId) != before || stops.fills(shardId) != fills)) {
                 break;
             }
         }

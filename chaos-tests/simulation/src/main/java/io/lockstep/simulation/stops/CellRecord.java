@@ -61,6 +61,9 @@ final class CellRecord {
 
     void onState(Restrictions.Area area, TradingState state, StateCause cause) {
         restrictions.onState(area, state, cause);
+        if (state == TradingState.HALTED) {
+            holdings().filter(area::covers).forEach(holding -> holding.orders.forEach(Order::onEntriesCancelled));
+        }
         if (cause == StateCause.LOG_LOSS || cause == StateCause.SEND_JOURNAL_LOSS || cause == StateCause.DIFFERENCE) {
             shards.stream()
                     .filter(shard -> area.covers(shard.holding(Holding.OPERATOR)))

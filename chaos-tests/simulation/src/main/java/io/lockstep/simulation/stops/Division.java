@@ -102,7 +102,7 @@ record Division(CellRecord cell) {
         return order.side == side
                 && order.role != Role.BACKSTOP
                 && (order.isExit() || !order.terms.isForShard())
-                && (order.isDue() || order.liveLots > 0);
+                && (order.isDue() || order.liveLots > 0 || !(order.isWaiting || order.isEnded));
     }
 
     /** After a difference, the checker continues from the listed position. */

@@ -77,12 +77,15 @@ final class Holding {
         return sum(-side, Order::isOpenEntry, order -> Math.max(order.leavesLots, order.wantedLots()));
     }
 
-    /** An exit may wait for its owner's orders, for those on its side (rule 8), and for an operator's market order (rule 2). */
+    /** An exit may wait for its owner's orders, for those on its side (rule 8), for a backstop's cancellation, and for an operator's market order (rule 2). */
     boolean awaitsVenue(int side) {
         final boolean awaitsOperator = shard.orders().anyMatch(order -> order.terms.isForShard() && order.isDue());
         return shard.orders()
-                .anyMatch(order ->
-                        order.awaitsVenue() && (order.holding == this || order.side == side || awaitsOperator));
+                .anyMatch(order -> order.awaitsVenue()
+                        && (order.holding == this
+                                || order.side == side
+                                || awaitsOperator
+                                || (order.role == Order.Role.BACKSTOP && order.isCancelling)));
     }
 
     long dueLots(int side) {

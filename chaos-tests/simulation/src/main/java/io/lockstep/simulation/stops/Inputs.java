@@ -14,7 +14,6 @@ import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.codecs.log.TradeStopSetDecoder;
-import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.log.TriggerBy;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderType;
@@ -70,8 +69,6 @@ final class Inputs {
                         cell.onState(new Restrictions.Area(Scope.TOTAL, 0), TradingState.HALTED, StateCause.LOG_LOSS);
             }
             case LeaseRenewDecoder.TEMPLATE_ID -> once(input, new LeaseRenewDecoder(), this::onKillFiles);
-            case TransferReportDecoder.TEMPLATE_ID ->
-                once(input, new TransferReportDecoder(), m -> ownership.onTransfer(m, view));
             case PositionAssignedDecoder.TEMPLATE_ID ->
                 once(input, new PositionAssignedDecoder(), m -> ownership.onAssign(m, view));
             case CancelOrderDecoder.TEMPLATE_ID ->
@@ -131,6 +128,7 @@ final class Inputs {
             return;
         }
         order.isReleased = true;
+        order.onEntriesCancelled();
 
         if (order.isDue()) {
             order.holding.toCloseLots = 0;
@@ -194,6 +192,13 @@ final class Inputs {
     private void onSetStop(TradeStopSetDecoder request) {
         final Holding holding = holding(request.shardId(), request.strategyId());
         holding.requestedStopTicks = 0;
+        if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing()) {
+            // Before level 9 it moves the stops of the operator and of all tick strategies.
+            holding.shard
+                    .orders()
+                    .filter(each -> each.terms.triggerTicks() == request.stopTicks())
+                    .forEach(each -> each.triggerTicks = request.stopTicks());
+        }
         long coveredLots = 0;
         for (Order order : holding.orders) {
             if (order.role == Role.STOP

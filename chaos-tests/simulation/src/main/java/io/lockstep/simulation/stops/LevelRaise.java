@@ -35,6 +35,9 @@ final class LevelRaise {
         for (Order order : shard.orders().toList()) {
             order.readOwner(view);
             order.terms = view.order(order.id);
+            order.leavesLots =
+                    order.isEnded ? 0 : order.terms.leavesLots(); // level 8 resizes a due stop without an event
+
             order.role = order.terms.isForShard() ? Role.PLAIN : order.role;
             order.isReleased |= (order.awaitsVenue() || order.hasReason)
                     && order.liveLots > 0; // the earlier level may be ending it

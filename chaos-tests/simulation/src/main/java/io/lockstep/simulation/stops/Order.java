@@ -171,6 +171,11 @@ final class Order {
         return amendedLots > 0 && liveLots > 0 ? Math.max(0, amendedLots - filledLots) : leavesLots;
     }
 
+    /** A cancellation replaces an entry's pending amendment, even before it can be sent. */
+    void onEntriesCancelled() {
+        amendedLots = isExit() ? amendedLots : 0;
+    }
+
     boolean isShardClose() {
         return role == Role.PLAIN && holding.isOperator() && terms.type() == OrderType.MARKET && terms.isReduceOnly();
     }

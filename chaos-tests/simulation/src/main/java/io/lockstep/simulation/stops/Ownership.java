@@ -143,7 +143,9 @@ record Ownership(CellRecord cell, Division division) {
                 ? division.closeUnreported(
                         holding.shard, division.reduce(holding.shard, units, view), order.isSentReduceOnly, view)
                 : division.closeSuspense(order, units, view);
-        Division.take(holding, holding.shard.isSpot && units < 0 && order.isShardClose() ? 0 : rest);
+        Division.take(
+                holding,
+                holding.shard.isSpot && units < 0 && holding.isOperator() && order.terms.isReduceOnly() ? 0 : rest);
         final long added = holding.against(-order.side) - before;
         order.hasAdded |= added > 0;
         holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;

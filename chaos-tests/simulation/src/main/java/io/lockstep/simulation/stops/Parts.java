@@ -23,8 +23,8 @@ final class Parts {
     /** Remainders of less than a step can leave the number of unowned coins open. Within that range, the reported part counts. */
     private static long walletLots(Order order, long wantedLots) {
         final ShardRecord shard = order.holding.shard;
-        return shard.inSteps(
-                Math.min(wantedLots, Math.clamp(order.terms.extraLots(), shard.unownedLots(), shard.freeLots())));
+        final long reportedLots = order.terms.onlyReduces() ? order.terms.extraLots() : wantedLots;
+        return shard.inSteps(Math.min(wantedLots, Math.clamp(reportedLots, shard.unownedLots(), shard.freeLots())));
     }
 
     /** For a strategy's exit, whose request the checker cannot see. */

@@ -2,6 +2,7 @@ package io.lockstep.simulation.stops;
 
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
+import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
 import io.lockstep.codecs.outbox.BotLeaseInfoDecoder;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
@@ -20,6 +21,8 @@ import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.OrdersOpenedDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.PostedDecoder;
+import io.lockstep.codecs.outbox.PostingReason;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
@@ -100,7 +103,7 @@ public final class StopChecker {
         final Runnable afterOutputs = isAccepted ? inputs.apply(input, view) : () -> {};
         if (!outputs.isEmpty()) {
             registerOrders(input, view);
-            outputs.forEach(output -> apply(output, view));
+            outputs.forEach(output -> apply(input, output, view));
         }
         outputs(BotLeaseInfoDecoder.TEMPLATE_ID)
                 .forEach(each -> bots.onResponse(input, each.as(new BotLeaseInfoDecoder())));
@@ -151,8 +154,15 @@ public final class StopChecker {
                 .toList();
     }
 
-    private void apply(Message output, UserView view) {
+    private void apply(Message input, Message output, UserView view) {
         switch (output.template()) {
+            case PostedDecoder.TEMPLATE_ID -> {
+                // Timers that are due act before the transfer is booked.
+                if (input.template() == TransferReportDecoder.TEMPLATE_ID
+                        && output.as(new PostedDecoder()).reason() == PostingReason.TRANSFER) {
+                    ownership.onTransfer(input.as(new TransferReportDecoder()), view);
+                }
+            }
             case OrderChangedDecoder.TEMPLATE_ID -> onOrder(output.as(new OrderChangedDecoder()), view);
             case PlaceOrderDecoder.TEMPLATE_ID -> attempts.onPlace(output.as(new PlaceOrderDecoder()));
             case AttemptChangedDecoder.TEMPLATE_ID -> attempts.onChange(output.as(new AttemptChangedDecoder()));
@@ -301,6 +311,10 @@ public final class StopChecker {
     /** Whether the backstop of an open position is being cancelled. */
     public boolean isCancellingBackstop() {
         return isCancellingBackstop;
+    }
+
+    public long fills(int shardId) {
+        return cell.shards.get(shardId).fills;
     }
 
     /** A shard's net position; 0 if the venue would not accept an order for it. */

@@ -16,7 +16,8 @@ public interface UserView {
             long partnerId,
             int owner,
             boolean onlyReduces,
-            long extraLots) {
+            long extraLots,
+            long leavesLots) {
 
         /** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
         boolean isForShard() {

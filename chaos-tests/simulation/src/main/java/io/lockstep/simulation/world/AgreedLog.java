@@ -2,6 +2,7 @@ package io.lockstep.simulation.world;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +16,6 @@ public final class AgreedLog {
     private final ClusterObserver observer;
     private final List<LogEntry> entries = new ArrayList<>();
     private final List<Long> hashes = new ArrayList<>();
-    private final Map<Integer, Integer> snapshotHashes = new TreeMap<>();
     private final Map<Integer, List<byte[]>> snapshots = new TreeMap<>();
     private final ModelledQuarantines quarantines = new ModelledQuarantines();
 
@@ -47,7 +47,6 @@ public final class AgreedLog {
         entries.subList(size, entries.size()).clear();
         hashes.subList(size, hashes.size()).clear();
         snapshots.keySet().removeIf(index -> index >= size);
-        snapshotHashes.keySet().removeIf(index -> index >= size);
     }
 
     void onOutput(LogEntry entry, DirectBuffer bytes, int offset, int length) {
@@ -81,14 +80,23 @@ public final class AgreedLog {
     }
 
     void onSnapshot(LogEntry entry, List<byte[]> rows) {
-        int hash = 1;
-        for (final byte[] row : rows) {
-            hash = 31 * hash + Arrays.hashCode(row);
+        final List<byte[]> first = snapshots.computeIfAbsent(entry.index(), _ -> rows);
+        for (int i = 0; i < Math.max(first.size(), rows.size()); i++) {
+            if (!Arrays.equals(row(first, i), row(rows, i))) {
+                observer.onViolation(
+                        Checker.AGREEMENT,
+                        "members' snapshots at entry %d differ in row %d: %s and %s"
+                                .formatted(
+                                        entry.index(),
+                                        i,
+                                        HexFormat.of().formatHex(row(first, i)),
+                                        HexFormat.of().formatHex(row(rows, i))));
+                return;
+            }
         }
-        snapshots.putIfAbsent(entry.index(), rows);
-        final Integer before = snapshotHashes.putIfAbsent(entry.index(), hash);
-        if (before != null && before != hash) {
-            observer.onViolation(Checker.AGREEMENT, "members' snapshots at entry " + entry.index() + " differ");
-        }
+    }
+
+    private static byte[] row(List<byte[]> rows, int index) {
+        return index < rows.size() ? rows.get(index) : new byte[0];
     }
 }

@@ -1,8 +1,10 @@
 package io.lockstep.simulation.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.lockstep.statemachine.engine.Levels;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,15 @@ class ExplorationTest {
         final Findings findings = Exploration.run(Levels.NEWEST, 5, 1, 1);
 
         assertThat(findings.violations()).as(findings::report).isZero();
+    }
+
+    @Test
+    void shouldKeepABackstopForACloseThatAKillFileBlocks() {
+        final Trial trial = new Trial(Setup.SPOT_TICK, Levels.NEWEST);
+
+        assertThat(List.of(Action.BRACKET, Action.DELAY, Action.TOUCH_ENTRY, Action.OUTSIDE_SALE, Action.KILL_FILE))
+                .allMatch(trial::perform);
+        assertThatNoException().isThrownBy(trial::finish);
     }
 
     @Test
