@@ -232,6 +232,7 @@
         <field name="strategyId" id="2" type="StrategyId"/>
         <field name="candidates" id="3" type="uint16" description="The number of pairs that the rule has examined; 0 ends the pair list."/>
         <field name="rule" id="4" type="Reason" description="For people; a long rule is abbreviated."/>
+        <field name="intervalSeconds" id="6" type="uint32" description="The time until the next selection is due."/>
         <group name="shards" id="5" dimensionType="groupSizeEncoding" description="In the order of rank.">
             <field name="shardId" id="1" type="ShardId"/>
         </group>

@@ -586,5 +586,6 @@
         <field name="isPending" id="6" type="uint8"/>
         <field name="venueCode" id="7" type="VenueCode"/>
         <field name="prepaidUntilNs" id="8" type="TimeNs"/>
+        <field name="lastFillNs" id="9" type="TimeNs" description="The venue's time; 0 without a fill since the account's first comparison."/>
     </sbe:message>
 </sbe:messageSchema>

@@ -7,16 +7,18 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.portfolio.PairSelection;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The result of a pair list, as an input of the log.
  *
  * @param rule for people
+ * @param intervalMs the time until the next selection is due
  * @param shardIds of the strategy, in the order of rank
  */
-public record SelectedPairs(String rule, int candidates, List<Integer> shardIds) {
+public record SelectedPairs(String rule, long intervalMs, int candidates, List<Integer> shardIds) {
     /** Lets the strategy trade all its shards again. */
-    public static final SelectedPairs NO_LIST = new SelectedPairs("", 0, List.of());
+    public static final SelectedPairs NO_LIST = new SelectedPairs("", 0, 0, List.of());
 
     public static void requireLevel(Directory directory) throws IOException {
         if (directory.level() < Behaviour.PAIR_LISTS.level()) {
@@ -34,6 +36,7 @@ public record SelectedPairs(String rule, int candidates, List<Integer> shardIds)
         final PairsSelectedEncoder message = desk.begin(new PairsSelectedEncoder())
                 .strategyId(strategyId)
                 .candidates(candidates)
+                .intervalSeconds(Math.min(TimeUnit.MILLISECONDS.toSeconds(intervalMs), Integer.MAX_VALUE))
                 .rule(ascii.substring(0, Math.min(ascii.length(), PairsSelectedEncoder.ruleLength())));
         final PairsSelectedEncoder.ShardsEncoder shards = message.shardsCount(shardIds.size());
         shardIds.forEach(id -> shards.next().shardId(id));

@@ -28,6 +28,11 @@ final class SelectionView implements PairSelection.Selected {
     }
 
     @Override
+    public long intervalSeconds() {
+        return message.intervalSeconds();
+    }
+
+    @Override
     public int count() {
         return shards.count();
     }

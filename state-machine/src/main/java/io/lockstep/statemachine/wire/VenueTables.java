@@ -25,7 +25,9 @@ final class VenueTables {
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
             if (shard != null
-                    && (shard.leverageRequest().id() != 0 || shard.accounts().prepaidUntilNs() != 0)) {
+                    && (shard.leverageRequest().id() != 0
+                            || shard.accounts().prepaidUntilNs() != 0
+                            || shard.accounts().lastFillNs() != 0)) {
                 write(rows, shard);
             }
         }
@@ -62,7 +64,8 @@ final class VenueTables {
                 .requestedNs(request.requestedNs())
                 .isPending(SnapshotRows.flag(request.isPending()))
                 .venueCode(request.code())
-                .prepaidUntilNs(shard.accounts().prepaidUntilNs()));
+                .prepaidUntilNs(shard.accounts().prepaidUntilNs())
+                .lastFillNs(shard.accounts().lastFillNs()));
     }
 
     static int read(BookmarkRowDecoder row, EngineState state) {
@@ -90,6 +93,7 @@ final class VenueTables {
             shard.account().markLeverageRequested();
         }
         shard.accounts().setPrepaidUntilNs(row.prepaidUntilNs());
+        shard.accounts().onFillAt(row.lastFillNs());
         return row.encodedLength();
     }
 }

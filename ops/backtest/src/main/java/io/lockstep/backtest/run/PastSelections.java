@@ -58,7 +58,7 @@ final class PastSelections {
             throw new IOException("the pair list selects " + (rule.isPerpetual() ? "perpetuals" : "spot pairs") + " in "
                     + rule.quote() + ", but the data has none: check its first line, --source and --market");
         }
-        new SelectedPairs(summary, shardIds.size(), selected).send(desk, strategyId);
+        new SelectedPairs(summary, rule.intervalMs(), shardIds.size(), selected).send(desk, strategyId);
     }
 
     /** To be called before strategies see the close of these candles. */
@@ -94,7 +94,7 @@ final class PastSelections {
                 .toList();
         if (!next.equals(selected)) {
             selected = next;
-            new SelectedPairs(summary, Math.max(1, market.size()), next).send(desk, strategyId);
+            new SelectedPairs(summary, rule.intervalMs(), Math.max(1, market.size()), next).send(desk, strategyId);
         }
     }
 

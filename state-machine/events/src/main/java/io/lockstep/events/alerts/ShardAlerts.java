@@ -5,20 +5,40 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
 import io.lockstep.statemachine.headline.ShardWarning;
 import io.lockstep.statemachine.wire.Names;
 import java.util.List;
 
-/** Turns each {@link ShardWarning} into an alert, with its figures. */
+/** Turns each {@link ShardWarning} into an alert, with its figures, and finds the strategies whose shards are no longer selected anew. */
 record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
     void addTo(List<Alert> alerts) {
         final ShardWarning.Finder finder = new ShardWarning.Finder(state);
         for (final Shard shard : labels.shards()) {
             finder.of(shard).forEach(warning -> alerts.add(alert(shard, warning)));
         }
+        for (final StrategySlot slot : labels.strategies()) {
+            final StrategyPortfolio portfolio = slot.portfolio();
+            if (portfolio != null
+                    && !slot.isStopped()
+                    && portfolio.rules().pairs().isOverdue(state.clock().nowNs())) {
+                alerts.add(overduePairList(slot));
+            }
+        }
+    }
+
+    private Alert overduePairList(StrategySlot slot) {
+        return new Alert(
+                Topic.STALE_FEED,
+                slot.name() + "/pair-list",
+                Severity.WARNING,
+                labels.of(Scope.STRATEGY, slot.strategyId()),
+                "The pair list of " + slot.name() + " is overdue",
+                "Its last selection stays, and open trades are managed as before. The first feed's log has the cause.");
     }
 
     private Alert alert(Shard shard, ShardWarning warning) {

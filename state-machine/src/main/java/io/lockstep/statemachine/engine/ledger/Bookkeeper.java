@@ -170,6 +170,9 @@ public final class Bookkeeper {
      */
     public void rememberFill(Shard shard, long signedLots, ExecutionReport fill, boolean isLate) {
         remember(fill.venueTimeNs());
+        if (shard.account().bookmark().exists()) {
+            shard.accounts().onFillAt(fill.venueTimeNs());
+        }
         if (fill.venueTimeNs() > 0 && fill.venueTimeNs() <= shard.accounts().prepaidUntilNs()) {
             refundWallets(fill);
         }

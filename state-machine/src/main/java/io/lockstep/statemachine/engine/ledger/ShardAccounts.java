@@ -30,6 +30,7 @@ public final class ShardAccounts {
     private final Position position;
 
     private long prepaidUntilNs;
+    private long lastFillNs;
 
     private ShardAccounts(Ledger ledger, int shardId, int accountId, Instrument instrument) {
         final int quantityAsset = instrument.quantityAssetId();
@@ -134,5 +135,14 @@ public final class ShardAccounts {
 
     public void setPrepaidUntilNs(long timeNs) {
         prepaidUntilNs = timeNs;
+    }
+
+    /** The venue's time; 0 without a fill since the account's first comparison. */
+    public long lastFillNs() {
+        return lastFillNs;
+    }
+
+    public void onFillAt(long venueTimeNs) {
+        lastFillNs = Math.max(lastFillNs, venueTimeNs);
     }
 }

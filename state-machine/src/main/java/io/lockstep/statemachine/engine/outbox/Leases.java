@@ -195,7 +195,11 @@ public final class Leases {
     private void withholdRetiredShards(Account account) {
         for (int id = 0; id < shards.end(); id++) {
             final Shard shard = shards.find(id);
-            if (shard != null && shard.account() == account && shard.isRetired() && Retirements.isIdle(shard)) {
+            if (shard != null
+                    && shard.account() == account
+                    && shard.isRetired()
+                    && Retirements.isIdle(shard)
+                    && !account.bookmark().mayRereadFillsOf(shard)) {
                 shard.setWithheld(true);
             }
         }

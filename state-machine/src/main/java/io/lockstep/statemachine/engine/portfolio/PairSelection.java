@@ -17,6 +17,9 @@ public final class PairSelection {
         /** The number of pairs that the rule has examined; 0 ends the pair list. */
         int candidates();
 
+        /** The time until the next selection is due. */
+        long intervalSeconds();
+
         int count();
 
         /** @param index from 0, in the order of rank */
@@ -26,7 +29,12 @@ public final class PairSelection {
     private static final int CANDIDATES = 0;
     private static final int COUNT = 1;
     private static final int TIME_NS = 2;
-    private static final int FIELDS = 3;
+    private static final int INTERVAL_SECONDS = 3;
+    private static final int FIELDS = 4;
+
+    private static final long NS_PER_SECOND = 1_000_000_000L;
+    /** A selection can need a download for each pair, and several attempts. */
+    private static final long GRACE_SECONDS = 600;
 
     private final PortfolioLeg[] legs;
     private final long[] state;
@@ -55,6 +63,7 @@ public final class PairSelection {
         }
         state[CANDIDATES] = selected.candidates();
         state[COUNT] = selected.count();
+        state[INTERVAL_SECONDS] = selected.intervalSeconds();
         state[TIME_NS] = exists() ? nowNs : 0;
         for (PortfolioLeg leg : legs) {
             ranks[leg.index()][0] = rankIn(selected, leg);
@@ -77,6 +86,11 @@ public final class PairSelection {
     /** Whether the strategy has a pair list. */
     public boolean exists() {
         return state[CANDIDATES] != 0;
+    }
+
+    /** Whether selections fail, or nothing runs the pair list. */
+    public boolean isOverdue(long nowNs) {
+        return exists() && (nowNs - timeNs()) / NS_PER_SECOND > state[INTERVAL_SECONDS] + GRACE_SECONDS;
     }
 
     /** From 1; 0 if the leg is not selected. Without a pair list, the leg's place in the definition. */

@@ -10,6 +10,9 @@ public final class Bookmark {
     /** A comparison this soon after a shard's definition may have begun without that shard. */
     private static final long NEW_SHARD_NS = 60_000_000_000L;
 
+    /** A new lease reads the venue's statement again from two minutes before the last comparison. The rest allows for the clocks. */
+    private static final long REREAD_NS = 180_000_000_000L;
+
     private static final int FIELDS = 4;
 
     private final long[] transfers = new long[TRANSFERS * FIELDS];
@@ -54,6 +57,11 @@ public final class Bookmark {
             shardAddedNs = nowNs;
             shard.accounts().setPrepaidUntilNs(shard.accounts().isWalletAgreed() ? Math.max(comparedNs, bookedNs) : 0);
         }
+    }
+
+    /** Whether a gateway without this shard could book its fills again, as trades outside the cell. */
+    public boolean mayRereadFillsOf(Shard shard) {
+        return exists() && comparedNs - Math.max(sinceNs, shard.accounts().lastFillNs()) <= REREAD_NS;
     }
 
     public long sinceNs() {

@@ -84,7 +84,7 @@ final class PairListChanges {
             final Directory.Strategy known = portfolios.find(list.strategy());
             if (known == null
                     || before.stream().noneMatch(each -> each.strategy().equals(list.strategy()))) {
-                new SelectedPairs(PairRule.parse(list.rule()).summary(), 1, List.of())
+                new SelectedPairs(PairRule.parse(list.rule()).summary(), 0, 1, List.of())
                         .send(commands.desk(), known == null ? define(list, cell) : known.id());
             }
         }

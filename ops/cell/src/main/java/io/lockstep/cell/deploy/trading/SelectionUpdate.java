@@ -96,7 +96,8 @@ final class SelectionUpdate {
                 .toList();
         final List<Integer> after = portfolios.redefine(strategy, listed);
         portfolios.warmUp(strategy, after, history).forEach(output);
-        new SelectedPairs(rule.summary(), selection.candidates(), selected).send(commands.desk(), strategy.id());
+        new SelectedPairs(rule.summary(), rule.intervalMs(), selection.candidates(), selected)
+                .send(commands.desk(), strategy.id());
         output.accept(list.strategy() + ": the pair list selects " + selected.size() + " of " + selection.candidates()
                 + " pairs" + names("; new: ", after, before) + names("; removed: ", before, after)
                 + names("; kept until their trades end: ", after, listed));
