@@ -120,6 +120,7 @@ add_package_records() {
     # dpkg lists a file either with or without /usr.
     mapfile -t patterns < <(realpath "${copied[@]}" | sed 's|^/usr||; s|^|*|' | sort -u)
     mkdir -p "$root/var/lib/dpkg/status.d"
+    cp -r --parents /usr/share/common-licenses "$root" # the notices only refer to these texts
     for package in $(dpkg-query -S "${patterns[@]}" | grep -v diversion | cut -d: -f1 | sort -u); do
         { dpkg-query -s "$package:amd64" 2>/dev/null || dpkg-query -s "$package:all"; } >"$root/var/lib/dpkg/status.d/$package"
         [ ! -f "/usr/share/doc/$package/copyright" ] || cp -L --parents "/usr/share/doc/$package/copyright" "$root"
