@@ -35,15 +35,33 @@ public final class LogEndMarkers {
 
     /** To be called before {@link #onStart}. A copy can be older than the log that the cell has acknowledged. */
     public void detectCopy() throws IOException {
-        final Path original = directory.resolve(ORIGINAL);
-        if (Files.notExists(original)) {
-            DurableFiles.forceCreated(Files.createFile(original));
-        }
-        final String created = Files.getAttribute(original, "creationTime").toString();
+        final String created = originalCreated();
         if (read(ORIGINAL_CREATED).filter(before -> !before.equals(created)).isPresent()) {
             write(INCOMPLETE, "its directory is a copy");
         }
-        write(ORIGINAL_CREATED, created);
+        renewOriginal();
+    }
+
+    private String originalCreated() throws IOException {
+        final Path original = directory.resolve(ORIGINAL);
+        return Files.exists(original)
+                ? Files.getAttribute(original, "creationTime").toString()
+                : "";
+    }
+
+    /**
+     * A file that is overwritten keeps its creation time, so only a new one reveals an earlier copy that is restored in place. The record is
+     * deleted first, so that a crash in between does not look like a copy.
+     */
+    private void renewOriginal() throws IOException {
+        delete(ORIGINAL_CREATED);
+        delete(ORIGINAL);
+        try {
+            DurableFiles.forceCreated(Files.createFile(directory.resolve(ORIGINAL)));
+            write(ORIGINAL_CREATED, originalCreated());
+        } catch (IOException _) {
+            delete(ORIGINAL_CREATED); // a restart must also work on a full disk
+        }
     }
 
     /**
@@ -75,6 +93,9 @@ public final class LogEndMarkers {
             DurableFiles.force(data.archive().toPath());
         }
         delete(UNSYNCED);
+        if (read(ORIGINAL_CREATED).isPresent()) {
+            renewOriginal();
+        }
     }
 
     public void onComplete() throws IOException {

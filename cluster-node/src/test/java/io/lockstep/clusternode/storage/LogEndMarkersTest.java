@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LogEndMarkersTest {
     @TempDir
@@ -81,6 +83,26 @@ final class LogEndMarkersTest {
         assertThat(startStrictly(elsewhere)).get().asString().contains("copy");
         new LogEndMarkers(elsewhere).onComplete();
         assertThat(startStrictly(elsewhere)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDistrustACopyThatIsRestoredOverTheOriginal(boolean wasCopiedWhileRunning) throws IOException {
+        startStrictly(directory);
+        final Path record = directory.resolve("original-created");
+        final String copy = Files.readString(record);
+        try (DataDirectory data = new DataDirectory(directory)) {
+            // File times advance in steps of some milliseconds.
+            for (int i = 0; i < 1_000 && Files.readString(record).equals(copy); i++) {
+                if (wasCopiedWhileRunning) {
+                    marks().onStop(data);
+                } else {
+                    assertThat(startStrictly(directory)).isEmpty();
+                }
+            }
+        }
+        Files.writeString(record, copy);
+        assertThat(startStrictly(directory)).get().asString().contains("copy");
     }
 
     private static Optional<String> startStrictly(Path member) throws IOException {
