@@ -23,13 +23,37 @@ public final class SecretRotation {
     public static int revokeOldSecrets(Path file, String name) throws IOException {
         Principals.read(file).require(name);
         final List<String> lines = new ArrayList<>(Files.readAllLines(file));
-        final List<String> ofName = lines.stream()
-                .filter(line -> line.strip().split("\\s+")[0].equals(name))
-                .toList();
+        final List<String> ofName = linesOf(name, lines);
         final List<String> old = ofName.subList(0, ofName.size() - 1);
         old.forEach(lines::remove);
         replace(file, lines);
         return old.size();
+    }
+
+    /** Replaces a file by a directory with one file for each name. Its path, owner and secrets stay, so no setting changes. */
+    public static void split(Path file) throws IOException {
+        final List<String> names = Principals.read(file).names();
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is already a directory");
+        }
+        final Path target = file.toRealPath();
+        final List<String> lines = Files.readAllLines(target);
+        final Path next = Files.createDirectory(target.resolveSibling(target.getFileName() + ".split"));
+        for (final String name : names) {
+            final Path own = next.resolve(name.replaceAll("[^\\w-]", "_"));
+            Files.copy(target, own, StandardCopyOption.COPY_ATTRIBUTES);
+            DurableFiles.forceCreated(Files.write(own, linesOf(name, lines)));
+        }
+        Files.setOwner(next, Files.getOwner(target));
+        DurableFiles.forceCreated(next);
+        Files.delete(target);
+        DurableFiles.move(next, target);
+    }
+
+    private static List<String> linesOf(String name, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.strip().split("\\s+")[0].equals(name))
+                .toList();
     }
 
     /** Atomically, because running members reload the file. The copy keeps its owner and mode. */

@@ -39,4 +39,17 @@ final class SecretRotationTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThatThrownBy(() -> Principals.read(file)).hasMessageContaining("chmod 600");
     }
+
+    @Test
+    void shouldSplitAFileAndKeepEverySecret() throws IOException {
+        final Path file = directory.resolve("principals");
+        Principals.create(file, List.of("operator", "operator-2", "operator-a.b"));
+        SecretRotation.addSecret(file, "operator");
+        final List<Principals.Principal> before = Principals.read(file).all();
+
+        SecretRotation.split(file);
+        assertThat(Principals.read(file).all()).isEqualTo(before);
+        assertThat(Principals.read(file.resolve("operator")).names()).containsExactly("operator");
+        assertThatThrownBy(() -> SecretRotation.split(file)).hasMessageContaining("already a directory");
+    }
 }

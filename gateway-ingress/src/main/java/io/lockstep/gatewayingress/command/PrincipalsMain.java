@@ -57,6 +57,12 @@ public final class PrincipalsMain implements Callable<Integer> {
                     "Remove all but the newest secret of this name. The leader closes sessions that used an old one.")
     private @Nullable String revoked;
 
+    @Option(
+            names = "--split",
+            description =
+                    "Replace an existing file by a directory with one file for each name, so that no file holds two operators' secrets.")
+    private boolean splits;
+
     public static void main(String[] args) {
         System.exit(new CommandLine(new PrincipalsMain()).execute(args));
     }
@@ -73,7 +79,11 @@ public final class PrincipalsMain implements Callable<Integer> {
                 System.out.println("removed " + SecretRotation.revokeOldSecrets(file, revoked) + " old secret(s) of "
                         + revoked + ". Copy " + file + " to all members");
             }
-            if (rotated != null || revoked != null) {
+            if (splits) {
+                SecretRotation.split(file);
+                System.out.println(file + " now has one file for each name. Give each person only their own");
+            }
+            if (rotated != null || revoked != null || splits) {
                 return 0;
             }
             if (Files.exists(file) && !force) {
