@@ -26,7 +26,7 @@ services:
   bots:
     <<: *service
     command: [bot, runner, --id=1, '--set=members=["127.0.0.1:20000"]', --set=principals=/etc/lockstep/bots, --set=data-dir=/var/tmp/runner,
-      "--set=offline=${LOCKSTEP_OFFLINE:-false}"]
+      --set=strict=true, "--set=offline=${LOCKSTEP_OFFLINE:-false}"]
     mem_limit: 480m
     environment: {LOCKSTEP_COMPACT: "1"}
     depends_on: [cell]

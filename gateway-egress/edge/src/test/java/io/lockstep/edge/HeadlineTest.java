@@ -47,7 +47,7 @@ final class HeadlineTest {
     void shouldNotCountARunningBotWithoutAProcess() throws IOException {
         cell.tick(cell.nowNs() + 1);
         final BotRegistry registry = new BotRegistry(commands);
-        registry.start(registry.define("swing", "bot:", registry.shards(List.of(0))));
+        registry.start(registry.define("swing", "bot:", registry.shards(List.of(0))), false);
         assertThat(lines())
                 .startsWith("PAPER: 5 of 6 strategies can trade")
                 .last()
@@ -65,7 +65,7 @@ final class HeadlineTest {
         assertThat(lines()).startsWith("PAPER: 5 of 5 strategies can trade").noneMatch(line -> line.contains("swing"));
 
         assertThat(registry.find("swing")).isNull();
-        registry.start(registry.define("swing", "bot:", registry.shards(List.of(0))));
+        registry.start(registry.define("swing", "bot:", registry.shards(List.of(0))), false);
         assertThat(commands.directory().strategy("swing").id()).isEqualTo(retiredId);
         assertThat(lines()).startsWith("PAPER: 5 of 6 strategies can trade");
     }

@@ -1,6 +1,7 @@
 package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -77,5 +78,19 @@ final class RemovalsTest {
         assertThat(apply(1, "")).contains("no longer lists s1");
         assertThat(apply(0, "--keep-removed")).contains("still RUNNING");
         assertThat(apply(0, "--prune")).contains("was stopped");
+    }
+
+    @Test
+    void shouldStartASecondBotOfAnAccountOnlyWithCapital() throws IOException {
+        final BotRegistry registry = new BotRegistry(new Commands(desk, 1_000_000_000));
+        final var first = registry.define("first", "bot:", registry.shards(List.of(0)));
+        final var second = registry.define("second", "bot:", registry.shards(List.of(0)));
+        registry.start(first, true);
+        registry.set(second, "capital", "500");
+        assertThatThrownBy(() -> registry.start(second, true))
+                .hasMessageContaining("first would count all of its cash");
+        registry.set(first, "capital", "500");
+        registry.start(second, true);
+        assertThat(registry.find("second").isStopped()).isFalse();
     }
 }

@@ -121,9 +121,14 @@ public final class BotRegistry {
                 .supply(bot).stream().map(String::strip).toList();
     }
 
-    /** Does nothing unless the strategy is stopped or faulted. */
-    public void start(CellConfig.Strategy bot) throws IOException {
-        commands.executeIfApplicable(
-                new ControlStrategy(commands.directory().strategyReference(bot.id()), StrategyAction.START));
+    /**
+     * Does nothing unless the strategy is stopped or faulted.
+     *
+     * @param isStrict whether strategies that share its account need the parameter {@code capital}
+     */
+    public void start(CellConfig.Strategy bot, boolean isStrict) throws IOException {
+        new Commands(commands.desk(), commands.timeoutNs(), Confirmation.unavailable(), isStrict)
+                .executeIfApplicable(
+                        new ControlStrategy(commands.directory().strategyReference(bot.id()), StrategyAction.START));
     }
 }

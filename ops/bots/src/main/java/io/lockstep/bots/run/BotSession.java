@@ -38,7 +38,8 @@ final class BotSession implements BotFollower.Host {
             BotSettings settings,
             List<Integer> accounts,
             HistorySource history,
-            boolean keepsStopped) {}
+            boolean keepsStopped,
+            boolean isStrict) {}
 
     private final BotProcess python;
     private final BotDefinition definition;
@@ -157,7 +158,7 @@ final class BotSession implements BotFollower.Host {
             print("the strategy is " + state + ", and trades after ./lockstep strategy "
                     + (state == StrategyState.PAUSED ? "resume " : "start ") + definition.name());
         } else if (state == StrategyState.STOPPED || state == StrategyState.FAULTED) {
-            registry.start(strategy);
+            registry.start(strategy, options.isStrict());
         }
         return strategy;
     }

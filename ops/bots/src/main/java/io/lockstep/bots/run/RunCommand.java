@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.lockstep.backtest.project.CachedWarmUp;
 import io.lockstep.backtest.project.SyntheticWarmUp;
@@ -147,10 +148,9 @@ public final class RunCommand implements Callable<Integer> {
     private BotSession.Options options(BotSpec spec, String bot) throws IOException {
         final BotSettings values = BotSettings.of(spec, parameters, settings);
         final Path settingsFile = SettingsFile.orDefault(config);
-        final String jars;
+        final Config operator;
         try {
-            jars = ConfigFiles.load("operator", settingsFile, values.operatorSettings())
-                    .getString("strategies");
+            operator = ConfigFiles.load("operator", settingsFile, values.operatorSettings());
         } catch (ConfigException e) {
             final String hint =
                     values.operatorSettings().isEmpty() ? "" : ". The bot's parameters are " + BotSettings.names(spec);
@@ -160,14 +160,15 @@ public final class RunCommand implements Callable<Integer> {
                 historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()));
         return new BotSession.Options(
                 OperatorConfig.load(settingsFile, values.operatorSettings()).forBot(bot),
-                jars,
+                operator.getString("strategies"),
                 values,
                 accounts,
                 isSynthetic
                         ? SyntheticWarmUp.atStartPrices(history.cache(), this::print)
                         : new CachedWarmUp(
                                 new RecentCandles(history, isOffline, Clock.SYSTEM, this::print), this::print),
-                keepsStopped);
+                keepsStopped,
+                operator.getBoolean("require-choices"));
     }
 
     private void print(String line) {

@@ -139,6 +139,7 @@ final class BotLauncher {
                         "egress-host=" + config.cluster().egressHost(),
                         "cell-identity=" + (cell == CellIdentity.NONE ? "" : CellIdentity.format(cell)),
                         "strategies=" + absolute(config.strategies()),
+                        "require-choices=" + config.isStrict(),
                         "principals=" + principals,
                         "principal=" + config.principal())
                 .forEach(setting -> command.add("--set=" + setting));

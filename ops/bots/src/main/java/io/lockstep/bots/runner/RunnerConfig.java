@@ -29,6 +29,7 @@ record RunnerConfig(
         List<String> environment,
         boolean isOffline,
         boolean isSynthetic,
+        boolean isStrict,
         boolean mayRunBesideGateway,
         String httpHost,
         int httpPort) {
@@ -64,6 +65,7 @@ record RunnerConfig(
                 config.getStringList("environment"),
                 config.getBoolean("offline"),
                 config.getBoolean("synthetic"),
+                config.getBoolean("strict"),
                 config.getBoolean("beside-gateway"),
                 config.getString("http-host"),
                 config.getInt("http-port"));
