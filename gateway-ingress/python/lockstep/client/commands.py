@@ -44,8 +44,12 @@ class Commands(Api[R]):
         return self.request("POST", path("closing-orders"), shard=shard, **fields)
 
     def halt(self, **fields: object) -> R:
-        """Halts trading in a scope."""
+        """Halts trading in a scope. In strict mode its stops keep working; otherwise this is `kill`."""
         return self.request("POST", path("halts"), **_require_scope(fields))
+
+    def kill(self, **fields: object) -> R:
+        """Halts trading in a scope, and suspends its stops."""
+        return self.request("POST", path("kills"), **_require_scope(fields))
 
     def set_trading_state(self, state: str, **fields: object) -> R:
         """Sets a scope to ACTIVE, REDUCING or HALTED."""

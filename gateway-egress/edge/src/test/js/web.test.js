@@ -58,7 +58,7 @@ const isLost = () => {
 
 test('halts again, although nobody knows whether the first halt was carried out', async () => {
   for (answer of [isLost, () => json({ outcome: 'unknown' }), () => json({ outcome: 'done' })]) {
-    await call('POST', '/v1/halts', {});
+    await call('POST', '/v1/kills', {});
   }
   assert.equal(new Set(asked.map(({ key }) => key)).size, 3);
 });

@@ -289,13 +289,38 @@ final class OrderApiTest {
                 .containsPattern("'profit':\\[\\{'asset':'USDT','profit':'-?[0-9.]+'.*'fees':'[0-9.]+'");
     }
 
-    @Test
-    void shouldRequireTypeAndUnitsInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
+    private void reopenInStrictMode(Path directory) throws IOException, InterruptedException {
         final Path file = Files.writeString(
                 directory.resolve("lockstep.conf"), "deployment { strict = true, members = [\"127.0.0.1:1\"] }");
         close();
         edge = PlayMain.edge(cell, EdgeConfig.load(file, List.of("port=0", "source-id=" + PlayCell.SOURCE)));
         user = new Browser(edge.linkFor("operator"));
+    }
+
+    @Test
+    void shouldKeepStopsAtAHaltInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
+        reopenInStrictMode(directory);
+        place(BUY + ", 'type': 'MARKET'");
+        run(5);
+        final Map<String, String> stop =
+                place("'shard': 0, 'side': 'SELL', 'quantity': '0.01', 'type': 'STOP_MARKET', 'trigger': '1000'");
+        assertThat(user.send("POST", "/v1/halts", "{}").body())
+                .contains("done", "ARMED")
+                .doesNotContain("KILLED");
+        run(5);
+        assertThat(order(stop)).contains("WAITING");
+        assertThat(place("'shard': 0, 'side': 'BUY', 'quantity': '0.1', 'type': 'MARKET'")
+                        .toString())
+                .contains("REDUC");
+
+        assertThat(user.send("POST", "/v1/kills", "{}").body()).contains("KILLED");
+        assertThat(user.send("POST", "/v1/halts", "{}").body()).contains("done", "already halted", "KILLED");
+        assertThat(get("/v1/risk")).contains("HALTED").doesNotContain("REDUCING");
+    }
+
+    @Test
+    void shouldRequireTypeAndUnitsInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
+        reopenInStrictMode(directory);
         assertThat(place(BUY)).containsEntry("field", "type");
         assertThat(place(BUY + ", 'type': 'MARKET'")).containsKey("order");
         assertThat(send("PUT", INTERVAL, "'value': '500'").get("detail")).contains("must have a unit");

@@ -42,7 +42,7 @@ public final class CommandRoutes {
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
         orders = new OrderRoutes(
                 replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());
-        halts = new HaltRoutes(replica, validator, this.desk, gateways);
+        halts = new HaltRoutes(replica, validator, this.desk, gateways, conventions.isStrict());
         final Runners connected = new Runners(System::nanoTime);
         bots = new BotRoutes(replica, desk, this.desk, connected);
         runners = new RunnerRoutes(replica, desk, connected);

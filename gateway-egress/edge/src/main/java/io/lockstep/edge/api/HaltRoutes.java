@@ -2,8 +2,10 @@ package io.lockstep.edge.api;
 
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.ScopedCommand;
+import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.session.Flatten;
@@ -11,11 +13,14 @@ import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.model.ShardPosition;
+import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Accounts;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.status.FlatConfirmation;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.risk.TradingState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -32,8 +37,15 @@ final class HaltRoutes {
     private final CommandValidator validator;
     private final CommandDesk desk;
     private final Supplier<List<HostPort>> gateways;
+    private final boolean isStrict;
 
-    HaltRoutes(Replica replica, CommandValidator validator, CommandDesk desk, Supplier<List<HostPort>> gateways) {
+    HaltRoutes(
+            Replica replica,
+            CommandValidator validator,
+            CommandDesk desk,
+            Supplier<List<HostPort>> gateways,
+            boolean isStrict) {
+        this.isStrict = isStrict;
         this.gateways = gateways;
         this.replica = replica;
         this.validator = validator;
@@ -47,10 +59,16 @@ final class HaltRoutes {
                         .requires(Scope.TRADE)
                         .body(CancelAll.class)
                         .command(this::cancel),
-                Route.post("/v1/halts", "Halt trading")
+                Route.post(
+                                "/v1/halts",
+                                "Halt trading. In strict mode stops keep working; otherwise, and with flatten, it is a kill")
                         .requires(Scope.HALT)
                         .body(HaltTrading.class)
-                        .command(this::halt));
+                        .command(this::halt),
+                Route.post("/v1/kills", "Kill switch: halt trading, and suspend stops")
+                        .requires(Scope.HALT)
+                        .body(HaltTrading.class)
+                        .command(this::kill));
     }
 
     private Reply<CommandResult> cancel(Call call) {
@@ -58,7 +76,35 @@ final class HaltRoutes {
         return withPositions(call, desk.execute(call, cancel), cancel, "");
     }
 
+    /** Sets REDUCING, because an operator's HALTED would suspend the stops. */
     private Reply<CommandResult> halt(Call call) {
+        final HaltTrading halt = call.body(HaltTrading.class);
+        if (!isStrict || halt.flatten() || cell.directory().level() < Behaviour.VISIBLE_PROTECTION.level()) {
+            return kill(call);
+        }
+        final Reply<CommandResult> reply = desk.execute(
+                call, new SetTradingState(TradingState.REDUCING, halt.shard(), halt.account(), halt.strategy()));
+        if (reply.body().outcome() == CommandResult.Outcome.UNKNOWN) {
+            return reply;
+        }
+        final Person person = call.caller().person();
+        final Long change = reply.body().change();
+        if (change != null && !reply.headers().containsKey(CommandDesk.REPLAYED)) {
+            // The scope is already halted, so the engine has taken this as a request to loosen that.
+            desk.send(person, new DecideChange(change, DecideChange.Decision.DROP));
+        }
+        // Also for a repeated request, because the first one may have ended before this step.
+        final CommandResult result =
+                desk.send(person, new CancelAll(halt.shard(), halt.account(), halt.strategy(), true));
+        final int status = result.outcome() == CommandResult.Outcome.DONE ? 200 : 202;
+        return withPositions(
+                call,
+                new Reply<>(status, result, reply.headers()),
+                halt,
+                change == null ? "" : "Trading was already halted. After a kill, stops stay suspended.");
+    }
+
+    private Reply<CommandResult> kill(Call call) {
         final HaltTrading halt = call.body(HaltTrading.class);
         if (halt.flatten()) {
             AccessControl.check(call.request(), call.caller(), Scope.TRADE);

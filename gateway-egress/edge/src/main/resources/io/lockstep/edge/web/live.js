@@ -32,7 +32,7 @@ export const cell = {
   name: '',
 };
 
-const HALT_ALL_CELLS = 'POST /v1/halts {}';
+const HALT_ALL_CELLS = 'POST /v1/kills {}';
 const KEPT = 300;
 const KEPT_ENDED = 100;
 const KEPT_ATTEMPTS = 20;

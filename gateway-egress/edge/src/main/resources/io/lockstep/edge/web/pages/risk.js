@@ -89,7 +89,7 @@ async function kill(row) {
   if (row.scope === 'everything') {
     await haltEverything();
   } else if (await confirmed(`${action}?`, 'Its orders are cancelled. Its positions stay open, and their STOPS ARE SUSPENDED.', 'Kill and suspend stops')) {
-    await command(action, 'POST', '/v1/halts', scope(row));
+    await command(action, 'POST', '/v1/kills', scope(row));
   }
 }
 
