@@ -29,6 +29,7 @@ public final class Doctor {
         final Findings findings = new Findings();
         final FileChecks files = new FileChecks(deployment, findings);
         files.settings();
+        files.notifier();
         files.addresses();
         final List<Principals.Principal> secrets = files.secrets();
         final List<CellChecks.Observation> observations;

@@ -56,6 +56,18 @@ final class FileChecks {
         findings.otherwiseOk(SETTINGS, deployment.file() + " is valid");
     }
 
+    void notifier() {
+        if (deployment.all(ProcessKind.CONNECT).isEmpty()
+                && SettingsFile.read(deployment.file()).content().root().get("connect")
+                        instanceof Map<?, ?> connect
+                && connect.containsKey("notify")) {
+            findings.warn(
+                    SETTINGS,
+                    "connect.notify is set, but no listed process sends notifications or the heartbeat",
+                    "add deployment.connectors = [\"" + deployment.hosts().iterator().next() + ":20140\"]");
+        }
+    }
+
     /** Recommends what init gives a new cell. */
     void safeDefaults() {
         if (!Deployment.isStrict(deployment.file())) {
@@ -68,7 +80,7 @@ final class FileChecks {
             findings.warn(
                     SETTINGS,
                     "one file has the secrets of several operators, so its reader can approve their own change",
-                    "move each line to its own file in a directory, and set deployment.secrets to it: ops/docs/operations/deployment.md");
+                    "run lockstep principals --split on it, and give each person only their own file");
         }
         final boolean isOnOneMachine = deployment.all(ProcessKind.MEMBER).stream()
                         .map(DeployedProcess::host)

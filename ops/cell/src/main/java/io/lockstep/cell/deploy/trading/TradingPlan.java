@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.trading;
 
+import io.lockstep.process.deployment.Mode;
 import io.lockstep.codecs.Principals;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.edge.desk.MemberPackages;
@@ -46,6 +47,12 @@ final class TradingPlan implements ListedStrategies.Plan {
                                 .collect(
                                         Collectors.toMap(Directory.Strategy::name, Directory.Strategy::id, Math::min)));
         pairLists = new PairListChanges(trading, commands, derived == null ? List.of() : derived.pairLists());
+        for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
+            if (trading.deployment().environment() == Mode.LIVE
+                    && bot.code().spec().freqtrade().isDryRun()) {
+                output.accept("warning: " + bot.name() + " has dry_run: true, so it opens no trade on this LIVE account");
+            }
+        }
     }
 
     @Override

@@ -135,4 +135,12 @@ final class DoctorTest {
                         "the versions [1, 1 (c04bf2de)]")
                 .doesNotContain("clock of member-1");
     }
+
+    @Test
+    void shouldWarnOfAHeartbeatThatNoProcessSends() throws IOException {
+        assertThat(doctor().expect(0)).doesNotContain("deployment.connectors");
+        Files.writeString(
+                deployment.file(), "connect.notify.heartbeat.url = \"http://127.0.0.1:1\"\n", StandardOpenOption.APPEND);
+        assertThat(doctor().expect(0)).contains("add deployment.connectors");
+    }
 }
