@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -71,12 +70,11 @@ public final class BotProcess implements AutoCloseable {
 
     /** Starts a bot with its project as the working directory, as a runner does. */
     public static BotProcess startIn(Path project, String entry, @Nullable Path freqtradeConfig) throws BotException {
-        return startIn(project, entry, freqtradeConfig, OptionalInt.empty());
+        return startIn(project, entry, freqtradeConfig, Confinement.NONE);
     }
 
-    /** @param uid the user to run it as, which only root can choose; empty for the caller */
-    public static BotProcess startIn(Path project, String entry, @Nullable Path freqtradeConfig, OptionalInt uid)
-            throws BotException {
+    public static BotProcess startIn(
+            Path project, String entry, @Nullable Path freqtradeConfig, Confinement confinement) throws BotException {
         final String config =
                 freqtradeConfig == null ? "" : freqtradeConfig.toAbsolutePath().toString();
         final ProcessBuilder command = Python.command("lockstep.runtime.child", "./" + entry, config);
@@ -84,8 +82,8 @@ public final class BotProcess implements AutoCloseable {
             command.command()
                     .set(0, Path.of(Python.interpreter()).toAbsolutePath().toString());
         }
-        uid.ifPresent(user -> Python.runAs(command, user));
-        return start(Path.of(entry), command.directory(project.toFile()));
+        confinement.apply(command.directory(project.toFile()));
+        return start(Path.of(entry), command);
     }
 
     static BotProcess start(Path file, ProcessBuilder command) throws BotException {

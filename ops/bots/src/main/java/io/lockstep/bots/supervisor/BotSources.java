@@ -23,7 +23,7 @@ final class BotSources {
     private static final Set<String> SKIPPED = Set.of("__pycache__", "node_modules", BotPackage.MANIFEST);
     /** A PEM private key, or a line of a principals file. */
     private static final Pattern SECRET = Pattern.compile(
-            "-----BEGIN [A-Z ]*PRIVATE KEY-----|(?m)^\\S{1,64} (MEMBER|FEED|GATEWAY|OPERATOR|READER) [0-9a-f]{32}");
+            "-----BEGIN [A-Z ]*PRIVATE KEY-----|(?m)^\\S{1,64} (MEMBER|FEED|GATEWAY|OPERATOR|READER|RISK|BOT) [0-9a-f]{32}");
 
     private static final Pattern EXCHANGE_SECTION = Pattern.compile("\"exchange\"\\s*:\\s*\\{");
     private static final Pattern EXCHANGE_KEY =

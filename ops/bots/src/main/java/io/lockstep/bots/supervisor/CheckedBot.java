@@ -9,6 +9,7 @@ import io.lockstep.edge.bots.BotPackage;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
+import io.lockstep.python.Confinement;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,29 +20,29 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bot's package, and what its class declares.
- *
- * @param uid the user who runs its code; empty for the caller
- */
-public record CheckedBot(BotPackage content, BotSpec spec, OptionalInt uid) {
+/** A bot's package, and what its class declares. */
+public record CheckedBot(BotPackage content, BotSpec spec, Confinement confinement) {
     /** @param source a folder with bot.py, FILE.py or FILE.py:CLASS */
     public static CheckedBot read(
-            Path source, Map<String, String> params, @Nullable Path freqtradeConfig, Path deploymentFile)
+            Path source,
+            Map<String, String> params,
+            @Nullable Path freqtradeConfig,
+            Path deploymentFile,
+            List<Path> hidden)
             throws IOException {
         final String entry = String.valueOf(source.getFileName());
         final String file = entry.replaceFirst("(?<=\\.py):\\w+$", "");
         final Path path = source.resolveSibling(file);
         return of(
                 BotSources.collect(path, file.equals(entry) ? null : entry, params, freqtradeConfig),
-                CodeOwner.of(deploymentFile, path));
+                new Confinement(CodeOwner.of(deploymentFile, path), hidden));
     }
 
     /** Imports the unpacked package, not the sources, so that a file missing from it is found now. */
-    static CheckedBot of(BotPackage content, OptionalInt uid) throws IOException {
-        return withProcess(content, uid, bot -> {
+    static CheckedBot of(BotPackage content, Confinement confinement) throws IOException {
+        return withProcess(content, confinement, bot -> {
             BotSettings.of(bot.spec(), content.manifest().params(), Map.of());
-            return new CheckedBot(content, bot.spec(), uid);
+            return new CheckedBot(content, bot.spec(), confinement);
         });
     }
 
@@ -50,7 +51,7 @@ public record CheckedBot(BotPackage content, BotSpec spec, OptionalInt uid) {
         try {
             return withProcess(
                     content,
-                    uid,
+                    confinement,
                     bot -> StateReader.read(
                             operator,
                             jars,
@@ -66,7 +67,8 @@ public record CheckedBot(BotPackage content, BotSpec spec, OptionalInt uid) {
         T apply(BotProcess bot) throws IOException;
     }
 
-    private static <T> T withProcess(BotPackage content, OptionalInt uid, Use<T> use) throws IOException {
+    private static <T> T withProcess(BotPackage content, Confinement confinement, Use<T> use) throws IOException {
+        final OptionalInt uid = confinement.uid();
         final Path directory = Files.createTempDirectory("bot-");
         try {
             content.unpack(directory);
@@ -74,7 +76,7 @@ public record CheckedBot(BotPackage content, BotSpec spec, OptionalInt uid) {
                 CodeOwner.handOver(directory, uid.getAsInt());
             }
             try (BotProcess bot =
-                    BotProcess.startIn(directory, content.manifest().entry(), null, uid)) {
+                    BotProcess.startIn(directory, content.manifest().entry(), null, confinement)) {
                 return use.apply(bot);
             }
         } catch (IOException | IllegalArgumentException e) {

@@ -2,12 +2,12 @@ package io.lockstep.bots.supervisor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lockstep.edge.bots.BotPackage;
+import io.lockstep.python.Confinement;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -70,7 +70,7 @@ public final class PushCommand extends ChangeCommand {
 
     private static void check(BotPackage content) throws IOException {
         try {
-            CheckedBot.of(content, OptionalInt.empty());
+            CheckedBot.of(content, Confinement.NONE);
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "\nNothing was pushed. --no-check skips this check.", e);
         }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -78,7 +79,11 @@ final class StrategyOptions {
 
     StrategyTemplate resolve(Path file, Prompt prompt) throws IOException {
         final Map<String, Object> entry = entry(file, prompt);
-        final ListedStrategy strategy = ListedStrategy.read("your-strategy", ConfigFactory.parseMap(entry), file);
+        final ListedStrategy strategy = ListedStrategy.read(
+                "your-strategy",
+                ConfigFactory.parseMap(entry),
+                file,
+                Stream.ofNullable(freqtradeConfig).toList());
         final JsonNode config = strategy instanceof ListedStrategy.Bot python
                 ? python.code().freqtradeConfig()
                 : MissingNode.getInstance();

@@ -74,8 +74,11 @@ public sealed interface ListedStrategy {
         }
     }
 
-    /** @param file the deployment file, at whose directory relative paths start */
-    static ListedStrategy read(String name, Config entry, Path file) throws IOException {
+    /**
+     * @param file the deployment file, at whose directory relative paths start
+     * @param hidden what a bot must not read while it is imported
+     */
+    static ListedStrategy read(String name, Config entry, Path file, List<Path> hidden) throws IOException {
         final String place = "trading.strategies." + name;
         final boolean isBot = entry.hasPath("bot");
         final List<String> known = isBot
@@ -104,7 +107,8 @@ public sealed interface ListedStrategy {
                             entry.hasPath("freqtrade-config")
                                     ? file.resolveSibling(entry.getString("freqtrade-config"))
                                     : null,
-                            file));
+                            file,
+                            hidden));
         }
         final StrategyKind kind =
                 kind(file.resolveSibling(entry.getString("jar")), entry.hasPath("kind") ? entry.getString("kind") : "");

@@ -98,7 +98,10 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         final List<ListedStrategy> strategies = new ArrayList<>();
         for (final String name : new TreeSet<>(settings.getObject("strategies").keySet())) {
             strategies.add(ListedStrategy.read(
-                    name, settings.getConfig(ConfigUtil.joinPath("strategies", name)), deployment.file()));
+                    name,
+                    settings.getConfig(ConfigUtil.joinPath("strategies", name)),
+                    deployment.file(),
+                    PrivateFiles.of(deployment)));
         }
         return new Trading(deployment, settings, strategies);
     }

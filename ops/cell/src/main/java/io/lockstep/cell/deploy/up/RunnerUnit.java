@@ -3,8 +3,8 @@ package io.lockstep.cell.deploy.up;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigRenderOptions;
-import com.typesafe.config.ConfigUtil;
 import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.trading.PrivateFiles;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -23,7 +23,15 @@ import java.util.stream.Stream;
  */
 record RunnerUnit(Deployment deployment, DeployedProcess runner) {
     private static final List<String> SETTINGS = List.of(
-            "members", "egress-host", "cell-identity", "http-host", "http-port", "offline", "synthetic", "environment");
+            "members",
+            "egress-host",
+            "cell-identity",
+            "http-host",
+            "http-port",
+            "offline",
+            "synthetic",
+            "strict",
+            "environment");
     private static final String PRINT_PATHS =
             "import sys; print(sys.executable, sys.prefix, sys.base_prefix, *filter(None, sys.path), sep='\\n')";
 
@@ -61,7 +69,7 @@ record RunnerUnit(Deployment deployment, DeployedProcess runner) {
                         config.getString("principals").replace("%", "%%"),
                         SystemdUnits.commandLine(Launcher.lockstep(arguments)),
                         optionalPaths(visible),
-                        optionalPaths(privateFiles().map(Path::toString)));
+                        optionalPaths(PrivateFiles.of(deployment).stream().map(Path::toString)));
     }
 
     /** The interpreter, then its directories. Empty without Python, which a cell of Java strategies does not need. */
@@ -76,21 +84,6 @@ record RunnerUnit(Deployment deployment, DeployedProcess runner) {
         } catch (IOException _) {
             return List.of();
         }
-    }
-
-    /** A Freqtrade configuration often holds exchange keys, and is often world-readable. */
-    private Stream<Path> privateFiles() {
-        final Config strategies =
-                ConfigFiles.loadPartly("trading", deployment.file()).getConfig("strategies");
-        return Stream.concat(
-                Stream.of(deployment.file(), deployment.dataDir()),
-                strategies.root().keySet().stream()
-                        .map(name -> ConfigUtil.joinPath(name, "freqtrade-config"))
-                        .filter(strategies::hasPath)
-                        .map(path -> deployment
-                                .file()
-                                .resolveSibling(strategies.getString(path))
-                                .normalize()));
     }
 
     private static String optionalPaths(Stream<String> paths) {
