@@ -300,22 +300,24 @@ final class OrderApiTest {
     @Test
     void shouldKeepStopsAtAHaltInStrictMode(@TempDir Path directory) throws IOException, InterruptedException {
         reopenInStrictMode(directory);
-        place(BUY + ", 'type': 'MARKET'");
+        send("POST", "/v1/strategies/maker-btc-usdm/commands", "'action': 'PAUSE'");
         run(5);
         final Map<String, String> stop =
-                place("'shard': 0, 'side': 'SELL', 'quantity': '0.01', 'type': 'STOP_MARKET', 'trigger': '1000'");
+                place("'shard': 1, 'side': 'SELL', 'quantity': '0.015', 'type': 'STOP_MARKET', 'stop': 59000");
         assertThat(user.send("POST", "/v1/halts", "{}").body())
                 .contains("done", "ARMED")
                 .doesNotContain("KILLED");
         run(5);
         assertThat(order(stop)).contains("WAITING");
-        assertThat(place("'shard': 0, 'side': 'BUY', 'quantity': '0.1', 'type': 'MARKET'")
+        assertThat(place("'shard': 1, 'side': 'BUY', 'quantity': '0.01', 'type': 'MARKET'")
                         .toString())
                 .contains("REDUC");
 
         assertThat(user.send("POST", "/v1/kills", "{}").body()).contains("KILLED");
         assertThat(user.send("POST", "/v1/halts", "{}").body()).contains("done", "already halted", "KILLED");
-        assertThat(get("/v1/risk")).contains("HALTED").doesNotContain("REDUCING");
+        assertThat(get("/v1/trading-states") + get("/v1/changes"))
+                .contains("HALTED")
+                .doesNotContain("REDUCING");
     }
 
     @Test

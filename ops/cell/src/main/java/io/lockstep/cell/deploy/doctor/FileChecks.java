@@ -58,13 +58,13 @@ final class FileChecks {
 
     void notifier() {
         if (deployment.all(ProcessKind.CONNECT).isEmpty()
-                && SettingsFile.read(deployment.file()).content().root().get("connect")
-                        instanceof Map<?, ?> connect
+                && SettingsFile.read(deployment.file()).content().root().get("connect") instanceof Map<?, ?> connect
                 && connect.containsKey("notify")) {
             findings.warn(
                     SETTINGS,
                     "connect.notify is set, but no listed process sends notifications or the heartbeat",
-                    "add deployment.connectors = [\"" + deployment.hosts().iterator().next() + ":20140\"]");
+                    "add deployment.connectors = [\""
+                            + deployment.hosts().iterator().next() + ":20140\"]");
         }
     }
 

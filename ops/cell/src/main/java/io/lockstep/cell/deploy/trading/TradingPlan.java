@@ -1,6 +1,5 @@
 package io.lockstep.cell.deploy.trading;
 
-import io.lockstep.process.deployment.Mode;
 import io.lockstep.codecs.Principals;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.edge.desk.MemberPackages;
@@ -9,6 +8,7 @@ import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.ListedStrategies;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
@@ -50,7 +50,8 @@ final class TradingPlan implements ListedStrategies.Plan {
         for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
             if (trading.deployment().environment() == Mode.LIVE
                     && bot.code().spec().freqtrade().isDryRun()) {
-                output.accept("warning: " + bot.name() + " has dry_run: true, so it opens no trade on this LIVE account");
+                output.accept(
+                        "warning: " + bot.name() + " has dry_run: true, so it opens no trade on this LIVE account");
             }
         }
     }

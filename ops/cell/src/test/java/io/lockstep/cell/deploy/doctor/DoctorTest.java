@@ -140,7 +140,9 @@ final class DoctorTest {
     void shouldWarnOfAHeartbeatThatNoProcessSends() throws IOException {
         assertThat(doctor().expect(0)).doesNotContain("deployment.connectors");
         Files.writeString(
-                deployment.file(), "connect.notify.heartbeat.url = \"http://127.0.0.1:1\"\n", StandardOpenOption.APPEND);
+                deployment.file(),
+                "connect.notify.heartbeat.url = \"http://127.0.0.1:1\"\n",
+                StandardOpenOption.APPEND);
         assertThat(doctor().expect(0)).contains("add deployment.connectors");
     }
 }
