@@ -128,7 +128,7 @@ class Deployment:
 
     def start_bot(self) -> None:
         settings = ["name=box", f"edge-url={self.user.url}", "api-key=file:runner.key", "beside-gateway=true"]
-        settings += ["offline=true", "http-port=0", "principals=secrets/operator"]
+        settings += ["offline=true", "http-port=0", "principals=secrets/operator", "strict=false"]
         settings.append(f'members=["127.0.0.1:{self.base}"]')
         self.start("runner", "bot", "runner", *(f"--set={each}" for each in settings))
         self.run("bot", "push", "swing.py", "--param=size=0.01", self.edge, "--key-file=deploy.key")
