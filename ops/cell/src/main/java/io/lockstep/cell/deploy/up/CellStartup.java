@@ -35,9 +35,10 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             if (!status.processesReady()) {
                 return false;
             }
+            final boolean isNew = status.mayBeNew();
             final boolean willTrade = status.ready() || configureIfNew(status);
             final long startNs = System.nanoTime();
-            while (willTrade && isStarting(status, System.nanoTime() - startNs)) {
+            while (willTrade && isStarting(status, isNew, System.nanoTime() - startNs)) {
                 if (isStopping.getAsBoolean()) {
                     return true;
                 }
@@ -49,15 +50,15 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
         }
     }
 
-    /** A runner starts its bots only once the cell is ready. */
-    private boolean isStarting(CellStatus status, long waitedNs) {
+    /** A runner starts its bots only once the cell is ready. A new bot is stopped while it loads its history. */
+    private boolean isStarting(CellStatus status, boolean isNew, long waitedNs) {
         if (!status.ready()) {
             return waitedNs < TRADING_TIMEOUT_NS;
         }
         return waitedNs < BOT_TIMEOUT_NS
                 && !launcher.deployment().all(ProcessKind.RUNNER).isEmpty()
                 && status.headline().strategies().stream()
-                        .anyMatch(each -> !each.isStopped() && each.canTrade() == Headline.Verdict.NO);
+                        .anyMatch(each -> (isNew || !each.isStopped()) && each.canTrade() == Headline.Verdict.NO);
     }
 
     private CellStatus awaitProcesses(ProcessProbe client, BooleanSupplier isStopping) {
