@@ -1,12 +1,15 @@
 package io.lockstep.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.backtest.BacktestMain;
+import io.lockstep.python.Python;
 import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,10 +17,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares each value that the last release printed with today's. At a release, {@code -Drewrite=true} stores the new ones. */
 final class ReleasedValuesTest {
@@ -25,7 +30,8 @@ final class ReleasedValuesTest {
     private static final Path CORRECTIONS = FOLDER.resolve("corrections.txt");
 
     /** They name the build and its files, or are text for people. */
-    private static final Pattern UNPROMISED = Pattern.compile("version|command|(notes|warnings)\\[\\d+]");
+    private static final Pattern UNPROMISED =
+            Pattern.compile("(report\\[0]\\.)?version|report-metrics\\[1]\\.column1|command|(notes|warnings)\\[\\d+]");
 
     @TempDir
     private Path directory;
@@ -49,6 +55,32 @@ final class ReleasedValuesTest {
                         market,
                         "--set",
                         "side=" + side));
+    }
+
+    /** They end before a candle on which a corrected trailing stop exits earlier, which would change every later value. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"columns", "trailing"})
+    void shouldKeepTheBacktestOfABot(String name) throws IOException {
+        assumeTrue(
+                System.getenv("LOCKSTEP_REQUIRE_SERVICES") != null || Python.isAvailable("pandas"),
+                "needs Python with pandas");
+        final Path bot = Files.copy(FOLDER.resolve(name + ".py.txt"), directory.resolve(name + ".py"));
+        final List<Object> arguments = new ArrayList<>(List.of(
+                "--json", "--bot", bot, "--to=2024-01-02T03:00:00Z", "--source", FOLDER.resolve("BTCUSDT-1h.csv")));
+        if (name.equals("trailing")) {
+            arguments.add("--market=spot");
+            arguments.add("--freqtrade-config=" + FOLDER.resolve("freqtrade-config.json"));
+        }
+        check("backtest-" + name, Programs.run(BacktestMain.class, 0, arguments.toArray()));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"open-trades, 32803a2b/cell", "closed-trades, 7392738b/cell"})
+    void shouldKeepWhatScriptsReadAboutACell(String name, String cell) throws IOException, InterruptedException {
+        StoredFolder.extract(StoredFolder.file(cell + ".tar.xz"), directory);
+        check(name, CellOutputs.of(directory));
     }
 
     @Test
