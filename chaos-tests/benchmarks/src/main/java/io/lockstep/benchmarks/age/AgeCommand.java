@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -66,9 +67,21 @@ public final class AgeCommand implements Callable<Integer> {
         final Path directory = Files.createTempDirectory("lockstep-bench-");
         final Map<String, Double> young;
         final Map<String, Double> old;
-        try {
-            young = AgedCell.measure(directory.resolve("young"), youngDays, count);
-            old = AgedCell.measure(directory.resolve("old"), AGE_RATIO * youngDays, count);
+        try (AgedCell youngCell = new AgedCell(directory.resolve("young"));
+                AgedCell oldCell = new AgedCell(directory.resolve("old"))) {
+            youngCell.create(youngDays);
+            oldCell.create(AGE_RATIO * youngDays);
+            // The cells take turns, also in going first, so that a changing load affects both.
+            final List<AgedCell> cells = List.of(youngCell, oldCell);
+            for (int i = 0; i < count; i++) {
+                for (final AgedCell cell : i % 2 == 0 ? cells : cells.reversed()) {
+                    cell.measureRun();
+                }
+            }
+            youngCell.measureCopies();
+            oldCell.measureCopies();
+            young = youngCell.results();
+            old = oldCell.results();
         } catch (IOException | RuntimeException e) {
             throw new IOException(e.getMessage() + "; the logs are in " + directory, e);
         }
@@ -94,11 +107,11 @@ public final class AgeCommand implements Callable<Integer> {
                         + " trades a year, hourly snapshots with thinning, and a new version and pair each week."
                         + " The market is thinned to " + quotes + " quotes a day, 1/" + USUAL_EVENTS_PER_DAY / quotes
                         + " of " + USUAL_EVENTS_PER_DAY
-                        + " events. Only the member has a past: the gateway and the paper wallet are new.");
+                        + " events. The paper venue has as many trades in another account. The gateway is new.");
         figures.say(
                 "method",
                 "A dry run from init, with a Python bot. rebuild: the first up, until the edge has built its store. start: a later up, until the bot"
-                        + " has had a fill and the dashboard has closed a trade. firstPnl: with an empty cache.");
+                        + " has had a fill and the dashboard has closed a trade. firstPnl: with an empty cache. The two cells run in turns.");
     }
 
     private static double highest(Map<String, Double> results, String... names) {

@@ -179,7 +179,8 @@ public final class SmallCell implements AutoCloseable {
         return Stream.concat(Stream.of(up), up.descendants()).toList();
     }
 
-    private void launch(String... arguments) throws IOException {
+    /** Starts a command, which runs until this is closed. */
+    public void launch(String... arguments) throws IOException {
         final ProcessBuilder builder = new ProcessBuilder(Launcher.lockstep(List.of(arguments)))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
