@@ -26,7 +26,6 @@ public record OutdatedProcess(long pid, String command) {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.parent()
                         .flatMap(parent -> command(read(parent, "cmdline")))
-                        .filter(UNLISTED.asMatchPredicate())
                         .isEmpty())
                 .flatMap(process -> of(process).stream())
                 .filter(each -> UNLISTED.matcher(each.command).matches())
