@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -314,7 +315,7 @@ final class HistoryStoreTest {
         }
         final int snapshot = entries.size();
         cell.tick(cell.nowNs() + TICK_NS);
-        final long first = cell.history().outcomes().writerOfKey(0, 0);
+        final long first = Objects.requireNonNull(cell.history().outcomes().writerOfKey(0, 0));
 
         try (Follower edge = new Follower(new Log(entries, List.of(snapshot, entries.size()), Map.of()), 0)) {
             assertThat(edge.history.outcomes().writerOfKey(-1, first)).isNull();
