@@ -59,6 +59,7 @@ final class ReleasedValuesTest {
 
     /** They end before a candle on which a corrected trailing stop exits earlier, which would change every later value. */
     @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"columns", "trailing"})
     void shouldKeepTheBacktestOfABot(String name) throws IOException {
@@ -76,6 +77,7 @@ final class ReleasedValuesTest {
     }
 
     @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"open-trades, 32803a2b/cell", "closed-trades, 7392738b/cell"})
     void shouldKeepWhatScriptsReadAboutACell(String name, String cell) throws IOException, InterruptedException {
