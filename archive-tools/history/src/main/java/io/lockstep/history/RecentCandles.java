@@ -74,9 +74,9 @@ public final class RecentCandles {
                 downloaders.computeIfAbsent(venue, _ -> new Downloader(settings, provider, clock, listener));
         final Series best = Candles.bestSource(cache, cache.series(venue, symbol), lengthMs, closed);
         if (best == null || !cache.coverage(best).gaps(closed).isEmpty()) {
-            report(downloader.download(Series.candles(venue, symbol, divisors.getLast()), closed));
+            report(downloader.downloadRecent(Series.candles(venue, symbol, divisors.getLast()), closed));
         }
-        report(downloader.download(Series.candles(venue, symbol, divisors.getFirst()), unfinished));
+        report(downloader.downloadRecent(Series.candles(venue, symbol, divisors.getFirst()), unfinished));
     }
 
     private void report(Downloader.Result result) {

@@ -40,6 +40,9 @@ final class RecentCandlesTest {
                     .containsExactly(price(ms("2025-02-03")), price(ms("2025-02-10")), price(ms("2025-02-11T12:30")));
             assertThat(offline.latest("binance", BTC, 7 * DAY, 2)).isEqualTo(weeks);
             assertThat(warnings).isEmpty();
+            assertThat(venue.requests(".zip"))
+                    .as("the archive is slower for few candles")
+                    .isEmpty();
 
             assertThat(online.latest("binance", BTC, 10_000, 5)).isEmpty();
             assertThat(warnings).containsExactly("binance publishes no candles that add up to bars of 10 s");

@@ -9,6 +9,7 @@ import io.lockstep.history.cache.TimeRange;
 import io.lockstep.history.pairs.Ticker;
 import io.lockstep.marketfiles.MarketFiles;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 public final class Downloader {
     /** Rows of the last hour may not be published yet, so their absence is no failure. */
     private static final long PUBLICATION_DELAY_MS = TimeUnit.HOURS.toMillis(1);
+
+    private static final long MAX_RECENT_CANDLES = 5_000;
 
     /**
      * @param missing the periods that no source had
@@ -62,6 +65,21 @@ public final class Downloader {
      * @throws IOException if the cache cannot be opened; failures of the venue are part of the result
      */
     public Result download(Series series, TimeRange requested) throws IOException {
+        return download(series, requested, session.sources().of(series));
+    }
+
+    /** For candles that a live strategy waits for. An API returns 1,000 days in one request, where an archive needs two for each month. */
+    public Result downloadRecent(Series series, TimeRange requested) throws IOException {
+        final boolean prefersApi = requested.lengthMs() <= MAX_RECENT_CANDLES * series.stepMs();
+        return download(
+                series,
+                requested,
+                session.sources().of(series).stream()
+                        .sorted(Comparator.comparing(source -> !(prefersApi && source instanceof RestSource)))
+                        .toList());
+    }
+
+    private Result download(Series series, TimeRange requested, List<DownloadSource> sources) throws IOException {
         if (series.interval() != null && !provider.intervals().contains(series.interval())) {
             throw new IllegalArgumentException(provider.venue() + " has no " + series.content() + ": use one of "
                     + provider.intervals().stream().map(Interval::toString).collect(Collectors.joining(", ")));
@@ -70,7 +88,7 @@ public final class Downloader {
         final TimeRange period = series.aligned(requested.intersection(new TimeRange(0, nowMs)));
         try (SeriesWriter writer = cache.writer(series)) {
             progress = () -> (double) writer.coverage().within(period).lengthMs() / Math.max(1, period.lengthMs());
-            final List<String> errors = fill(writer, period);
+            final List<String> errors = fill(writer, period, sources);
             writer.warnings().forEach(listener::onWarning);
             final TimeRange due =
                     errors.isEmpty() ? series.aligned(period.endingBy(nowMs - PUBLICATION_DELAY_MS)) : period;
@@ -79,9 +97,9 @@ public final class Downloader {
         }
     }
 
-    private List<String> fill(SeriesWriter writer, TimeRange period) {
+    private List<String> fill(SeriesWriter writer, TimeRange period, List<DownloadSource> sources) {
         final Set<String> errors = new LinkedHashSet<>();
-        for (final DownloadSource source : session.sources().of(writer.series())) {
+        for (final DownloadSource source : sources) {
             try {
                 for (final TimeRange gap : writer.coverage().gaps(period)) {
                     source.fill(writer, gap, listener);

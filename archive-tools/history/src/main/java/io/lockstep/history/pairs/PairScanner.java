@@ -70,7 +70,8 @@ public final class PairScanner {
             final TimeRange period = new TimeRange(Math.max(0, endMs - count * lengthMs), endMs);
             final Series series = Series.candles(
                     provider.venue(), symbol, Interval.parse(lengthMs == TimeRange.DAY_MS ? "1d" : "1h"));
-            final List<String> errors = downloader.download(series, period).errors();
+            final List<String> errors =
+                    downloader.downloadRecent(series, period).errors();
             if (!errors.isEmpty()) {
                 throw new IOException(series + ": " + errors.getFirst());
             }
