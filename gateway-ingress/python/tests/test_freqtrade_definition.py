@@ -247,3 +247,15 @@ def test_the_next_signal_repeats_an_entry_that_the_engine_gave_up(reason, filled
     trader.on_rejected("A/USDT", reason)
     trader.on_candles(analyses, 1)
     assert bot.target_position.call_count == entries
+
+
+@pytest.mark.parametrize("name", ["use_exit_signal", "trailing_stop", "exit_profit_only"])
+def test_a_parameter_may_have_the_name_of_a_setting(name: str) -> None:
+    bot = load_bot(*write(f"{name} = CategoricalParameter([True, False], default=True, space='sell')"))
+
+    assert getattr(bot.definition.create(helpers.RunMode.BACKTEST, {name: False}), name).value is False
+
+
+def test_the_class_or_the_configuration_can_raise_the_timeout() -> None:
+    assert [load_bot(*write(f"timeout = {each}")).timeout for each in (600, 5, "'1h'")] == [600, 120, 120]
+    assert load_bot(*write(timeout=900)).timeout == 900

@@ -173,31 +173,62 @@ def test_a_freqtrade_strategy_gets_the_depth_that_it_requests():
     assert load_bot(*write(entry_pricing=check)).order_book_depth == 1000
 
 
-def test_a_live_freqtrade_bot_continues_when_its_pairs_change():
-    hour_ns, seen = 3_600 * 10**9, []
-
-    def requests(coins, ranks, hour):
+def run_live(bot: type[lockstep.Bot]) -> None:
+    """One bar of the pairs A, B and C, of which B is not selected. Then one of D and A."""
+    hour_ns, frames = 3_600 * 10**9, []
+    for hour, coins, ranks in ((1, "ABC", [2, 0, 1]), (2, "DA", [1, 0])):
         legs = b"".join(3 * text(f"{each}USDT") + words(-2, 1_000, 1, 1, 1, 0, 0) for each in coins)
         view = words(protocol.FUNDS, 10**12, 10**12, protocol.RANKS, 0, len(ranks), *ranks)
         bars = (words(protocol.BAR, 0, leg, 1, hour * hour_ns, 99, 99, 99, 99, 9) for leg in range(len(coins)))
-        yield words(protocol.OPEN, len(coins)) + legs + view + words(protocol.START, hour * hour_ns - 9, hour > 1)
-        yield b"".join(bars) + words(protocol.BARS_CLOSED, hour * hour_ns, protocol.CHECKPOINT)
-
-    lock = """
-    def confirm_trade_entry(self, pair, current_time, **_):
-        self.seen.append((pair, self.is_pair_locked("Z/USDT")))
-        self.lock_pair("Z/USDT", current_time.replace(year=2000))
-        return False
-    """
-    bot = load_bot(*write(lock, pairlists=[{"method": "VolumePairList", "number_assets": 2}]))
-    bot.definition.cls.seen = seen
-    frames = [*requests("ABC", [2, 0, 1], 1), *requests("DA", [1, 0], 2)]
+        frames.append(
+            words(protocol.OPEN, len(coins)) + legs + view + words(protocol.START, hour * hour_ns - 9, hour > 1)
+        )
+        frames.append(b"".join(bars) + words(protocol.BARS_CLOSED, hour * hour_ns, protocol.CHECKPOINT))
     stream = io.BytesIO(b"".join(struct.pack("<ii", len(each), 0) + each for each in frames))
-
     with pytest.raises(Closed):
         Session(Spec(bot), Channel(stream, lambda _: None), Watchdog()).run()
 
-    assert seen == [("C/USDT", False), ("A/USDT", True), ("D/USDT", True)]
+
+@pytest.mark.parametrize("first", [{"method": "VolumePairList", "number_assets": 2}, {"method": "StaticPairList"}])
+def test_a_live_freqtrade_bot_continues_when_its_pairs_change(first: dict[str, object]) -> None:
+    lock = """
+    def bot_start(self):
+        self.calls = 0
+
+    def confirm_trade_entry(self, pair, current_time, **_):
+        self.calls += 1
+        self.seen.append((pair, self.is_pair_locked("Z/USDT"), self.calls))
+        self.lock_pair("Z/USDT", current_time.replace(year=2000))
+        return False
+    """
+    exchange = {"pair_whitelist": [f"{each}/USDT" for each in "ABCD"]}
+    bot = load_bot(*write(lock, exchange=exchange, pairlists=[first, {"method": "ShuffleFilter"}]))
+    bot.definition.cls.seen = seen = []
+
+    run_live(bot)
+
+    assert seen == [("C/USDT", False, 1), ("A/USDT", True, 2), ("D/USDT", True, 3)]
+
+
+def test_a_bot_keeps_its_attributes_when_its_pairs_change() -> None:
+    seen = []
+
+    class Counting(lockstep.Bot):
+        pair_list = lockstep.PairList("spot USDT")
+        timeframe = "1h"
+
+        def __init__(self) -> None:
+            self.bars = 0
+            seen.append((self.bars, *self.symbols))
+
+        def on_bars(self, timeframe: str) -> None:
+            self.bars += 1
+            self.close(self.symbols[0])
+            seen.append((self.bars, *self.symbols))
+
+    run_live(Counting)
+
+    assert seen == [(0,), (1, "AUSDT", "BUSDT", "CUSDT"), (2, "DUSDT", "AUSDT")]
 
 
 def test_an_older_bot_keeps_its_own_attributes_of_the_new_names():

@@ -71,6 +71,13 @@ class Intents:
         """Allows orders, once the bot has been constructed."""
         self._can_trade = True
 
+    def moved_to(self, market: Market) -> Intents:
+        """Returns the successor for a running bot whose legs have changed."""
+        moved = Intents(market, self._response, self._clock)
+        moved.checks_exits, moved.last_key = self.checks_exits, self.last_key
+        moved.enable()
+        return moved
+
     def _instrument(self, symbol: str) -> Instrument:
         if not self._can_trade:
             raise RuntimeError("__init__ cannot trade, because it runs again after each restart: use on_start")

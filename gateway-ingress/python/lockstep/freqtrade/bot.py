@@ -90,22 +90,20 @@ class _Run(Adapter):
         self._is_live = not bot._lockstep.is_backtest
         if self._is_live:
             require_support(bot.features, "live")
-        self._buffers = bot._lockstep.market.shortest
-        self._book = Book.current = Book(timedelta(microseconds=self._buffers[bot.symbols[0]].length_ns // 1000))
+        self._length_ns = bot._lockstep.market.buffers[-1][0].length_ns
+        self._book = Book.current = Book(timedelta(microseconds=self._length_ns // 1000))
         self._book.now = bot.now
         self._analyses: dict[str, Analysis] = {}
         self._has_started = False
         self._edits: StopEdits | None = None
         self._detailed: set[str] = set()
         self._entries = EntrySchedule({})
-        self._length_ns = self._buffers[bot.symbols[0]].length_ns
         self._closed_ns = 0
         self._strategy = strategy = self._create_strategy()
         report_differences(bot.features, self._is_live, strategy)
-        self._pairs = {each: pairs.pair_of(bot.instrument(each), strategy.stake_currency) for each in bot.symbols}
-        self._select_pairs()
-        self._candidates = set(strategy.config["exchange"]["pair_whitelist"])
-        symbols = {pair: symbol for symbol, pair in self._pairs.items()}
+        self._configured_pairs = list(strategy.config["exchange"].get("pair_whitelist", []))
+        self._symbols = symbols = dict[str, str]()
+        self.on_symbols()
         strategy.dp = DataProvider(bot, strategy.config, symbols, self._closed_rows)
         strategy.wallets = Wallets(bot, strategy.config, symbols)
         strategy.bot_start()
@@ -123,6 +121,19 @@ class _Run(Adapter):
         values = {name: getattr(self._bot, param) for name, param in self._bot.param_names.items()}
         return self._bot.definition.create(RunMode.LIVE if self._is_live else RunMode.BACKTEST, values)
 
+    def on_symbols(self) -> None:
+        """The dicts that the provider, the wallets and the trader share are changed in place."""
+        market, stake = self._bot._lockstep.market, self._strategy.stake_currency
+        self._buffers = market.shortest
+        self._pairs = {each: pairs.pair_of(market.instrument(each), stake) for each in market.by_symbol}
+        self._select_pairs()
+        self._candidates = set(self._strategy.config["exchange"]["pair_whitelist"])
+        for pair in self._symbols.keys() - self._pairs.values():
+            del self._symbols[pair]
+            self._analyses.pop(pair, None)
+            self._book.open.pop(pair, None)
+        self._symbols.update({pair: symbol for symbol, pair in self._pairs.items()})
+
     def _select_pairs(self) -> None:
         """Without a configured mode, the bot trades spot if it has spot instruments and no shorts."""
         config, can_short, locate = self._strategy.config, self._strategy.can_short, self._bot.definition.locate
@@ -137,8 +148,7 @@ class _Run(Adapter):
                 " and data of perpetuals (--market linear reads any candles as such), or set can_short = False"
             )
         config.setdefault("fee", _FEES[mode])
-        if pair_lists.scans_market(config):
-            config["exchange"]["pair_whitelist"] = []
+        config["exchange"]["pair_whitelist"] = [] if pair_lists.scans_market(config) else self._configured_pairs
         listed = [pair for pair in config["exchange"].get("pair_whitelist", []) if not pairs.is_pattern(pair)]
         present = {pair.upper() for pair in self._pairs.values()}
         missing = [
@@ -218,6 +228,7 @@ class _Run(Adapter):
     def on_restored(self) -> None:
         if self._is_live:
             self._enter(self._bot.now)
+            self._follow_pair_list()
             state = self._bot.state
             self._edits = self._edits or StopEdits(self._strategy, self._book, state.get(_TRAILING_KEY))
             for symbol, pair in self._pairs.items():

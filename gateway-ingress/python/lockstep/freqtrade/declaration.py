@@ -65,6 +65,7 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "order_book_depth": _depth(definition),
         "timeframe": list(warmup),
         "warmup": warmup,
+        "timeout": _timeout(strategy),
         "allow_look_ahead": strategy.allow_look_ahead,
         "_freqtrade_settings": [str(each or "") for each in settings],
         "_freqtrade_dry_run": bool(definition.config.get("dry_run")),
@@ -72,6 +73,12 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "_backtest_fees": f"{round(config['fee'] * 10**6)}ppm" if "fee" in config else "",
     }
     return type(definition.cls.__name__, (FreqtradeBot,), members | {names[name]: params[name] for name in params})
+
+
+def _timeout(strategy: IStrategy) -> float:
+    """It can only be raised, because a strategy may use that name for something else."""
+    seconds = strategy.config.get("timeout", getattr(strategy, "timeout", 0))
+    return max(FreqtradeBot.timeout, seconds if isinstance(seconds, (int, float)) else 0)
 
 
 def _informative(definition: Definition, strategy: IStrategy, traded: list[str]) -> list[tuple[str, str]]:

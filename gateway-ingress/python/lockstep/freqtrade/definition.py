@@ -152,7 +152,7 @@ class Definition:
         strategy.config = config
         self._load_parameters(strategy)
         for name, value in values.items():
-            if name not in SETTINGS:
+            if isinstance(getattr(strategy, name), Parameter):
                 getattr(strategy, name).assign(value)
             elif value != round(overrides.get(name, getattr(strategy, name)), 8):
                 overrides[name] = value

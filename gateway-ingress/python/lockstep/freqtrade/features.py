@@ -46,6 +46,7 @@ _SUPPORTED = {
     "plot_config",
     "HyperOpt",
     "set_leverage",
+    "timeout",
     *("user_data_dir", "custom_price_max_distance_ratio", *_LIMIT_SETTINGS),
 }
 _DIFFERENT = _by_name(

@@ -3,11 +3,28 @@
 from __future__ import annotations
 
 import ast
+import gc
 from collections.abc import Iterator
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import Path
 
 from lockstep.errors import location
+
+
+def parse(file: Path) -> ast.Module:
+    """The tree is shared, because a strategy can have megabytes of code."""
+    return _parse(file.read_bytes(), str(file))
+
+
+@lru_cache(maxsize=16)
+def _parse(code: bytes, name: str) -> ast.Module:
+    was_collecting = gc.isenabled()
+    gc.disable()
+    try:
+        return ast.parse(code, name)
+    finally:
+        if was_collecting:
+            gc.enable()
 
 
 class Source:
@@ -18,7 +35,7 @@ class Source:
         files = [self.file] if self.file.is_file() else []
         for each in files:
             try:
-                tree = ast.parse(each.read_bytes())
+                tree = parse(each)
             except (SyntaxError, ValueError):  # reported when the file is imported
                 continue
             for node in ast.walk(tree):

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from lockstep.bot import Bot
 from lockstep.errors import DefinitionError, location
-from lockstep.freqtrade.source import Source
+from lockstep.freqtrade.source import Source, parse
 
 if TYPE_CHECKING:
     from lockstep.freqtrade.features import Feature
@@ -30,7 +30,11 @@ def load_module(path: str | Path) -> ModuleType:
     sys.modules[module.__name__] = module
     sys.path[:] = dict.fromkeys([str(file.parent), *sys.path])
     # Without cached bytecode, which misses an edit that keeps the file's size within the same second.
-    exec(compile(file.read_bytes(), str(file), "exec", dont_inherit=True), module.__dict__)
+    try:
+        code = compile(parse(file), str(file), "exec", dont_inherit=True)
+    except RecursionError:  # a tree cannot be as deep as a text
+        code = compile(file.read_bytes(), str(file), "exec", dont_inherit=True)
+    exec(code, module.__dict__)
     return module
 
 
@@ -92,7 +96,7 @@ def locate(cls: type, attribute: str = "") -> str:
     owner = next((each for each in cls.__mro__ if attribute in vars(each) and each is not Bot), cls)
     try:
         file = inspect.getfile(owner)
-        tree = ast.parse(Path(file).read_bytes())
+        tree = parse(Path(file))
     except (OSError, TypeError, SyntaxError):  # defined in a notebook
         return owner.__name__
     for node in ast.walk(tree):

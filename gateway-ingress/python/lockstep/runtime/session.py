@@ -192,10 +192,7 @@ class Session:
         return True
 
     def _on_open(self, frame: list[int], at: int) -> int:
-        """A pair list that has changed the legs repeats this record. The bot then restarts with its state."""
-        if self._is_constructed:
-            self._restored = Checkpoint(self._bot.state, self._timers.by_name, self.intents.last_key)
-            self._bot, self._signals, self._is_constructed = object.__new__(self._spec.cls), None, False
+        """A pair list that has changed the legs repeats this record. The bot then continues on the new ones."""
         legs = []
         count, at = frame[at], at + 1
         for _ in range(count):
@@ -206,10 +203,15 @@ class Session:
             legs.append(Leg(names, frame[at : at + _RULES]))
             at += _RULES
         self.market = Market(self._spec.symbols, self._spec.timeframes, legs)
-        self.intents = Intents(self.market, self._response, lambda: self.now_ns)
         self._portfolio = Portfolio(count)
-        self._bot._lockstep = self
         self._bot.symbols = list(self.market.by_symbol)
+        if self._is_constructed:
+            self.intents = self.intents.moved_to(self.market)
+            if self._signals:
+                self._signals.move_to(self.market)
+            return at
+        self.intents = Intents(self.market, self._response, lambda: self.now_ns)
+        self._bot._lockstep = self
         self._bot.state = copy.deepcopy(getattr(self._spec.cls, "state", {}))
         vars(self._bot).update({name: each.value(each.scaled_default) for name, each in self._spec.params.items()})
         return at
@@ -298,7 +300,7 @@ class Session:
         if not self._is_constructed:
             self._is_constructed = True
             with self._watchdog.loading():
-                self._spec.cls.__init__(self._enter(now_ns))
+                self._construct(self._enter(now_ns))
                 if self._spec.has_columns:
                     from lockstep.runtime.signal_runner import SignalRunner  # other bots do not need pandas
 
@@ -308,7 +310,7 @@ class Session:
             self.intents.last_key = self._restored.last_key
             self.intents.enable()
         if self._signals:
-            self._signals.columns.update()
+            self._signals.columns.update(keeps_current=True)
         if not is_resumed:
             self._enter(now_ns).on_start()
         if adapter := self._enter(now_ns)._lockstep_adapter:
@@ -317,6 +319,14 @@ class Session:
         if isinstance(rules, TradeRules) or self._has_old_rules:
             self.intents.set_rules(rules if isinstance(rules, TradeRules) else TradeRules())
         return at + 2
+
+    def _construct(self, bot: Bot) -> None:
+        """A constructor that relies on the symbols of a pair list would pass its backtest, and fail live."""
+        if bot.pair_list:
+            bot.symbols = []
+        self._spec.cls.__init__(bot)
+        if bot.pair_list:
+            bot.symbols = list(self.market.by_symbol)
 
     def _on_quote(self, frame: list[int], at: int) -> int:
         now_ns, leg = frame[at : at + 2]

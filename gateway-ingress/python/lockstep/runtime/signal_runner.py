@@ -20,6 +20,8 @@ from lockstep.signals.adapter import Adapter
 from lockstep.signals.columns import SignalColumns
 from lockstep.signals.look_ahead import LookAheadCheck
 
+_MAX_EXAMPLES = 3
+
 
 class SignalRunner:
     def __init__(
@@ -46,6 +48,13 @@ class SignalRunner:
         self._adapter: Adapter | None = bot._lockstep_adapter
         if self._adapter and bot._lockstep.is_backtest:
             self._adapter.on_columns(self.columns)
+
+    def move_to(self, market: Market) -> None:
+        """A pair list has changed the legs of a live bot."""
+        self._actions.clear()
+        self.columns.move_to(market)
+        if self._adapter:
+            self._adapter.on_symbols()
 
     def _decisions(self) -> frozenset[str]:
         return self._adapter.decisions if self._adapter else frozenset({*column_orders.NAMES, *self.columns.read})
@@ -129,7 +138,9 @@ class SignalRunner:
             if not self._bot.allow_look_ahead:
                 raise LookAheadError(f"{message}\nUse only earlier rows, or set allow_look_ahead = True in the class")
             warn(message)
-        for name, example in check.unsettled.items():
-            if name not in check.future:
-                remedy = f"Raise {self._bot._warmup_name} in the class"
-                warn(f"{self._where}: a column needs a longer warm-up: {example}. {remedy}")
+        unsettled = [name for name in check.unsettled if name not in check.future]
+        for name in unsettled[:_MAX_EXAMPLES]:
+            remedy = f"Raise {self._bot._warmup_name} in the class"
+            warn(f"{self._where}: a column needs a longer warm-up: {check.unsettled[name]}. {remedy}")
+        if further := unsettled[_MAX_EXAMPLES:]:
+            warn(f"{self._where}: these columns also need a longer warm-up: {', '.join(map(str, further))}")

@@ -18,6 +18,9 @@ class Adapter(Protocol):
     def on_restored(self) -> None:
         """The bot has started or resumed, and has its saved state."""
 
+    def on_symbols(self) -> None:
+        """A pair list has changed the symbols of a live bot. Their bars and positions follow."""
+
     def on_close(self, close_ns: int) -> None:
         """Replaces the callbacks for bars after `Intents.skip_bars`."""
 

@@ -46,9 +46,18 @@ class SignalColumns:
             if len(self._all[buffer]) >= max(1, market.timeframes[-1].warmup):
                 buffer.signals = self._calculate(buffer, self._all.__getitem__)
 
-    def update(self) -> None:
-        """To be called when bars have closed."""
+    def move_to(self, market: Market) -> None:
+        """The instruments that stay keep their columns."""
+        for symbol in market.shortest.keys() & self.market.shortest.keys():
+            market.shortest[symbol].signals = self.market.shortest[symbol].signals
+        self.market = market
+        self._attributes["symbols"] = list(market.by_symbol)
+
+    def update(self, *, keeps_current: bool = False) -> None:
+        """To be called when bars have closed, and at a start."""
         for buffer in () if self._all else self.market.buffers[-1]:
+            if keeps_current and buffer.close_ns in buffer.signals.close_ns[-1:]:
+                continue
             if buffer.size and self.market.is_warm(buffer.instrument.symbol):
                 buffer.signals = self._calculate(buffer, _window)
 

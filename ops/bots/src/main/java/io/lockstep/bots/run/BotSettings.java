@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 public record BotSettings(
         Map<Integer, Long> params, Map<String, String> engineParameters, List<String> operatorSettings) {
     private static final List<String> ENGINE_PARAMETERS = List.of("capital", "maxSignalAgeNs", "heartbeatTimeoutNs");
+    private static final int MIN_HEARTBEAT_SECONDS = 10;
+    private static final int MAX_HEARTBEAT_SECONDS = 60;
 
     /**
      * @param settings each is a parameter if the bot has one of that name, and otherwise a setting
@@ -35,6 +38,13 @@ public record BotSettings(
                         spec.name() + " has no parameter " + name + ": use one of " + names(spec));
             }
         });
+        if (!spec.pairList().isEmpty() && !spec.timeframes().isEmpty()) {
+            // Python sends no heartbeat while it analyses a bar of all pairs.
+            final long barSeconds =
+                    TimeUnit.NANOSECONDS.toSeconds(spec.timeframes().getLast().lengthNs());
+            result.engineParameters.putIfAbsent(
+                    "heartbeatTimeoutNs", Math.clamp(barSeconds, MIN_HEARTBEAT_SECONDS, MAX_HEARTBEAT_SECONDS) + "s");
+        }
         return result;
     }
 

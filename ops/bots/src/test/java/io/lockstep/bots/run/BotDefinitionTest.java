@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.python.BotSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -59,6 +60,20 @@ final class BotDefinitionTest {
     })
     void shouldMarkANewBotThatReadsOnlyBars(BotSpec.Callback callback, @Nullable String known, String kind) {
         assertThat(hourly(callback).kindAfter(known)).isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spot USDT, 300, , 60s", "spot USDT, 2, , 10s", "spot USDT, 300, 5s, 5s", "'', 300, , "})
+    void shouldGiveAPairListTimeToAnalyseItsPairs(
+            String rule, long barSeconds, @Nullable String given, @Nullable String timeout) {
+        final List<BotSpec.Timeframe> frames =
+                List.of(new BotSpec.Timeframe(TimeUnit.SECONDS.toNanos(barSeconds), 1, 1));
+        final BotSpec spec = new BotSpec(
+                "bot", List.of(), "", "", "", frames, List.of(), Set.of(), 3, true, BotSpec.Freqtrade.NONE, rule, 0);
+        final BotSettings settings =
+                BotSettings.of(spec, given == null ? Map.of() : Map.of("heartbeatTimeoutNs", given), Map.of());
+
+        assertThat(settings.engineParameters().get("heartbeatTimeoutNs")).isEqualTo(timeout);
     }
 
     @Test
