@@ -104,7 +104,11 @@ public final class AccountSurvey {
                     + " of shard " + id.shardId() + " on " + listed.symbol();
             return ofSymbol.anyMatch(shard -> shard.shardId() == id.shardId())
                     ? Optional.empty()
-                    : Optional.of(new Item(Kind.OWN_ORDER, VenueExposure.NO_SHARD, text));
+                    : Optional.of(new Item(
+                            Kind.OWN_ORDER,
+                            VenueExposure.NO_SHARD,
+                            text,
+                            new VenueExposure.LostShard(id.shardId(), listed.symbol())));
         }
         return ofSymbol.findAny().isPresent()
                 ? Optional.empty()

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.commands.DefineStrategy;
 import io.lockstep.commands.Retire;
 import io.lockstep.commands.cell.Directory;
@@ -36,6 +37,12 @@ public record PortfolioLegs(Commands commands) {
         return commands.query(cell -> cell.legs(strategy.id(), 1)).stream()
                 .map(LegStatus::shardId)
                 .toList();
+    }
+
+    /** Whether the cell is halted because its log may have lost records. */
+    public boolean mayBeLost() throws IOException {
+        return commands.query(cell -> cell.riskStatus()).restricted().stream()
+                .anyMatch(scope -> scope.cause() == StateCause.LOG_LOSS);
     }
 
     public CellConfig.Instrument instrument(Directory.Shard shard) throws IOException {

@@ -10,10 +10,15 @@ import io.lockstep.history.download.Clock;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.history.pairs.PairRule;
 import io.lockstep.history.pairs.PairScanner;
+import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.StatusClient;
+import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +37,9 @@ public final class PairSelector {
     private static final long POLL_SECONDS = 2;
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RECOVERY_POLL_NS = TimeUnit.SECONDS.toNanos(15);
+    /** For the gateway to report the fills and orders of a recovered shard. */
+    private static final long RECONCILIATION_NS = TimeUnit.SECONDS.toNanos(90);
 
     private final Deployment deployment;
     private final boolean selects;
@@ -43,9 +51,22 @@ public final class PairSelector {
         selects = deployment.all(ProcessKind.FEED).getFirst().isLocal();
     }
 
-    /** On a daemon thread, if this machine has a feed. */
-    public static void start(Deployment deployment) {
-        if (deployment.local().stream().anyMatch(process -> process.kind() == ProcessKind.FEED)) {
+    /** Whether a process is this machine's first feed, in a deployment that can have pair lists. */
+    public static boolean runsWith(Deployment deployment, DeployedProcess process) {
+        return deployment.local().stream()
+                        .filter(each -> each.kind() == ProcessKind.FEED)
+                        .limit(1)
+                        .anyMatch(process::equals)
+                && !exchange(deployment).isEmpty();
+    }
+
+    private static String exchange(Deployment deployment) {
+        return ConfigFiles.loadPartly(Trading.SECTION, deployment.file()).getString("exchange");
+    }
+
+    /** On a daemon thread, if it runs with one of this JVM's processes. */
+    public static void start(Deployment deployment, List<DeployedProcess> processes) {
+        if (processes.stream().anyMatch(process -> runsWith(deployment, process))) {
             final var _ = Executors.newSingleThreadScheduledExecutor(
                             Thread.ofPlatform().daemon().name("pair-lists").factory())
                     .scheduleWithFixedDelay(
@@ -73,12 +94,10 @@ public final class PairSelector {
         try {
             final PairRule rule = PairRule.parse(list.rule());
             final long intervalNs = TimeUnit.MILLISECONDS.toNanos(rule.intervalMs());
-            final boolean isReady = withCell(commands -> {
-                new SelectionUpdate(deployment, commands, LOG::info).follow();
-                return selects && new PortfolioLegs(commands).find(list.strategy()) != null;
-            });
-            if (!isReady) {
-                return selects ? FIRST_RETRY_NS : Math.min(intervalNs, RETRY_NS);
+            final List<VenueExposure.Account> exposure = selects ? exposure() : List.of();
+            final long waitNs = withCell(commands -> prepare(commands, list, exposure));
+            if (waitNs > 0) {
+                return selects ? waitNs : Math.min(intervalNs, waitNs);
             }
             select(list, rule);
             retryNs = FIRST_RETRY_NS;
@@ -90,9 +109,42 @@ public final class PairSelector {
         }
     }
 
+    /** Returns 0 if this machine is to select now, and otherwise the time to wait. */
+    private long prepare(Commands commands, AppliedPairList list, List<VenueExposure.Account> exposure)
+            throws IOException {
+        final SelectionUpdate update = new SelectionUpdate(deployment, commands, LOG::info);
+        final PortfolioLegs portfolios = new PortfolioLegs(commands);
+        update.follow();
+        if (!selects) {
+            return RETRY_NS;
+        } else if (portfolios.find(list.strategy()) == null) {
+            return FIRST_RETRY_NS;
+        } else if (update.recover(list, exposure)) {
+            return RECONCILIATION_NS;
+        }
+        // A selection could drop a shard whose fills are not booked yet.
+        return portfolios.mayBeLost() ? RECOVERY_POLL_NS : 0;
+    }
+
+    /** The latest findings of the gateways that respond. */
+    private List<VenueExposure.Account> exposure() {
+        try (StatusClient http = new StatusClient(Duration.ofSeconds(3))) {
+            return http
+                    .pages(
+                            deployment.all(ProcessKind.GATEWAY).stream()
+                                    .map(DeployedProcess::status)
+                                    .toList(),
+                            VenueExposure.ROUTE)
+                    .stream()
+                    .flatMap(page -> StatusJson.read(page, VenueExposure.class).stream())
+                    .flatMap(each -> each.accounts().stream())
+                    .filter(VenueExposure.Account::leased)
+                    .toList();
+        }
+    }
+
     private void select(AppliedPairList list, PairRule rule) throws IOException {
-        final String exchange =
-                ConfigFiles.loadPartly(Trading.SECTION, deployment.file()).getString("exchange");
+        final String exchange = exchange(deployment);
         final HistorySettings settings = settings().at(exchange);
         final PairRule.Selection selection = new PairScanner(settings, exchange, Clock.SYSTEM, LOG::warn).select(rule);
         final boolean isOffline =
@@ -116,12 +168,12 @@ public final class PairSelector {
     }
 
     @FunctionalInterface
-    private interface Task {
-        boolean run(Commands commands) throws IOException;
+    private interface Task<T> {
+        T run(Commands commands) throws IOException;
     }
 
     /** A session lives only while it is polled, so none is kept during a scan. */
-    private boolean withCell(Task task) throws IOException {
+    private <T> T withCell(Task<T> task) throws IOException {
         final OperatorConfig operator = OperatorConfig.load(deployment.file(), List.of());
         try (OperatorDesk desk = new OperatorDesk(operator)) {
             return task.run(new Commands(desk, operator.timeoutNs()));

@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.trading;
 
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -9,6 +10,7 @@ import io.lockstep.gatewayingress.command.PortfolioLegs;
 import io.lockstep.gatewayingress.command.SelectedPairs;
 import io.lockstep.history.pairs.PairRule;
 import io.lockstep.history.pairs.Ticker;
+import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.SelectedInstruments;
@@ -16,8 +18,10 @@ import io.lockstep.process.deployment.SelectedInstruments.Entry;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -72,6 +76,63 @@ final class SelectionUpdate {
         file.write(added.values());
     }
 
+    /**
+     * Gives a strategy the shards that a restored log may have lost, under their former ids. The gateway then books their fills, and the
+     * engine adopts their backstops. They are not selected, so the next selection drops those without a trade.
+     *
+     * @param exposure names the shards with an open order, even if the file is lost too
+     * @return whether the strategy has got a shard
+     */
+    boolean recover(AppliedPairList list, List<VenueExposure.Account> exposure) throws IOException {
+        final CellConfig.Shard template = cell.shard(list.shardIds().getFirst());
+        final Venue venue =
+                portfolios.instrument(commands.directory().shard(template.id())).venue();
+        final Set<Integer> lost = new LinkedHashSet<>();
+        exposure.stream()
+                .filter(account -> account.id() == template.accountId())
+                .flatMap(account -> account.items().stream())
+                .flatMap(item -> Stream.ofNullable(item.lostShard()))
+                .map(shard -> new CellConfig.Instrument(shard.id(), venue, shard.symbol()))
+                .filter(each -> !isFixed(each.id()) && !contradicts(each))
+                .forEach(each -> {
+                    add(each);
+                    lost.add(each.id());
+                });
+        if (portfolios.mayBeLost()) {
+            added.values().stream()
+                    .filter(each -> !each.isReleased() && each.venue() == venue && !isFixed(each.id()))
+                    .forEach(each -> lost.add(each.id()));
+        }
+        final List<Integer> before = portfolios.shardIds(portfolios.require(list.strategy()));
+        final List<Integer> missing = lost.stream()
+                .filter(id -> !before.contains(id))
+                .limit(StrategyPortfolio.MAX_LEGS - before.size())
+                .collect(Collectors.toCollection(ArrayList::new));
+        file.write(added.values());
+        missing.removeAll(defineShards(list, missing));
+        if (!missing.isEmpty()) {
+            portfolios.redefine(
+                    portfolios.require(list.strategy()),
+                    Stream.concat(before.stream(), missing.stream()).toList());
+            output.accept(list.strategy() + names(": recovered the pairs that the log has lost: ", missing, before));
+        }
+        return !missing.isEmpty();
+    }
+
+    /** Whether its id has another symbol, or its symbol another id. */
+    private boolean contradicts(CellConfig.Instrument instrument) {
+        return instruments().anyMatch(each -> (each.id() == instrument.id()) != isSameSymbol(each, instrument));
+    }
+
+    private static boolean isSameSymbol(CellConfig.Instrument first, CellConfig.Instrument second) {
+        return first.venue() == second.venue() && first.symbol().equals(second.symbol());
+    }
+
+    private Stream<CellConfig.Instrument> instruments() {
+        return Stream.concat(
+                cell.instruments().stream(), added.values().stream().map(SelectionUpdate::instrument));
+    }
+
     void apply(AppliedPairList list, PairRule rule, PairRule.Selection selection, HistorySource history)
             throws IOException {
         if (selection.pairs().size() + list.shardIds().size() > StrategyPortfolio.MAX_LEGS) {
@@ -113,9 +174,8 @@ final class SelectionUpdate {
             output.accept(pair.name() + " is skipped: " + e.getMessage());
             return;
         }
-        final int id = Stream.concat(
-                        cell.instruments().stream(), added.values().stream().map(SelectionUpdate::instrument))
-                .filter(each -> each.venue() == wanted.venue() && each.symbol().equals(wanted.symbol()))
+        final int id = instruments()
+                .filter(each -> isSameSymbol(each, wanted))
                 .findFirst()
                 .orElse(wanted)
                 .id();
@@ -181,8 +241,7 @@ final class SelectionUpdate {
     }
 
     private String symbol(int id) {
-        return Stream.concat(
-                        cell.instruments().stream(), added.values().stream().map(SelectionUpdate::instrument))
+        return instruments()
                 .filter(each -> each.id() == id)
                 .map(CellConfig.Instrument::symbol)
                 .findFirst()

@@ -57,9 +57,9 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
                     "the synthetic market needs trading.exchange, and has only pairs in USDT");
         }
         if (strategies.stream().anyMatch(each -> each.pairList() != null)
-                && (exchange.isEmpty() || !deployment.isCompact() || deployment.isSynthetic())) {
+                && (exchange.isEmpty() || deployment.isSynthetic())) {
             throw new IllegalArgumentException(
-                    "a pair list needs a deployment as init writes it, with trading.exchange and compact = true, and cannot select on the synthetic market");
+                    "a pair list needs a deployment as init writes it, with trading.exchange, and cannot select on the synthetic market");
         }
         if (deployment.all(ProcessKind.RUNNER).isEmpty()
                 && strategies.stream().anyMatch(ListedStrategy.Bot.class::isInstance)) {

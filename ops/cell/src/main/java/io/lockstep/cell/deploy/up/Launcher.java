@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.deploy.trading.PairSelector;
 import io.lockstep.cli.LockstepMain;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -28,10 +29,15 @@ public record Launcher(Deployment deployment) {
 
     List<String> of(DeployedProcess process) {
         return lockstep(
-                deployment.isShared(process)
+                startsAsShared(process)
                         ? List.of(
                                 Deployment.SHARED, "--config", deployment.file().toString())
                         : deployment.arguments(process));
+    }
+
+    /** The command {@code feed} lacks the classes of the pair lists. Outside a compact deployment, such a feed keeps its name. */
+    boolean startsAsShared(DeployedProcess process) {
+        return deployment.isShared(process) || PairSelector.runsWith(deployment, process);
     }
 
     /** One process for each JVM of this machine. The first of the shared ones stands for all. */

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Runs this machine's paper venue, feed and edge in one JVM, with the member if the cell has only one. ./lockstep up starts it if deployment.compact is true.",
+                "Runs this machine's paper venue, feed and edge in one JVM, with the member if the cell has only one. ./lockstep up starts it if deployment.compact is true. Otherwise, with trading.exchange, it runs only the feed and the pair lists.",
         footer = {
             "",
             "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 invalid settings, 3 stopped by an error (see the log)."
@@ -38,8 +38,9 @@ public final class SharedMain extends DeploymentCommand {
     @Override
     protected int run() {
         final Deployment deployment = deployment();
-        final List<DeployedProcess> processes =
-                deployment.local().stream().filter(deployment::isShared).toList();
+        final List<DeployedProcess> processes = deployment.local().stream()
+                .filter(new Launcher(deployment)::startsAsShared)
+                .toList();
         if (processes.isEmpty()) {
             throw new IllegalArgumentException(
                     "no process of this machine is shared: see compact in ops/config/deployment.conf");
@@ -69,7 +70,7 @@ public final class SharedMain extends DeploymentCommand {
                         }
                     });
         }
-        PairSelector.start(deployment);
+        PairSelector.start(deployment, processes);
         return exit.join();
     }
 
