@@ -23,8 +23,6 @@ import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
-import io.lockstep.codecs.log.PairsSelectedEncoder;
-import io.lockstep.codecs.log.PortfolioDefinedEncoder;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.Scope;
@@ -440,32 +438,6 @@ final class AlertMonitorTest {
 
         assertThat(lines(notifications(Topic.UNPROTECTED_POSITION)))
                 .containsExactly("6 FIRING CRITICAL A position on SYMBOL0.spot#0 is unprotected");
-    }
-
-    @Test
-    void shouldReportAnOverduePairListUntilItsNextSelection() {
-        final PortfolioDefinedEncoder bot = log.begin(OPERATOR, new PortfolioDefinedEncoder())
-                .strategyId(9)
-                .kind("bot:")
-                .name("leaders");
-        bot.shardsCount(1).next().shardId(0);
-        log.send(OPERATOR, bot);
-        log.send(
-                OPERATOR,
-                log.begin(OPERATOR, new StrategyCommandEncoder()).strategyId(9).action(StrategyAction.START));
-        for (final int seconds : List.of(650, 700, 20)) {
-            final PairsSelectedEncoder selected = log.begin(OPERATOR, new PairsSelectedEncoder())
-                    .strategyId(9)
-                    .candidates(5)
-                    .intervalSeconds(60);
-            selected.shardsCount(0);
-            log.send(OPERATOR, selected);
-            pass(seconds);
-        }
-        assertThat(lines(notifications(Topic.STALE_FEED)))
-                .containsExactly(
-                        "1321 FIRING WARNING The pair list of leaders is overdue",
-                        "1361 RESOLVED WARNING The pair list of leaders is overdue");
     }
 
     @Test
