@@ -43,7 +43,6 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
     private final int accountId;
     private final int gatewayId;
     private final AccountSettings settings;
-    private final SentAttempts journal;
     private final Map<Integer, VenueShard> shards = new HashMap<>();
     private final Queue<Runnable> held = new ArrayDeque<>();
     private final ReportWriter reports;
@@ -80,7 +79,6 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
         this.accountId = accountId;
         this.gatewayId = gatewayId;
         this.settings = settings;
-        this.journal = journal;
         reports = new ReportWriter(accountId, writer);
         lostOrders = new LostOrders(journal, reports);
         bookings = new Bookings(reports, gate, statistics, shards.values());
@@ -189,7 +187,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     @Override
     public void onGranted(long grantedNs) {
-        journal.onLease(grantedNs);
+        sender.onGranted(grantedNs);
     }
 
     @Override
@@ -290,8 +288,7 @@ public final class AccountGateway implements OutboxReader.Listener, VenueSession
 
     @Override
     public void onResolve(ResolveRequest request) {
-        final boolean isOwn = request.placedByGatewayId() == gatewayId;
-        orders.resolve(request, isOwn && journal.provesNotSent(request.id(), request.committedTimeNs()));
+        orders.resolve(request, request.placedByGatewayId() == gatewayId && sender.provesNotSent(request));
     }
 
     private void place(PlaceRequest request) {

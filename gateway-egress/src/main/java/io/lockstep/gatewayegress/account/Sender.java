@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.outbox.AccountBudget;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
+import io.lockstep.gatewayegress.outbox.ResolveRequest;
 import io.lockstep.gatewayegress.outbox.SentAttempts;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
@@ -170,5 +171,14 @@ final class Sender {
                 outcome.onInDoubt(id, request.deadlineNs());
             }
         }
+    }
+
+    void onGranted(long grantedNs) {
+        journal.onLease(grantedNs);
+    }
+
+    /** For an attempt that was given to this gateway. */
+    boolean provesNotSent(ResolveRequest request) {
+        return journal.provesNotSent(request.id(), request.committedTimeNs());
     }
 }

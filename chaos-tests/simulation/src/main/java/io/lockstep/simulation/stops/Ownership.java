@@ -45,7 +45,8 @@ record Ownership(CellRecord cell, Division division) {
         }
         if (shard.isSpot
                 && order != null
-                && (order.isExit() || order.terms.isReduceOnly()) && order.terms.onlyReduces()
+                && (order.isExit() || order.terms.isReduceOnly())
+                && order.terms.onlyReduces()
                 && order.terms.extraLots() == 0) {
             shard.suspenseUnits += Math.max(0, operator.units - longUnits); // it has bought back more than was sold
         }
