@@ -46,6 +46,9 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
                 status = CellStatus.query(launcher.deployment(), client);
             }
             status.print(lines);
+            if (isNew && status.ready() && isStarting(status, true, 0)) {
+                lines.accept("A new bot is stopped until it has loaded its history. It then starts by itself.");
+            }
             return true;
         }
     }

@@ -83,7 +83,7 @@ public record OutdatedProcess(long pid, String command) {
         return command.equals("up")
                 ? "replace it without stopping the cell: kill -KILL " + pid + ", then ./lockstep up"
                 : isRestartable()
-                        ? "run ./lockstep upgrade --unlisted, or stop it and start it again"
+                        ? "run ./lockstep upgrade --unlisted as its user and where it runs, or restart it"
                         : "stop it, and start it again";
     }
 }
