@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,6 @@ final class RemovalsTest {
                 .hasMessageContaining("first would count all of its cash");
         registry.set(first, "capital", "500");
         registry.start(second, true);
-        assertThat(registry.find("second").isStopped()).isFalse();
+        assertThat(Objects.requireNonNull(registry.find("second")).isStopped()).isFalse();
     }
 }

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -83,7 +82,7 @@ final class StrategyOptions {
                 "your-strategy",
                 ConfigFactory.parseMap(entry),
                 file,
-                Stream.ofNullable(freqtradeConfig).toList());
+                freqtradeConfig == null ? List.of() : List.of(freqtradeConfig));
         final JsonNode config = strategy instanceof ListedStrategy.Bot python
                 ? python.code().freqtradeConfig()
                 : MissingNode.getInstance();
