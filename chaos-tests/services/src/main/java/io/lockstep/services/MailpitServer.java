@@ -1,6 +1,7 @@
 package io.lockstep.services;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,6 +35,16 @@ public final class MailpitServer extends Server {
                 "--database=" + directory().resolve("mail.db")));
         command.addAll(options);
         return command;
+    }
+
+    @Override
+    protected boolean isListening() {
+        try (Socket _ = new Socket(LOOPBACK, port());
+                Socket _ = new Socket(LOOPBACK, httpPort)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** The response of its API to a path such as {@code /api/v1/messages}. */

@@ -1,13 +1,10 @@
 package io.lockstep.services;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 public abstract class Server implements AutoCloseable {
     protected static final String LOOPBACK = "127.0.0.1";
 
-    /** Above the ports of cells and below the ephemeral range, so that no client socket takes the port of a killed server. */
-    private static final int FIRST_PORT = 30_000;
-
-    private static final int LAST_PORT = 32_700;
-    private static final int PORT_ATTEMPTS = 100;
     private static final long START_TIMEOUT_SECONDS = 150;
 
     private final String name;
@@ -37,21 +29,17 @@ public abstract class Server implements AutoCloseable {
         directory = new TempDirectory(name);
     }
 
-    /** Returns a loopback port that is free now. */
+    /** Returns a free loopback port, which no other test gets. */
     public static int freePort() throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            final int candidate = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
-            try (ServerSocket _ = new ServerSocket(candidate, 1, InetAddress.getLoopbackAddress())) {
-                return candidate;
-            } catch (IOException e) {
-                if (attempt == PORT_ATTEMPTS) {
-                    throw new IOException("no free port between " + FIRST_PORT + " and " + LAST_PORT, e);
-                }
-            }
-        }
+        return TestPorts.reserve();
     }
 
     protected abstract List<String> command();
+
+    /** For a server that logs its ready text before it has bound all of its ports. */
+    protected boolean isListening() {
+        return true;
+    }
 
     public final int port() {
         return port;
@@ -75,7 +63,7 @@ public abstract class Server implements AutoCloseable {
                 .start();
         process = started;
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
-        while (!Files.readString(log, StandardCharsets.ISO_8859_1).contains(readyText)) {
+        while (!Files.readString(log, StandardCharsets.ISO_8859_1).contains(readyText) || !isListening()) {
             if (!started.isAlive() || System.nanoTime() > deadlineNs) {
                 kill();
                 final String output = Files.readString(log, StandardCharsets.ISO_8859_1);
