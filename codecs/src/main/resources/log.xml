@@ -84,6 +84,11 @@
             <validValue name="RELEASE" description="As COMMIT; the process then exits, so the bot goes offline.">3</validValue>
             <validValue name="FAULT" description="As RELEASE, after an error in the bot's code. The strategy is faulted.">4</validValue>
         </enum>
+        <enum name="BotRestriction" encodingType="uint8" description="Why a bot's process holds back all entries. Any unlisted value means NONE.">
+            <validValue name="NONE">1</validValue>
+            <validValue name="DRY_RUN" description="Its Freqtrade configuration has dry_run, and the account is live.">2</validValue>
+            <validValue name="NO_SELECTION" description="No process applies its pair list, and the account is live.">3</validValue>
+        </enum>
         <enum name="DeploymentAction" encodingType="uint8" description="A change to a supervised bot.">
             <validValue name="PUSH" description="Adds a version and makes it current, unless the current one has this digest. A new bot is stopped.">1</validValue>
             <validValue name="START" description="Assigns the bot to a runner, and starts or resumes its strategy.">2</validValue>
@@ -570,6 +575,7 @@
         <field name="eventTimeNs" id="5" type="TimeNs" description="The log's time at that position."/>
         <field name="checkpointBytes" id="6" type="int32" description="The length of the new checkpoint; -1 keeps the previous one."/>
         <field name="end" id="7" type="DecisionEnd"/>
+        <field name="restriction" id="11" type="BotRestriction" sinceVersion="6" description="For the headline only."/>
         <group name="intents" id="8" dimensionType="groupSizeEncoding">
             <field name="kind" id="1" type="IntentKind"/>
             <field name="shardId" id="2" type="ShardId"/>

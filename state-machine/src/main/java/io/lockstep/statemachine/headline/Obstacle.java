@@ -15,6 +15,15 @@ public enum Obstacle {
     BOT_OFFLINE(
             "the bot is OFFLINE",
             "A runner starts it within a minute; if not, read the runner's output. Without a runner, start %s with ./lockstep bot run"),
+    BOT_CATCHING_UP(
+            "the bot is starting, or is behind the market",
+            "If this lasts, read its output: its callbacks may be too slow"),
+    BOT_DRY_RUN(
+            "its Freqtrade configuration has dry_run: true, so it only manages its open trades",
+            "To trade real money, set it to false and run ./lockstep apply"),
+    BOT_NO_SELECTION(
+            "no process applies its pair list, so it only manages its open trades",
+            "List the bot in the deployment file, and run ./lockstep apply"),
     KILLED("the kill switch has halted %s, and suspends its stops", "To resume: ./lockstep command unkill%s"),
     REDUCE_ONLY("an operator has made %s reduce-only", "To resume: ./lockstep command unkill%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT("the daily loss limit has halted %s", "Trading resumes at midnight UTC"),

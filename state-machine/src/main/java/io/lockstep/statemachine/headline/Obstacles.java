@@ -93,7 +93,15 @@ public final class Obstacles {
             case PAUSED -> Obstacle.PAUSED;
             case EXITING -> Obstacle.EXITING;
             case FAULTED -> Obstacle.FAULTED;
-            case RUNNING -> isOffline ? Obstacle.BOT_OFFLINE : Obstacle.NONE;
+            case RUNNING -> isOffline ? Obstacle.BOT_OFFLINE : bot == null ? Obstacle.NONE : ofOnlineBot(bot);
+        };
+    }
+
+    private static Obstacle ofOnlineBot(BotStrategy bot) {
+        return switch (bot.restriction()) {
+            case DRY_RUN -> Obstacle.BOT_DRY_RUN;
+            case NO_SELECTION -> Obstacle.BOT_NO_SELECTION;
+            case NONE -> bot.isCatchingUp() ? Obstacle.BOT_CATCHING_UP : Obstacle.NONE;
         };
     }
 

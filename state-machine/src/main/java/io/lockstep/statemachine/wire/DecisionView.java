@@ -4,6 +4,7 @@ import io.lockstep.codecs.ReasonText;
 import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder.IntentsDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder.ReasonsDecoder;
+import io.lockstep.statemachine.engine.bot.BotRestriction;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.bot.IntentKind;
@@ -17,17 +18,23 @@ import org.agrona.DirectBuffer;
 final class DecisionView implements DecisionPart {
     private static final IntentKind[] KINDS = IntentKind.values();
     private static final DecisionEnd[] ENDS = DecisionEnd.values();
+    private static final BotRestriction[] RESTRICTIONS = BotRestriction.values();
+
+    /** Messages before version 6 end here. */
+    private static final int MIN_BLOCK_LENGTH = BotDecisionDecoder.restrictionEncodingOffset();
 
     private final BotDecisionDecoder message = new BotDecisionDecoder();
     private final GroupView intents = new GroupView();
     private final GroupView reasons = new GroupView();
     private final GroupView words = new GroupView();
+    private boolean hasRestriction;
 
     /** Returns whether the message is complete, and has only known kinds. */
     boolean wrap(DirectBuffer buffer, int body, int length, int blockLength, int version) {
         final int limit = body + length;
         message.wrap(buffer, body, blockLength, version);
-        boolean isValid = blockLength >= BotDecisionDecoder.BLOCK_LENGTH
+        hasRestriction = blockLength > MIN_BLOCK_LENGTH;
+        boolean isValid = blockLength >= MIN_BLOCK_LENGTH
                 && intents.wrap(buffer, body + blockLength, limit, IntentsDecoder.sbeBlockLength())
                 && reasons.wrap(buffer, intents.end(), limit, ReasonsDecoder.sbeBlockLength())
                 && words.wrap(buffer, reasons.end(), limit, Long.BYTES)
@@ -87,6 +94,13 @@ final class DecisionView implements DecisionPart {
     @Override
     public DecisionEnd end() {
         return WireEnums.require(ENDS, byteAt(message.offset() + BotDecisionDecoder.endEncodingOffset()));
+    }
+
+    @Override
+    public BotRestriction restriction() {
+        return hasRestriction
+                ? WireEnums.orFirst(RESTRICTIONS, byteAt(message.offset() + MIN_BLOCK_LENGTH))
+                : BotRestriction.NONE;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.statemachine.engine.AnomalyKind;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.bot.BotRestriction;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.budget.BudgetKind;
@@ -84,6 +85,7 @@ final class WireEnumsTest {
         same(BudgetKind.values(), io.lockstep.codecs.log.BudgetKind.values());
         same(IntentKind.values(), io.lockstep.codecs.log.IntentKind.values());
         same(DecisionEnd.values(), io.lockstep.codecs.log.DecisionEnd.values());
+        same(BotRestriction.values(), io.lockstep.codecs.log.BotRestriction.values());
         same(CalculationStatus.values(), io.lockstep.codecs.log.CalculationStatus.values());
         same(OutboxKind.values(), io.lockstep.codecs.snapshot.OutboxKind.values());
         same(Role.values(), io.lockstep.codecs.snapshot.Role.values());

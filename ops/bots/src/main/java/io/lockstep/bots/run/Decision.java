@@ -1,6 +1,7 @@
 package io.lockstep.bots.run;
 
 import io.lockstep.codecs.log.BotDecisionEncoder;
+import io.lockstep.codecs.log.BotRestriction;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.GroupSizeEncodingEncoder;
 import io.lockstep.codecs.log.IntentKind;
@@ -34,7 +35,8 @@ record Decision(
         List<Intent> intents,
         List<Reason> reasons,
         byte @Nullable [] checkpoint,
-        DecisionEnd end) {
+        DecisionEnd end,
+        BotRestriction restriction) {
     record Intent(IntentKind kind, int shardId, long value, long priceTicks, long key) {}
 
     /** @param value null for a log line */
@@ -66,6 +68,7 @@ record Decision(
                     .sequence(firstSequence + messages.size())
                     .position(position)
                     .eventTimeNs(eventTimeNs)
+                    .restriction(restriction)
                     .checkpointBytes(checkpoint == null ? DecisionPart.SAME_CHECKPOINT : bytes.length);
             fill(message, intentsLeft, wordsLeft, reasonsLeft);
             hasMore = !intentsLeft.isEmpty() || wordsLeft.hasRemaining() || !reasonsLeft.isEmpty();

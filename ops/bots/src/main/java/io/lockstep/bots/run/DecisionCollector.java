@@ -1,6 +1,7 @@
 package io.lockstep.bots.run;
 
 import io.lockstep.codecs.ReasonText;
+import io.lockstep.codecs.log.BotRestriction;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.python.BotIntents;
@@ -27,6 +28,7 @@ final class DecisionCollector implements BotIntents {
     private boolean setsLeverage;
     private boolean adjustsTrades;
     private byte @Nullable [] checkpoint;
+    private BotRestriction restriction = BotRestriction.NONE;
     private long wakeNs = Long.MAX_VALUE;
 
     /**
@@ -49,6 +51,7 @@ final class DecisionCollector implements BotIntents {
     }
 
     void filter(EntryGuard guard) {
+        restriction = guard.restriction();
         if (!intents.isEmpty()) {
             final List<Decision.Intent> allowed = guard.filter(intents);
             intents.clear();
@@ -76,8 +79,8 @@ final class DecisionCollector implements BotIntents {
         if (isNewResponse && !intents.isEmpty()) {
             reasons.clear(); // they explain an earlier event
         }
-        final Decision decision =
-                new Decision(position, timeNs, List.copyOf(intents), List.copyOf(reasons), checkpoint, end);
+        final Decision decision = new Decision(
+                position, timeNs, List.copyOf(intents), List.copyOf(reasons), checkpoint, end, restriction);
         intents.clear();
         reasons.clear();
         checkpoint = null;

@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.codecs.log.BotRestriction;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.python.BotSpec;
 import io.lockstep.statemachine.engine.bot.BotListener;
@@ -57,6 +58,15 @@ final class EntryGuard {
     /** Whether the bot has a pair list that nothing applies. It is then restricted like a dry run. */
     boolean lacksSelection() {
         return hasPairList && !portfolio.rules().pairs().exists();
+    }
+
+    BotRestriction restriction() {
+        if (isLiveDryRun()) {
+            return BotRestriction.DRY_RUN;
+        }
+        return lacksSelection() && environment() == VenueEnvironment.LIVE
+                ? BotRestriction.NO_SELECTION
+                : BotRestriction.NONE;
     }
 
     boolean hasOpenTrades() {

@@ -1,5 +1,7 @@
 package io.lockstep.bots.run;
 
+import static io.lockstep.codecs.log.BotRestriction.NONE;
+import static io.lockstep.codecs.log.DecisionEnd.COMMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +10,9 @@ import io.lockstep.python.BotProcess;
 import io.lockstep.python.Python;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.headline.Obstacle;
+import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.ShardGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +109,10 @@ final class BotEditsTest {
         return Stream.of(Objects.requireNonNull(log.slot().portfolio()).legs());
     }
 
+    private Stream<Obstacle> obstacles() {
+        return Obstacles.of(log.leader.state()).stream().map(ShardGroup::obstacle);
+    }
+
     private Stream<Long> levels(ExitKind kind) {
         return legs().map(leg -> leg.exits().level(kind));
     }
@@ -144,14 +153,39 @@ final class BotEditsTest {
         trade(125);
         trade(100);
         assertThat(legs().map(PortfolioLeg::side)).containsExactly(1, 0);
+        assertThat(obstacles()).doesNotContain(Obstacle.BOT_DRY_RUN);
 
         environment = VenueEnvironment.LIVE;
         trade(100);
         assertThat(copy.end).isNotDone();
+        assertThat(obstacles()).containsOnly(Obstacle.BOT_DRY_RUN);
         trade(125);
         assertThat(legs().map(PortfolioLeg::side)).containsExactly(0, 0);
         assertThat(copy.end).isCompletedWithValueMatching(end -> end.exitCode() == BotStopped.CANNOT_START);
         assertThat(String.join("\n", copy.output)).contains("is PAPER", "is LIVE, but dry_run");
+    }
+
+    @Test
+    void shouldReportThatItCannotTradeUntilItHasCaughtUp() throws IOException {
+        restart(freqtrade(2, ""));
+        trade(110);
+        log.close(copies.getLast().session);
+        final BotCopy copy = new BotCopy(log, random, freqtrade(2, ""), 2, Map.of());
+        copies.add(copy);
+        for (int i = 0; i < 1_000 && !copy.grant.isDone(); i++) {
+            copy.exchange();
+        }
+        assertThat(obstacles()).containsOnly(Obstacle.BOT_CATCHING_UP);
+
+        copy.send(new Decision(
+                0, log.nowNs() - Duration.ofMinutes(1).toNanos(), List.of(), List.of(), null, COMMIT, NONE));
+        for (int i = 0; i < 1_000 && !copy.lease.isDrained(); i++) {
+            copy.exchange();
+        }
+        assertThat(obstacles()).containsOnly(Obstacle.BOT_CATCHING_UP);
+
+        trade(110);
+        assertThat(obstacles()).doesNotContain(Obstacle.BOT_CATCHING_UP, Obstacle.BOT_OFFLINE);
     }
 
     @Test

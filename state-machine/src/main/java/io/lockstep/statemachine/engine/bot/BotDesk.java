@@ -66,6 +66,7 @@ public final class BotDesk {
         if (lease.epoch() != 0 && part.epoch() == lease.epoch() && part.sequence() == lease.sequence() + 1) {
             final boolean wasOnline = lease.isOnline();
             lease.advance();
+            bot.onResponse(part);
             strategies.agenda().expect(bot.onHeartbeat(sessionId));
             if (!wasOnline) {
                 out.botLeaseChanged(slot.strategyId(), lease);

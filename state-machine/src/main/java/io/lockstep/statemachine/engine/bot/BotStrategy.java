@@ -48,6 +48,11 @@ public final class BotStrategy implements Strategy, PortfolioListener {
     private final IntentExecutor executor;
     private BotListener listener = BotListener.NONE;
 
+    /** From the last decision, for the headline. No decision depends on them, so snapshots leave them out. */
+    private BotRestriction restriction = BotRestriction.NONE;
+
+    private boolean isBehind;
+
     /** @throws RuntimeException if the kind is malformed, or the shards cannot form a portfolio */
     public BotStrategy(String kind, StrategyContext context) {
         this.context = context;
@@ -100,6 +105,20 @@ public final class BotStrategy implements Strategy, PortfolioListener {
     /** Whether {@link BotListener#onStart} was due since the last start, and no exit has been requested. */
     public boolean isStarted() {
         return phase[0] == STARTED;
+    }
+
+    public BotRestriction restriction() {
+        return restriction;
+    }
+
+    /** Whether the holder of the lease has not responded yet, or responds to events whose signals are stale. */
+    public boolean isCatchingUp() {
+        return lease.sequence() == 0 || isBehind;
+    }
+
+    void onResponse(DecisionPart part) {
+        restriction = part.restriction();
+        isBehind = part.eventTimeNs() < context.nowNs() - maxSignalAgeNs.get();
     }
 
     StagedDecision staged() {

@@ -24,6 +24,8 @@ public interface DecisionPart {
 
     DecisionEnd end();
 
+    BotRestriction restriction();
+
     int intentCount();
 
     IntentKind kind(int intent);
