@@ -81,10 +81,9 @@ public final class VenueProcess implements WorkLoop.Worker {
         final LivePlayer live = new LivePlayer();
         final boolean isLive = LiveFeeds.isLive(config.source());
         final AtomicReference<PaperVenue> opened = new AtomicReference<>();
-        final FeedFactory.Opened feed = isLive ? openFeed(config, live, opened) : null;
-        venue = feed == null
-                ? open(config, FeedFactory.rules(config.source(), FeedFactory.instruments(config.source())))
-                : opened.get();
+        final KnownInstruments known = new KnownInstruments(config.dataDir());
+        final FeedFactory.Opened feed = isLive ? openFeed(config, known, live, opened) : null;
+        venue = feed == null ? openPlayed(config, known) : opened.get();
         venue.keys(config.keys());
         config.deviations().forEach(deviation -> deviation.plant(venue));
         if (config.checksFunds()) {
@@ -130,7 +129,8 @@ public final class VenueProcess implements WorkLoop.Worker {
     }
 
     /** The exchange decides which instruments there are, and then the venue can be opened. */
-    private FeedFactory.Opened openFeed(VenueConfig config, LiveListener listener, AtomicReference<PaperVenue> opened)
+    private FeedFactory.Opened openFeed(
+            VenueConfig config, KnownInstruments known, LiveListener listener, AtomicReference<PaperVenue> opened)
             throws IOException {
         return LiveFeeds.open(new LiveFeeds.Plan(
                 config.source(),
@@ -138,13 +138,20 @@ public final class VenueProcess implements WorkLoop.Worker {
                 config.symbols(),
                 FeedSettings.STANDARD,
                 instruments -> {
-                    opened.set(open(
-                            config,
-                            instruments.stream().map(FrontEnd::listedRules).toList()));
+                    opened.set(open(config, known.update(instruments)));
                     return opened.get().marketData();
                 },
                 listener,
-                bell));
+                bell,
+                known::inFinestUnits));
+    }
+
+    private PaperVenue openPlayed(VenueConfig config, KnownInstruments known) throws IOException {
+        final List<FeedInstrument> instruments =
+                FeedFactory.rules(config.source(), FeedFactory.instruments(config.source()));
+        return open(
+                config,
+                known.update(instruments.stream().map(known::inFinestUnits).toList()));
     }
 
     private PaperVenue open(VenueConfig config, List<FeedInstrument> instruments) throws IOException {

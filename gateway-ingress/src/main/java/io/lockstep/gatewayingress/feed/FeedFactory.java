@@ -67,8 +67,8 @@ public final class FeedFactory {
                     + " has none of the cell's instruments. Change the source, or use --cell with a cell"
                     + " that trades at this exchange; ops/config has examples");
         }
-        return LiveFeeds.open(
-                new LiveFeeds.Plan(source, config.live(), keys, settings, _ -> market, listener, bell, true));
+        return LiveFeeds.open(new LiveFeeds.Plan(
+                source, config.live(), keys, settings, _ -> market, listener, bell, Units::withRoomIn));
     }
 
     /** The frames of a source that is played: {@code synthetic} or {@code file:…}. */

@@ -65,30 +65,23 @@ public record FeedInstrument(
                 FeedFilters.NONE);
     }
 
+    public FeedInstrument withId(int newId) {
+        return with(newId, terms, filters);
+    }
+
     /** The same with other filters. */
     public FeedInstrument withFilters(FeedFilters newFilters) {
-        return new FeedInstrument(
-                instrumentId,
-                venue,
-                kind,
-                symbol,
-                baseAsset,
-                quoteAsset,
-                priceExponent,
-                quantityExponent,
-                priceStepTicks,
-                quantityStepLots,
-                minQuantityLots,
-                maxQuantityLots,
-                minNotionalUnits,
-                terms,
-                newFilters);
+        return with(instrumentId, terms, newFilters);
     }
 
     /** The same with other terms. */
     public FeedInstrument withTerms(FeedTerms newTerms) {
+        return with(instrumentId, newTerms, filters);
+    }
+
+    private FeedInstrument with(int newId, FeedTerms newTerms, FeedFilters newFilters) {
         return new FeedInstrument(
-                instrumentId,
+                newId,
                 venue,
                 kind,
                 symbol,
@@ -102,6 +95,6 @@ public record FeedInstrument(
                 maxQuantityLots,
                 minNotionalUnits,
                 newTerms,
-                filters);
+                newFilters);
     }
 }

@@ -15,6 +15,7 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public final class LiveFeeds {
      *
      * @param listener is told what market data does not tell
      * @param bell is rung when something has arrived
-     * @param hasRoom whether it counts in ticks with room for finer price steps, which may come while it runs
+     * @param scale converts an instrument's rules to the ticks and lots of its market data
      */
     public record Plan(
             String source,
@@ -46,7 +47,7 @@ public final class LiveFeeds {
             Target target,
             LiveListener listener,
             Bell bell,
-            boolean hasRoom) {
+            UnaryOperator<FeedInstrument> scale) {
         /** One that counts in the ticks and lots of the exchange's rules. */
         public Plan(
                 String source,
@@ -56,12 +57,12 @@ public final class LiveFeeds {
                 Target target,
                 LiveListener listener,
                 Bell bell) {
-            this(source, live, keys, settings, target, listener, bell, false);
+            this(source, live, keys, settings, target, listener, bell, UnaryOperator.identity());
         }
 
         /** The instruments in the ticks and lots in which market data is to be reported. */
         public List<FeedInstrument> scaled(List<FeedInstrument> instruments) {
-            return hasRoom ? instruments.stream().map(Units::withRoomIn).toList() : instruments;
+            return instruments.stream().map(scale).toList();
         }
     }
 

@@ -33,7 +33,7 @@ public record Units(int priceExponent, int quantityExponent) {
     }
 
     /** An instrument counted in such units. */
-    static FeedInstrument withRoomIn(FeedInstrument instrument) {
+    public static FeedInstrument withRoomIn(FeedInstrument instrument) {
         return Objects.requireNonNull(withRoom(instrument).count(instrument));
     }
 

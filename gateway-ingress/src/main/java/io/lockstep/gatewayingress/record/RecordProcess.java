@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.WorkLoop;
@@ -16,6 +17,7 @@ import io.lockstep.process.wake.Bell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
@@ -60,7 +62,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
                     _ -> market,
                     this,
                     bell,
-                    hasRoom));
+                    hasRoom ? Units::withRoomIn : UnaryOperator.identity()));
         } catch (IOException | RuntimeException e) {
             recorder.close();
             throw e;

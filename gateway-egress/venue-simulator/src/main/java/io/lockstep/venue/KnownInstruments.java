@@ -1,0 +1,72 @@
+package io.lockstep.venue;
+
+import io.lockstep.codecs.DurableFiles;
+import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.Units;
+import io.lockstep.process.status.StatusJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The instruments that a paper venue has ever listed. Its ledger needs them after the source has dropped one, or made a step coarser. */
+final class KnownInstruments {
+    static final String FILE_NAME = "instruments.json";
+
+    private static final Logger LOG = LoggerFactory.getLogger(KnownInstruments.class);
+
+    record Content(List<FeedInstrument> instruments) {}
+
+    private final Path file;
+    private final Map<String, FeedInstrument> known = new LinkedHashMap<>();
+
+    KnownInstruments(Path directory) throws IOException {
+        file = directory.resolve(FILE_NAME);
+        if (Files.exists(file)) {
+            StatusJson.read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), Content.class)
+                    .ifPresentOrElse(
+                            content -> content.instruments.forEach(each -> known.put(name(each), each)),
+                            () -> LOG.warn("{} is damaged, so only the source's instruments are listed", file));
+        }
+    }
+
+    /** Instruments of several exchanges can have one listing. */
+    private static String name(FeedInstrument instrument) {
+        final FeedInstrument listed = FrontEnd.listedRules(instrument);
+        return listed.venue() + " " + listed.symbol();
+    }
+
+    /** The same rules, in ticks and lots in which all earlier orders are whole numbers too. */
+    FeedInstrument inFinestUnits(FeedInstrument instrument) {
+        final FeedInstrument earlier = known.get(name(instrument));
+        if (earlier == null || earlier.venue() != instrument.venue()) {
+            return instrument;
+        }
+        final Units finest = new Units(
+                Math.min(earlier.priceExponent(), instrument.priceExponent()),
+                Math.min(earlier.quantityExponent(), instrument.quantityExponent()));
+        return Objects.requireNonNull(finest.count(instrument));
+    }
+
+    /** Stores the source's instruments. Returns the rules to list: theirs, followed by those of earlier instruments, which are closed. */
+    List<FeedInstrument> update(List<FeedInstrument> current) throws IOException {
+        final List<FeedInstrument> all = new ArrayList<>(current);
+        final Map<String, FeedInstrument> dropped = new LinkedHashMap<>(known);
+        current.forEach(each -> dropped.remove(name(each)));
+        int lastId =
+                current.stream().mapToInt(FeedInstrument::instrumentId).max().orElse(0);
+        for (final FeedInstrument each : dropped.values()) {
+            all.add(each.withId(++lastId).withTerms(each.terms().withStatus(InstrumentStatus.CLOSED)));
+        }
+        DurableFiles.replace(file, StatusJson.write(new Content(all)).getBytes(StandardCharsets.UTF_8));
+        return all.stream().map(FrontEnd::listedRules).toList();
+    }
+}
