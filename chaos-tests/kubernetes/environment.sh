@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# The node, the Python image and the servers of check-components, which sources this file. They have no route to any other host.
+# The node, the Python image and the servers of check-components and check-bots, which source this file. They have no route to any other host.
 # shellcheck disable=SC2154
 
+address=10.88.0.1
 export PATH=$tools/bin:$PATH KUBECONFIG=$work/node/kubeconfig KUBECACHEDIR=$work/node/cache
 export VAULT_ADDR=http://$address:8200 VAULT_TOKEN=check CHECKPOINT_DISABLE=1
 
@@ -11,6 +12,26 @@ inside() {
 
 kubectl() {
     inside kubectl "$@"
+}
+
+# chart ACTION OPTIONS…
+chart() {
+    inside helm "$1" lockstep "$home/ops/helm/lockstep" -f "$here/values.yaml" -f "$values" --timeout 3m "${@:2}" >/dev/null
+}
+
+# await_ready COMPONENT PODS   Helm's --wait ignores StatefulSets that update on deletion.
+await_ready() {
+    kubectl wait "statefulset/lockstep-$1" --for="jsonpath={.status.readyReplicas}=$2" --timeout=2m
+}
+
+console() {
+    kubectl exec lockstep-console-0 -- lockstep "$@"
+}
+
+# The paper venue's ledger, on its volume.
+find_ledger() {
+    # shellcheck disable=SC2034 # read by check-common.sh
+    ledger=$work/node/lib/$(kubectl get pvc data-lockstep-venue-0 -o 'jsonpath={.spec.volumeName}')/venue/venue-ledger.jsonl
 }
 
 # valkey COMMAND…
