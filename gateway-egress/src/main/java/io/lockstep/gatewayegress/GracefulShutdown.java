@@ -8,7 +8,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** On SIGTERM or Ctrl-C: cancels the open orders that no standby gateway will take over, and logs every order that stays open. */
+/**
+ * On SIGTERM or Ctrl-C: cancels the open orders that no standby gateway will take over, places the backstops that the engine requests in
+ * their place, and logs every other order that stays open.
+ */
 public final class GracefulShutdown {
     /** The setting {@code on-shutdown}. */
     public enum Policy {
@@ -16,8 +19,17 @@ public final class GracefulShutdown {
         KEEP
     }
 
+    /** The gateway's connection to the engine. */
+    public interface Engine {
+        void renewLeases();
+
+        /** Whether no response is due. Requests that earlier reports have caused precede the response to a renewal. */
+        boolean hasResponded();
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private enum Plan {
         HAND_OVER("for the standby gateway"),
@@ -46,27 +58,25 @@ public final class GracefulShutdown {
         final Plan plan = hasStandby ? Plan.HAND_OVER : alone;
         accounts.add(new Account(accountId, shutdown, plan));
         if (plan == Plan.CANCEL) {
-
             shutdown.cancelOrders();
         }
     }
 
     /**
-     * Drives the gateway until the venue has confirmed the cancellations, or the timeout expires.
+     * Drives the gateway until the venue has confirmed the cancellations and backstops, or the timeout expires.
      *
      * @return the lines that were logged about orders that stay open
      */
-    public List<String> run(Runnable poll, LongSupplier clockNs) {
-        final long deadlineNs = clockNs.getAsLong() + CANCEL_TIMEOUT_NS;
-        while (isCancelling() && clockNs.getAsLong() < deadlineNs) {
-            poll.run();
+    public List<String> run(Engine engine, Runnable poll, LongSupplier clockNs) {
+        if (accounts.stream().anyMatch(account -> account.plan == Plan.CANCEL)) {
+            settle(engine, poll, clockNs);
         }
         final List<String> lines = new ArrayList<>();
         for (Account account : accounts) {
             account.shutdown.finish();
             final List<String> open = account.shutdown.openOrders();
             if (open.isEmpty()) {
-                LOG.info("account {}: no order is left open at the venue", account.id);
+                LOG.info("account {}: no order is left open at the venue, except backstops", account.id);
             } else {
                 lines.add("account " + account.id + ": " + open.size() + " order(s) stay open at the venue "
                         + account.plan.why + ": " + String.join("; ", open));
@@ -74,6 +84,29 @@ public final class GracefulShutdown {
             }
         }
         return lines;
+    }
+
+    /** The first renewal reports the accounts as blocked, so that the engine gives up no backstop for an exit. */
+    private void settle(Engine engine, Runnable poll, LongSupplier clockNs) {
+        final long deadlineNs = clockNs.getAsLong() + CANCEL_TIMEOUT_NS;
+        boolean isResponsive = awaitRequests(engine, poll, clockNs);
+        do {
+            while (isCancelling() && clockNs.getAsLong() < deadlineNs) {
+                poll.run();
+            }
+            accounts.forEach(account -> account.shutdown.finish());
+            poll.run(); // writes the reports before the renewal
+            isResponsive = isResponsive && awaitRequests(engine, poll, clockNs);
+        } while (isCancelling() && clockNs.getAsLong() < deadlineNs);
+    }
+
+    private static boolean awaitRequests(Engine engine, Runnable poll, LongSupplier clockNs) {
+        final long deadlineNs = clockNs.getAsLong() + RESPONSE_TIMEOUT_NS;
+        engine.renewLeases();
+        while (!engine.hasResponded() && clockNs.getAsLong() < deadlineNs) {
+            poll.run();
+        }
+        return engine.hasResponded();
     }
 
     private boolean isCancelling() {

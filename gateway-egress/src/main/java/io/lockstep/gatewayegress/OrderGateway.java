@@ -291,7 +291,22 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             }
         }
         final IdleStrategy idle = idle();
-        shutdown.run(() -> idle.idle(poll()), ProcessClock::epochNs);
+        shutdown.run(new LeaseRenewals(), () -> idle.idle(poll()), ProcessClock::epochNs);
+    }
+
+    private final class LeaseRenewals implements GracefulShutdown.Engine {
+        private long lastSequence;
+
+        @Override
+        public void renewLeases() {
+            accounts.forEach(account -> account.outbox().renewNow());
+            lastSequence = writer.lastSequence();
+        }
+
+        @Override
+        public boolean hasResponded() {
+            return !writer.isConnected() || writer.acknowledged() >= lastSequence;
+        }
     }
 
     /** Cancels or lists the open orders, releases the leases and the elections, and closes everything. */

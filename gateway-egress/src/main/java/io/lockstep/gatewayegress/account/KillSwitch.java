@@ -99,7 +99,9 @@ final class KillSwitch {
     }
 
     List<Integer> killedShards() {
-        if (!hasFiles) {
+        if (isAllStopped) {
+            return List.of(Shard.NONE);
+        } else if (!hasFiles) {
             return List.of();
         }
         final List<Integer> ids = shards.values().stream()

@@ -63,7 +63,7 @@ public final class OutboxReader {
 
         default void onBudget(AccountBudget budget) {}
 
-        /** The ids of the shards that a kill file blocks, or 65535 for the whole account. */
+        /** The ids of the shards that a kill file or a shutdown blocks, or 65535 for the whole account. */
         default List<Integer> killedShards() {
             return List.of();
         }
@@ -182,6 +182,13 @@ public final class OutboxReader {
             renew();
         }
         loseUnrenewed(nowNs);
+    }
+
+    /** Renews the lease before that is due, if this gateway has it. */
+    public void renewNow() {
+        if (held && writer.isConnected() && writer.hasRoom(2)) {
+            renew();
+        }
     }
 
     private void renew() {

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
@@ -12,6 +13,7 @@ import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GateLimits;
 import io.lockstep.gatewayegress.risk.KillFiles;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,8 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A kill file appears: what is at the venue is cancelled by the gateway itself, and nothing leaves until the file is gone. */
 final class KillSwitchTest extends AccountFixture {
@@ -192,9 +196,61 @@ final class KillSwitchTest extends AccountFixture {
     }
 
     private List<String> shutDown(GracefulShutdown.Policy policy, boolean hasStandby) {
+        return shutDown(policy, hasStandby, () -> {});
+    }
+
+    private List<String> shutDown(GracefulShutdown.Policy policy, boolean hasStandby, Runnable onRenewal) {
+        final GracefulShutdown.Engine engine = new GracefulShutdown.Engine() {
+            @Override
+            public void renewLeases() {
+                onRenewal.run();
+            }
+
+            @Override
+            public boolean hasResponded() {
+                return true;
+            }
+        };
         final GracefulShutdown shutdown = new GracefulShutdown(policy);
         shutdown.add(5, new AccountShutdown(gateway), hasStandby);
-        return shutdown.run(() -> run(1), () -> nowNs);
+        return shutdown.run(engine, () -> run(1), () -> nowNs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldPlaceTheBackstopThatReplacesAnExitAtShutdown(boolean isExitAtVenue) {
+        final AttemptId backstop = new AttemptId(BTC, 9, ClientOrderId.STOP_ATTEMPT);
+        if (isExitAtVenue) {
+            place(BTC);
+        }
+
+        shutDown(GracefulShutdown.Policy.CANCEL, false, () -> {
+            assertThat(gateway.killedShards()).containsExactly(Shard.NONE);
+            if (orderId == 0) {
+                place(BTC);
+            } else if (venue.open.isEmpty()
+                    && executions.stream().anyMatch(each -> each.matches("(CANCELLED|NOT_SENT).*"))) {
+                gateway.onPlace(
+                        nowNs,
+                        new PlaceRequest(
+                                backstop,
+                                7,
+                                Side.SELL,
+                                OrderType.STOP_MARKET,
+                                TimeInForce.GTC,
+                                false,
+                                false,
+                                0,
+                                1,
+                                nowNs,
+                                nowNs + SECOND_NS,
+                                90));
+            }
+        });
+
+        assertThat(venue.open).containsOnlyKeys(backstop);
+        run(1);
+        assertThat(executions).last().asString().startsWith("ACCEPTED of 9-");
     }
 
     @Test
