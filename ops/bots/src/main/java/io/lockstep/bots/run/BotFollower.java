@@ -11,6 +11,7 @@ import io.lockstep.python.BotResponse;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.bot.BotListener;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,10 +65,20 @@ final class BotFollower implements Observer.Listener {
     private boolean hasReportedNoSelection;
     private VenueEnvironment announced = VenueEnvironment.UNKNOWN;
 
+    /** When bars last closed for a definition with other symbols; 0 if none did, or Python has had them. */
+    private long skippedBarsNs;
+
     /** Python has responded to all events up to here. Guarded by this, like the collector. */
     private long processedPosition;
 
     private boolean hasEnded;
+
+    private final BotListener skippedBars = new BotListener() {
+        @Override
+        public void onBars() {
+            skippedBarsNs = entryTimeNs;
+        }
+    };
 
     private record Attached(BotStrategy bot, BotEvents events, EventRelay relay, EntryGuard guard) {}
 
@@ -102,9 +114,22 @@ final class BotFollower implements Observer.Listener {
             end(DecisionEnd.COMMIT);
             host.stop(new BotStopped(
                     BotStopped.LOST, "the bot was redefined, or the log has a gap: start the bot again"));
-        } else if (attached == null && position > grant.position() && slot != null && bot != null && isOurs(slot)) {
-            attach(bot, engine.state());
+        } else if (attached == null && position > grant.position() && slot != null && bot != null) {
+            if (isOurs(slot)) {
+                attach(bot, engine.state());
+            } else if (slot.kind().equals(definition.kind())) {
+                bot.listen(skippedBars);
+            }
         }
+    }
+
+    /** A change of the symbols must not lose an exit signal. Entries expire by the time at which the bars closed. */
+    private void relaySkippedBars(Attached to) {
+        if (Stream.of(to.bot().portfolio().periods()).allMatch(period -> period.openNs() <= skippedBarsNs)) {
+            to.relay().onBars();
+            entryTimeNs = skippedBarsNs;
+        }
+        skippedBarsNs = 0;
     }
 
     /** Entries from before a change of the time frames or symbols do not fit this class, and are skipped. */
@@ -160,6 +185,9 @@ final class BotFollower implements Observer.Listener {
         try {
             if (attached != null && entryTimeNs >= collector.wakeNs() && isRunning(attached.bot(), engine.state())) {
                 attached.relay().onTimerDue();
+            }
+            if (attached != null && skippedBarsNs != 0 && isRunning(attached.bot(), engine.state())) {
+                relaySkippedBars(attached);
             }
             if (attached != null && (isHeartbeatDue || attached.events().hasCallbacks())) {
                 attached.events().checkpoint();

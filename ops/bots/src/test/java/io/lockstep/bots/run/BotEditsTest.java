@@ -189,6 +189,22 @@ final class BotEditsTest {
     }
 
     @Test
+    void shouldNotMissAnExitSignalWhileItsPairsChange() throws IOException {
+        log.redefineBot(1);
+        restart(freqtrade(1, ""));
+        trade(100);
+        assertThat(legs().map(PortfolioLeg::side)).containsExactly(1);
+
+        log.trade(environment, 12_500);
+        log.advance(Duration.ofSeconds(1));
+        log.trade(environment, 11_000);
+        log.redefineBot(2);
+        restart(freqtrade(2, ""));
+        trade(110);
+        assertThat(legs().map(PortfolioLeg::side)).containsExactly(0, 0);
+    }
+
+    @Test
     void shouldHoldBackADryRunUntilTheEnvironmentIsKnown() throws IOException {
         environment = VenueEnvironment.UNKNOWN;
         final BotCopy copy = restart(freqtrade(1, "'dry_run': true"));

@@ -192,18 +192,25 @@ final class TestLog {
                             .staleAfterNs(large)
                             .placeWithinNs(large));
         }
-        final PortfolioDefinedEncoder bot = begin(new PortfolioDefinedEncoder())
-                .strategyId(BOT)
-                .kind("bot:1s/1")
-                .name("test");
-        bot.shardsCount(2).next().shardId(0).next().shardId(1);
-        send(OPERATOR, bot);
+        redefineBot(2);
         send(
                 OPERATOR,
                 begin(new StrategyParameterSetEncoder())
                         .strategyId(BOT)
                         .parameter("capital:dec")
                         .value(1_000 * 100_000_000L));
+    }
+
+    void redefineBot(int pairs) {
+        final PortfolioDefinedEncoder bot = begin(new PortfolioDefinedEncoder())
+                .strategyId(BOT)
+                .kind("bot:1s/1")
+                .name("test");
+        final PortfolioDefinedEncoder.ShardsEncoder shards = bot.shardsCount(pairs);
+        for (int id = 0; id < pairs; id++) {
+            shards.next().shardId(id);
+        }
+        send(OPERATOR, bot);
     }
 
     /** Both pairs trade at this price, at which a gateway fills all orders. */
