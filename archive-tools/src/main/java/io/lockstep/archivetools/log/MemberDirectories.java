@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,9 +25,20 @@ public final class MemberDirectories {
         final Map<Integer, Path> members = search(dataDir);
         if (members.isEmpty()) {
             throw new IOException("no member data in " + dataDir
-                    + ": expected directories node-0, node-1, … that each contain an archive");
+                    + ": expected directories node-0, node-1, … that each contain an archive" + advice(dataDir));
         }
         return members;
+    }
+
+    /** A cell that trades one person's strategy has a data directory for each mode. */
+    private static String advice(Path dataDir) throws IOException {
+        final List<String> found = new ArrayList<>();
+        for (final String mode : List.of("paper", "testnet", "live")) {
+            if (isAny(dataDir.resolve(mode))) {
+                found.add(dataDir.resolve(mode).toString());
+            }
+        }
+        return found.isEmpty() ? "" : ". Use " + String.join(" or ", found);
     }
 
     /** Whether {@link #find} would find any. */

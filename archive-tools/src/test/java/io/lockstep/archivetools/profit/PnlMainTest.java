@@ -113,4 +113,12 @@ final class PnlMainTest {
         assertThat(run("--data-dir", "nowhere")).isEqualTo(2);
         assertThat(err.toString()).startsWith("lockstep pnl: no member data in nowhere");
     }
+
+    @Test
+    void shouldNameTheDataOfEachMode(@TempDir Path data) throws IOException {
+        Files.createDirectories(data.resolve("paper/node-0/archive"));
+        Files.createDirectories(data.resolve("live/node-0/archive"));
+        assertThat(run("--data-dir", data.toString())).isEqualTo(2);
+        assertThat(err.toString()).contains("Use " + data.resolve("paper") + " or " + data.resolve("live"));
+    }
 }

@@ -52,7 +52,8 @@ public final class MemberCopy {
         }
         DataDirectory.mustBeFinished(from);
         if (!Files.isRegularFile(from.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME))) {
-            throw new IOException("no member's data in " + from);
+            throw new IOException(
+                    "no member's data in " + from + ": name a directory such as data/node-0 or data/live/node-0");
         }
         final Path target = to.toAbsolutePath();
         final Path parent = Objects.requireNonNull(target.getParent());

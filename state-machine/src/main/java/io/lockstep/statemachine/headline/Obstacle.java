@@ -26,7 +26,9 @@ public enum Obstacle {
             "List the bot in the deployment file, and run ./lockstep apply"),
     KILLED("the kill switch has halted %s, and suspends its stops", "To resume: ./lockstep command unkill%s"),
     REDUCE_ONLY("an operator has made %s reduce-only", "To resume: ./lockstep command unkill%s"),
-    DAILY_LOSS_UNTIL_MIDNIGHT("the daily loss limit has halted %s", "Trading resumes at midnight UTC"),
+    DAILY_LOSS_UNTIL_MIDNIGHT(
+            "the daily loss limit has halted %s",
+            "Trading resumes at midnight UTC, or after you raise the limit and run ./lockstep command unkill%s"),
     DAILY_LOSS(
             "the daily loss limit has halted %s",
             "Raise it or wait until midnight UTC, then run ./lockstep command unkill%s"),

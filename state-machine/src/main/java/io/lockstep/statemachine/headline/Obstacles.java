@@ -89,7 +89,7 @@ public final class Obstacles {
             return deployment.isStarted() ? Obstacle.BOT_OFFLINE : Obstacle.BOT_STOPPED;
         }
         return switch (slot.state()) {
-            case STOPPED -> Obstacle.STOPPED;
+            case STOPPED -> bot != null && bot.awaitsFirstStart() ? Obstacle.BOT_CATCHING_UP : Obstacle.STOPPED;
             case PAUSED -> Obstacle.PAUSED;
             case EXITING -> Obstacle.EXITING;
             case FAULTED -> Obstacle.FAULTED;

@@ -107,6 +107,11 @@ public final class BotStrategy implements Strategy, PortfolioListener {
         return phase[0] == STARTED;
     }
 
+    /** Whether its first process is still loading its history, and will then start it. */
+    public boolean awaitsFirstStart() {
+        return lease.epoch() == 1 && lease.isOnline() && startedNs[0] == 0;
+    }
+
     public BotRestriction restriction() {
         return restriction;
     }

@@ -100,7 +100,7 @@ public record CellStatus(
                         ? trading.headline(mode)
                         : Headline.unknown(
                                 mode,
-                                "NO STRATEGY CAN TRADE: no leader responds. Start the members with ./lockstep up"));
+                                "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with ./lockstep up"));
     }
 
     /** The gateways' settings may need variables that only their own machines have. */
@@ -193,10 +193,19 @@ public record CellStatus(
         return list.findValuesAsText(field).stream().filter(value::equals).count();
     }
 
+    private String readiness() {
+        if (!degraded()) {
+            return ready ? "ready" : "NOT READY";
+        }
+        final boolean isEveryStrategyBlocked = headline.canTrade() == Headline.Verdict.NO
+                && !headline.strategies().isEmpty();
+        return isEveryStrategyBlocked ? "DEGRADED" : "DEGRADED, but able to trade";
+    }
+
     public void print(Consumer<String> lines) {
         headline.lines().forEach(lines);
         lines.accept("cell " + name + (cellIdentity.isEmpty() ? "" : " (" + cellIdentity + ")") + ": "
-                + (ready ? "ready" : degraded() ? "DEGRADED, but able to trade" : "NOT READY")
+                + readiness()
                 + (leader == null ? ", no leader" : ", " + leader + " leads"));
         final List<List<String>> table = new ArrayList<>(List.of(List.of("PROCESS", "ADDRESS", "STATE", "DETAILS")));
         processes.forEach(row -> table.add(List.of(
