@@ -81,7 +81,7 @@ final class TargetLimitOrders {
             if (target.limit().isLastOrder()) {
                 target.drop();
             }
-        } else if (order.state() == OrderState.NOT_SENT) {
+        } else if (order.state() == OrderState.NOT_SENT || isCancelledByGateway(leg, order)) {
             target.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
         } else if (!target.limit().isWithdrawn()) {
             final boolean isByPerson = order.state() == OrderState.CANCELLED
@@ -89,6 +89,19 @@ final class TargetLimitOrders {
                     && !risk.isHalted(leg.shard(), leg.strategyId());
             end(leg, target.limit().endsAtMarket() && order.side().sign() * leg.lots() < 0 && !isByPerson);
         }
+    }
+
+    /** A gateway cancels its orders at a shutdown and under a kill file. That only delays an exit. */
+    private boolean isCancelledByGateway(PortfolioLeg leg, SyntheticOrder order) {
+        return order.state() == OrderState.CANCELLED
+                && order.goal() != SyntheticOrder.Goal.CANCEL
+                && order.side().sign() * leg.lots() < 0
+                && isBlocked(leg)
+                && !risk.isHalted(leg.shard(), leg.strategyId());
+    }
+
+    private static boolean isBlocked(PortfolioLeg leg) {
+        return leg.shard().account().hasKillFile(leg.shard().shardId());
     }
 
     private static void end(PortfolioLeg leg, boolean atMarket) {
@@ -103,6 +116,9 @@ final class TargetLimitOrders {
 
     /** Returns whether the order was accepted. */
     boolean send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {
+        if (isReduction && isBlocked(leg)) {
+            return false; // it would displace the backstop
+        }
         final Target target = leg.target();
         final Proposal proposal = proposer.begin(leg, lots)
                 .limit(priceTicks(leg, Long.signum(lots)))
