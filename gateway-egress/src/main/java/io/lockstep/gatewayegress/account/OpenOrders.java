@@ -93,13 +93,22 @@ final class OpenOrders {
                 look.nextNs = nowNs + everyNs - everyNs / shards.size() * turn++;
             } else if (nowNs >= look.nextNs) {
                 look.nextNs = nowNs + everyNs;
-                ask(nowNs, shard, look);
+                askAfterFills(nowNs, shard, look);
             }
         }
     }
 
     private Look look(VenueShard shard) {
         return looks.computeIfAbsent(shard.shardId(), _ -> new Look());
+    }
+
+    /** A shard can be added after the takeover. The engine would cancel a backstop that is reported before its position. */
+    private void askAfterFills(long nowNs, VenueShard shard, Look look) {
+        if (tradeReader.wasRead(shard)) {
+            ask(nowNs, shard, look);
+        } else {
+            look.nextNs = Math.min(look.nextNs, nowNs + LOOK_AGAIN_NS);
+        }
     }
 
     private void ask(long nowNs, VenueShard shard, Look look) {

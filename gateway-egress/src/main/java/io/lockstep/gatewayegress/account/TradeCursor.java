@@ -20,6 +20,7 @@ final class TradeCursor {
 
     private long cursor;
     private long completeNs;
+    private boolean wasRead;
 
     TradeCursor(long cursor) {
         this.cursor = cursor;
@@ -33,6 +34,15 @@ final class TradeCursor {
     /** All fills before this time are reported; 0 if that is unknown. */
     long completeNs(VenueShard shard) {
         return shard.hasTextIds() ? cursor : completeNs;
+    }
+
+    /** Whether a read has reached its last page. */
+    boolean wasRead() {
+        return wasRead;
+    }
+
+    void onLastPage() {
+        wasRead = true;
     }
 
     /** Reads can overlap, so a response may contain fills that the cursor has passed meanwhile. */

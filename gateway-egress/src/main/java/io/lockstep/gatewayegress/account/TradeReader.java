@@ -206,6 +206,10 @@ final class TradeReader {
         });
     }
 
+    boolean wasRead(VenueShard shard) {
+        return cursor(shard.shardId()).wasRead();
+    }
+
     /** From when on a list of the account's trades covers all these shards; 0 if that is unknown. */
     long completeNs(List<VenueShard> shards) {
         return shards.stream()
@@ -311,6 +315,7 @@ final class TradeReader {
         if (page.size() >= session.tradesAtOnce()) {
             read(read.nowNs, shard, read.then, read.failed);
         } else {
+            read.cursor.onLastPage();
             read.then.run();
         }
     }

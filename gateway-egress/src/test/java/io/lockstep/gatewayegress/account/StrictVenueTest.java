@@ -111,6 +111,30 @@ final class StrictVenueTest {
         }
     }
 
+    @Test
+    void shouldReportTheFillsOfAnAddedShardBeforeItsBackstop() throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_USDM, 12)) {
+            rig.lease();
+            rig.place(10, COIN_LOTS, 0);
+            rig.run(1);
+            rig.place(10, -COIN_LOTS, 950_00);
+            rig.run(1);
+            rig.restart();
+            rig.await(10, rig.session::isReady);
+            rig.gateway.onLease(1, rig.shards.subList(11, 12), List.of());
+            rig.run(30);
+            rig.reports.clear();
+
+            rig.roundTripNs = SECOND_NS;
+            rig.shards.subList(0, 11).forEach(rig.gateway::onShard);
+            rig.run(90);
+
+            assertThat(rig.reports)
+                    .filteredOn(each -> each.matches("FILL 1|ACCEPTED 2"))
+                    .startsWith("FILL 1", "ACCEPTED 2");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
     void shouldEndABackstopThatFillsInPart(Venue market) throws IOException {
