@@ -43,6 +43,7 @@ final class MarginMonitor {
 
         void isolate(PaperAccount account, double leverage) {
             isolated.removeIf(each -> each.account() == account);
+            account.settings().setValuedAtCost(listing, true);
             for (final PositionSide side : PositionSide.values()) {
                 isolated.add(
                         new IsolatedPosition(account, account.holding(listing).position(side), leverage));
@@ -51,6 +52,7 @@ final class MarginMonitor {
 
         void cross(PaperAccount account) {
             isolated.removeIf(each -> each.account() == account);
+            account.settings().setValuedAtCost(listing, false);
         }
 
         void onFill(long nowNs) {

@@ -8,8 +8,10 @@ import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** An account's USD-M settings.  */
 public final class UsdmSettings {
@@ -18,6 +20,7 @@ public final class UsdmSettings {
 
     private final Map<Listing, Integer> leverages = new HashMap<>();
     private final Map<Listing, Boolean> isolated = new HashMap<>();
+    private final Set<Listing> valuedAtCost = new HashSet<>();
 
     private int lowestLeverage = LEVERAGE;
     private boolean isHedged;
@@ -61,6 +64,19 @@ public final class UsdmSettings {
 
     public boolean isIsolated(Listing listing) {
         return isolated.getOrDefault(listing, false);
+    }
+
+    public boolean isValuedAtCost(Listing listing) {
+        return valuedAtCost.contains(listing);
+    }
+
+    /** For a backtest, which liquidates isolated positions itself: their unrealised PnL does not change the available margin. */
+    public void setValuedAtCost(Listing listing, boolean isValuedAtCost) {
+        if (isValuedAtCost) {
+            valuedAtCost.add(listing);
+        } else {
+            valuedAtCost.remove(listing);
+        }
     }
 
     public void setLeverage(Listing listing, long leverage) throws Refusal {

@@ -56,7 +56,8 @@ public record Margin(
             if (!holding.listing().rules().terms().settleAsset().equals(asset)) {
                 continue;
             }
-            final PaperMark mark = funding.mark(holding.listing());
+            final PaperMark mark =
+                    account.settings().isValuedAtCost(holding.listing()) ? null : funding.mark(holding.listing());
             final int leverage = account.settings().leverage(holding.listing());
             final boolean isIsolated = account.settings().isIsolated(holding.listing());
             unrealisedUnits += mark == null || isIsolated ? 0 : holding.unrealisedUnits(mark.markTicks());

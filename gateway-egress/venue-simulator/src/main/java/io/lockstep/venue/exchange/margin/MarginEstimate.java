@@ -34,7 +34,8 @@ public record MarginEstimate(double balanceUnits, double positionUnits, double o
             }
             for (int i = 0; i < holding.held().size(); i++) {
                 final Position position = holding.held().get(i);
-                final double units = (double) Margin.notionalUnits(position, funding.mark(listing));
+                final double units = (double) Margin.notionalUnits(
+                        position, account.settings().isValuedAtCost(listing) ? null : funding.mark(listing));
                 positionUnits += Math.abs(units);
                 balanceUnits += units - (double) position.costUnits();
             }
