@@ -61,6 +61,8 @@ class Bot:
     _freqtrade_dry_run = False
     _lockstep_adapter: Any = None
     _first_sampled_row = 0
+    _may_need_full_windows = False
+    _rows_per_timeout = float("inf")
     _warmup_name = "warmup"
 
     def signals(self, frame: pd.DataFrame) -> pd.DataFrame | None:

@@ -113,6 +113,7 @@ def test_informative_pairs_are_declared():
         ("", {"exchange": {"pair_whitelist": ["ETH/BTC"]}}, 1, "ETH/BTC: its quote currency"),
         ("", {"max_open_trade": 3}, 0, "max_open_trade: ignored"),
         ("", {"stake_amount": 0}, 2, 'config.json: stake_amount must be positive or "unlimited", but is 0'),
+        ("timeframe = ''", {}, 2, 'Mine.py:2: the strategy has no timeframe: add "timeframe"'),
         ("minimal_roi = 0.1", {}, 2, "Mine.py:5: minimal_roi must be"),
         ("import talib", {}, 2, "-m pip install TA-Lib"),
     ],

@@ -109,6 +109,49 @@ def test_leverage_liquidation_and_results_by_condition() -> None:
         assert np.allclose(pd.read_csv(f"report/{file}.csv")[["profit", "returnPart"]], expected)
 
 
+def test_a_losing_isolated_trade_can_add_the_whole_free_balance() -> None:
+    prices = np.array([100.0] * 5 + [93.0] * 5)
+    candles = fair_walk(0, len(prices)).assign(open=prices, high=prices, low=prices, close=prices, volume=1e6)
+    write("futures/A_USDT_USDT-5m-futures", candles)
+    body = """
+    stoploss = -5
+    minimal_roi = {"0": 5}
+    position_adjustment_enable = True
+    max_entry_position_adjustment = 1
+
+    def populate_entry_trend(self, f, metadata):
+        return f.assign(enter_long=f.index == 1)
+
+    def leverage(self, **kwargs):
+        return 10
+
+    def adjust_trade_position(self, current_profit, **kwargs):
+        return 900 if current_profit < -0.5 else None
+"""
+    result = backtest(body, trading_mode="futures", margin_mode="isolated", stake_amount=600, dry_run_wallet=1000)
+
+    assert list(result.fills.side) == ["buy", "buy"]
+    assert list(result.fills.quantity) == [60, 41]  # 390 USDT are free
+
+
+@pytest.mark.long
+def test_the_profit_for_an_adjustment_includes_funding() -> None:
+    candles = fair_walk(0, 200).assign(open=100.0, high=100.0, low=100.0, close=100.0, volume=1e6)
+    write("futures/A_USDT_USDT-5m-futures", candles)
+    write("futures/A_USDT_USDT-8h-funding_rate", (candles[::96] * 0).assign(open=-0.01))
+    body = """
+    minimal_roi = {"0": 5}
+    position_adjustment_enable = True
+
+    def populate_entry_trend(self, f, metadata):
+        return f.assign(enter_long=f.index == 1)
+
+    def adjust_trade_position(self, trade, current_profit, **kwargs):
+        return -trade.stake_amount if 0.009 < current_profit < 0.011 else None
+"""
+    assert list(backtest(body, trading_mode="futures").fills.side) == ["buy", "sell"]
+
+
 def test_setting_leverage_at_the_venue_changes_no_trade() -> None:
     write("futures/A_USDT_USDT-5m-futures", fair_walk(0, 300))
     body = """
@@ -217,6 +260,25 @@ def test_later_values_that_change_no_decision_pass(body: str) -> None:
 
     assert len(result.trades) > 5
     assert any("changed no decision" in each for each in result.warnings) == ("pivot" in body)
+
+
+def test_indicators_that_need_many_informative_candles_are_no_look_ahead() -> None:
+    write("A_USDT-5m", fair_walk(3, 2_000))
+    body = """
+    @informative("1h")
+    def hours(self, f, metadata):
+        short, long = (f.close.expanding().mean() if len(f) > count else None for count in (50, 160))
+        return f.assign(is_low=f.close < short * 2, mean=long).astype({"mean": float})
+
+    def allows(self, f):
+        return (f.is_low_1h == True) | (f.mean_1h < 0)
+"""
+
+    result = backtest(body)
+
+    warnings = "\n".join(result.warnings)
+    assert len(result.trades) > 5 and "skipped samples" in warnings
+    assert "'dataframe.mean_1h'" in warnings and "later bars" not in warnings
 
 
 @pytest.mark.long

@@ -50,8 +50,11 @@ class FreqtradeBot(Bot):
 
     max_history = WINDOW
     timeout = 120
-    # For the look-ahead check. Many strategies fail on a few rows, which a live bot never has.
+    # A backtest analyses its whole period in one call.
+    _rows_per_timeout = WINDOW
+    # For the look-ahead check. Many strategies fail on a few rows of any time frame, which a live bot seldom has.
     _first_sampled_row = 500
+    _may_need_full_windows = True
     _warmup_name = "startup_candle_count"
 
     def __init__(self) -> None:
@@ -191,10 +194,11 @@ class _Run(Adapter):
             else:
                 analysis = self._backtest.analyse(pair)
         except Exception as error:
-            is_fatal = not self._is_live or len(frame) >= WINDOW or isinstance(error, (Unsupported, ImportError))
+            rows, timeframe = min((len(calculating.candles(timeframe=each)), each) for each in self._bot.timeframe)
+            is_fatal = not self._is_live or rows >= WINDOW or isinstance(error, (Unsupported, ImportError))
             if is_fatal and is_listed:
                 raise
-            warn(f"{pair} has no signals, because the strategy fails on its first {len(frame)} candles: {error!r}")
+            warn(f"{pair} has no signals, because the strategy fails on {rows} candles of {timeframe}: {error!r}")
             self._analyses.pop(pair, None)
             return frame
         finally:

@@ -180,6 +180,9 @@ class Definition:
                     parameter.value = values.get(name, parameter.value)
 
     def _validate(self, config: dict[str, Any]) -> None:
+        if not config["timeframe"]:
+            where = self.source.locate(self.cls.__name__)
+            raise DefinitionError(f'{where}: the strategy has no timeframe: add "timeframe": "5m" to the configuration')
         for name, (rule, check) in _RULES.items():
             try:
                 is_valid = name not in config or check(config[name])

@@ -111,7 +111,7 @@ class Trader:
             self._report("level", "adjust_trade_position needs behaviour level 9: run ./lockstep command upgrade")
             return None
         minimum, available = self._min_stake(trade, rate), strategy.wallets.get_available_stake_amount()
-        profit = trade.calc_profit_ratio(rate)
+        profit = trade.calc_profit_ratio(rate) + trade.funding_fees * trade.leverage / trade.open_trade_value
         prices = {f"current_{side}rate": rate for side in ("", "entry_", "exit_")}
         profits = {f"current_{side}profit": profit for side in ("", "entry_", "exit_")}
         limits = {"min_stake": minimum, "max_stake": available}
@@ -123,6 +123,7 @@ class Trader:
         if refusal := self._adjustment_refusal(trade, stake, rate, available):
             self._skip("adjustment", trade, refusal)
             return None
+        stake = min(stake, available)
         order = self._orders.new(symbol, trade, "entry" if stake > 0 else "exit", rate, str(tag) if tag else None)
         share = round(-stake / trade.stake_amount, _SHARE_DIGITS)
         order.amount = stake * trade.leverage / order.price if stake > 0 else trade.amount * share
@@ -133,7 +134,7 @@ class Trader:
         if stake > 0:
             if 0 <= self._strategy.max_entry_position_adjustment < trade.nr_of_successful_entries:
                 return "max_entry_position_adjustment is reached"
-            return None if minimum <= stake <= available else "the stake is not between min_stake and max_stake"
+            return None if min(stake, available) >= minimum else "the stake or the balance is below the minimum order"
         share = round(-stake / trade.stake_amount, _SHARE_DIGITS)
         if share > 1:
             return "the exit is larger than the trade"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import difflib
+import math
 
 import numpy as np
 from numpy.typing import NDArray
@@ -41,8 +42,8 @@ class SignalRunner:
         self.is_check_due = False
         """Whether the engine has the whole plan, and trades it while `check_early` runs."""
 
-        def on_call() -> None:
-            watchdog.calls += 1
+        def on_call(rows: int) -> None:
+            watchdog.begin_long_call(max(1, math.ceil(rows / bot._rows_per_timeout)))
 
         self.columns = SignalColumns(bot, market, all_bars, spec.extras, on_call)
         self._adapter: Adapter | None = bot._lockstep_adapter
@@ -138,6 +139,8 @@ class SignalRunner:
             if not self._bot.allow_look_ahead:
                 raise LookAheadError(f"{message}\nUse only earlier rows, or set allow_look_ahead = True in the class")
             warn(message)
+        if check.skipped:
+            warn(f"{self._where}: the look-ahead check skipped samples with a short history: {check.skipped}")
         unsettled = [name for name in check.unsettled if name not in check.future]
         for name in unsettled[:_MAX_EXAMPLES]:
             remedy = f"Raise {self._bot._warmup_name} in the class"

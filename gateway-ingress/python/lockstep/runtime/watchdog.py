@@ -27,6 +27,12 @@ class Watchdog:
         self.calls = 0
         self.is_busy = False
         self.timeout = LOADING_TIMEOUT
+        self._extended = -1, 1
+
+    def begin_long_call(self, timeouts: int) -> None:
+        """This call may take several times the timeout."""
+        self._extended = self.calls + 1, timeouts
+        self.calls += 1
 
     @contextmanager
     def loading(self) -> Iterator[None]:
@@ -48,10 +54,12 @@ class Watchdog:
             # Ticks are counted, so that the time of a suspended process does not count.
             ticks = ticks + 1 if self.is_busy and calls == self.calls else 0
             calls = self.calls
-            if ticks * _TICK >= self.timeout:
-                message = f"no return within {self.timeout:g} s: end the loop, or raise timeout in the class"
+            call, timeouts = self._extended
+            timeout = self.timeout * (timeouts if call == calls else 1)
+            if ticks * _TICK >= timeout:
+                message = f"no return within {timeout:g} s: end the loop, or raise timeout in the class"
                 fail(at_stack(traceback.extract_stack(sys._current_frames()[main_thread]), message))
             # The timer counts the CPU time of all threads.
-            signal.setitimer(signal.ITIMER_VIRTUAL, min(self.timeout, 86_400) + (os.cpu_count() or 1))
+            signal.setitimer(signal.ITIMER_VIRTUAL, min(timeout, 86_400) + (os.cpu_count() or 1))
             time.sleep(_TICK)
         os._exit(1)

@@ -29,7 +29,7 @@ class SignalColumns:
         market: Market,
         all_bars: dict[tuple[int, int], NDArray[np.int64]],
         extras: Mapping[str, pd.DataFrame],
-        on_call: Callable[[], None],
+        on_call: Callable[[int], None],
     ) -> None:
         """`all_bars` is keyed by period and leg, and empty for a live bot. It is emptied, to save memory."""
         self.market = market
@@ -74,6 +74,11 @@ class SignalColumns:
         row = int(np.searchsorted(closes, warm_ns))
         return row if row < len(closes) else None
 
+    def has_full_windows(self, leg: int, time_ns: int) -> bool:
+        """Whether a backtest has as many bars of each time frame as a live bot keeps."""
+        buffers = (each[leg] for each in self.market.buffers)
+        return all(len(self.known(each, time_ns, is_window=True)) == each.keep for each in buffers)
+
     def known(self, buffer: BarBuffer, time_ns: int, *, is_window: bool, factor: float = 0) -> pd.DataFrame:
         """A backtest's bars up to a time: all of them, or those that a live bot keeps.
 
@@ -97,9 +102,10 @@ class SignalColumns:
         return {name: values[:end] for name, values in result.values.items()}
 
     def _calculate(self, own: BarBuffer, source: Callable[[BarBuffer], pd.DataFrame]) -> Columns:
-        self._on_call()
+        opens = nanoseconds(source(own).index)
+        self._on_call(len(opens))
         values = Calculation(self.market, own, source).run(self.cls, self._attributes)
-        return Columns(nanoseconds(source(own).index) + own.length_ns, values, self.read)
+        return Columns(opens + own.length_ns, values, self.read)
 
 
 def _window(buffer: BarBuffer) -> pd.DataFrame:

@@ -31,6 +31,8 @@ class LookAheadCheck:
         """`decisions` are the columns that trade, or that callbacks have read. `trades` are legs and times."""
         self.future: dict[str, str] = {}
         self.unsettled: dict[str, str] = {}
+        self.skipped = ""
+        """An example of a sample at which the strategy had too few bars to run."""
         self._columns = columns
         self._decisions = decisions
         self._window_dependent: set[str] = set()
@@ -47,10 +49,17 @@ class LookAheadCheck:
                     self._check(buffer, probe)
             except Exception as error:
                 if not probe.factor:  # a bot need not cope with a made-up market
-                    raise LockstepError(
-                        f"signals fails on the bars that a live bot has at {_when(buffer, probe.row)} ({error!r}):"
-                        f" raise {self._columns.cls._warmup_name} in the class"
-                    ) from error
+                    self._on_failure(buffer, probe, error)
+
+    def _on_failure(self, buffer: BarBuffer, probe: Probe, error: Exception) -> None:
+        cls, when = self._columns.cls, _when(buffer, probe.row)
+        close_ns = int(buffer.signals.close_ns[probe.row])
+        if not cls._may_need_full_windows or self._columns.has_full_windows(probe.leg, close_ns):
+            raise LockstepError(
+                f"signals fails on the bars that a live bot has at {when} ({error!r}):"
+                f" raise {cls._warmup_name} in the class"
+            ) from error
+        self.skipped = self.skipped or f"the strategy fails on the candles up to {when} ({error!r})"
 
     def _check(self, buffer: BarBuffer, probe: Probe) -> None:
         """A live bot's window is quick to calculate. Only if it differs does the whole past have to show why."""
@@ -66,7 +75,10 @@ class LookAheadCheck:
             rows = np.flatnonzero(_differ(values[: row + 1], known, _ROUNDING))
             at = rows[-1] if len(rows) else row
             example = f"{name!r} of {buffer.instrument.symbol} is {values[at]} at the close of {_when(buffer, at)}"
-            if len(rows):
+            # Some libraries return no value at all for a frame that is shorter than their longest period.
+            if len(rows) and name not in self._decisions and pd.isna(known).all():
+                self.unsettled.setdefault(name, f"{example}, but has no value on only {row + 1} bars")
+            elif len(rows):
                 change = "with other" if factor else "without the"
                 self.future.setdefault(name, f"{example}, but {known[at]} {change} bars after {_when(buffer, row)}")
             elif _is_unsettled(known[-len(live) :], live[-len(known) :]):
