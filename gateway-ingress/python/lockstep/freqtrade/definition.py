@@ -180,7 +180,7 @@ class Definition:
                     parameter.value = values.get(name, parameter.value)
 
     def _validate(self, config: dict[str, Any]) -> None:
-        if not config["timeframe"]:
+        if not config["timeframe"] and "timeframe" not in self.config:
             where = self.source.locate(self.cls.__name__)
             raise DefinitionError(f'{where}: the strategy has no timeframe: add "timeframe": "5m" to the configuration')
         for name, (rule, check) in _RULES.items():
