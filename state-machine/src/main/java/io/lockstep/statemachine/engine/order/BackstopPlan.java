@@ -104,8 +104,10 @@ public abstract class BackstopPlan {
         final boolean isDeclared = leg != null && leg.reliesOnStop();
         cover.lots = isDeclared || (isExiting && lots == 0) ? availableLots : lots;
         cover.stopTicks = wholeTicks == 0 ? farthestTicks : wholeTicks;
-        if (leg != null && isDeclared && cover.stopTicks == 0 && !leg.target().isClosingOut()) {
-            cover.stopTicks = leg.exits().level(ExitKind.STOP_LOSS);
+        if (leg != null && isDeclared && cover.stopTicks == 0) {
+            cover.stopTicks = leg.target().isClosingOut()
+                    ? leg.exits().lastStopTicks(-side.sign())
+                    : leg.exits().level(ExitKind.STOP_LOSS);
         }
     }
 

@@ -34,6 +34,7 @@ final class ExitOrders {
     /** Notes what happened to the exit orders since the last pass: a trigger, or a cancellation by an operator or a halt. */
     void review(PortfolioLeg leg) {
         final Exits exits = leg.exits();
+        rememberStop(leg);
         for (ExitKind kind : KINDS) {
             final long orderId = exits.orderId(kind);
             final SyntheticOrder order = orderId == SyntheticOrder.NONE ? null : orders.find(orderId);
@@ -57,6 +58,29 @@ final class ExitOrders {
         }
     }
 
+    /** A close-out cancels the stop's order. If the close then fails, the backstop returns at the price that is kept here. */
+    private void rememberStop(PortfolioLeg leg) {
+        if (leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED
+                || !leg.shard().owners().areSeparate()) {
+            return;
+        }
+        final int side = leg.reliesOnStop() ? leg.exits().side() : 0;
+        final long fixedTicks = stopTicks(leg, ExitKind.STOP_LOSS, side);
+        final long trailingTicks = stopTicks(leg, ExitKind.TRAILING_STOP, side);
+        final boolean trails = fixedTicks == 0 || (trailingTicks != 0 && side * (trailingTicks - fixedTicks) > 0);
+        final long ticks = trails ? trailingTicks : fixedTicks;
+        if (side == 0 || ticks != 0) {
+            leg.exits().setLastStop(side, ticks);
+        }
+    }
+
+    private long stopTicks(PortfolioLeg leg, ExitKind kind, int side) {
+        final SyntheticOrder order = side == 0 ? null : open(leg, kind);
+        return order == null || order.side().sign() == side || order.awaitsActivation()
+                ? 0
+                : order.terms().triggerTicks();
+    }
+
     /** Whether a triggered exit still waits although its position is closed. The close-out covers an entry that fills later. */
     private boolean hasLostPosition(PortfolioLeg leg, SyntheticOrder exit) {
         return exit.isTriggered()
@@ -75,6 +99,7 @@ final class ExitOrders {
         if (triggered != null) {
             leg.trade().setTriggeredExit(ExitKind.of(triggered));
         }
+        rememberStop(leg);
         cancelExcept(leg, triggered);
         leg.exits().clearLevels();
         leg.closeOut(Target.CloseOut.EXIT_TRIGGERED);

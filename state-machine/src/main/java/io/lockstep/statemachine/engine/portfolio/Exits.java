@@ -14,11 +14,15 @@ public final class Exits {
 
     private final long[] state;
 
+    /** Negative for a short position. It stays zero below behaviour level 9. */
+    private final long[] lastStop;
+
     /** One bit for each kind that was set during the current input. */
     private int changed;
 
-    Exits(Shard shard, StateBlocks blocks) {
+    Exits(Shard shard, StateBlocks blocks, StateBlocks laterBlocks) {
         state = blocks.declare("the exits on shard " + shard.shardId(), FIELDS);
+        lastStop = laterBlocks.declare("the last stop on shard " + shard.shardId(), 1);
     }
 
     /** The trigger price in ticks, or the distance of a trailing stop in ppm; 0 if there is no such exit. */
@@ -90,6 +94,15 @@ public final class Exits {
 
     void setBestTicks(long ticks) {
         state[BEST_TICKS] = ticks;
+    }
+
+    /** The price of the stop that a close-out has replaced on a position of this sign; 0 if there was none. */
+    public long lastStopTicks(int side) {
+        return Math.max(0, side * lastStop[0]);
+    }
+
+    void setLastStop(int side, long ticks) {
+        lastStop[0] = side * ticks;
     }
 
     /** When exits that could not be placed are tried again; 0 if none waits. */

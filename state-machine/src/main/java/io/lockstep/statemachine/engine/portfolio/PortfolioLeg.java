@@ -33,7 +33,7 @@ public final class PortfolioLeg {
         this.shard = shard;
         position = new OwnPosition(shard, blocks);
         target = new Target(shard, blocks, new TargetLimit(shard, laterBlocks));
-        exits = new Exits(shard, blocks);
+        exits = new Exits(shard, blocks, laterBlocks);
         trade = new OpenTrade(this, portfolio.tradeBlocks(), new TradeHistory(shard, laterBlocks));
     }
 
