@@ -274,7 +274,11 @@ public enum Behaviour {
     STALE_QUOTES(
             9,
             "When a market loses its last feed, the engine cancels the resting limit entries of its strategies.",
-            "A market maker's quotes stayed at the venue at old prices.");
+            "A market maker's quotes stayed at the venue at old prices."),
+    LATE_STOPS(
+            9,
+            "A stop that a bot sends with a stale signal applies to the open position, if that has no such stop or a farther one.",
+            "The stop was dropped with the signal.");
 
     private final int level;
     private final String what;

@@ -25,6 +25,8 @@ final class IntentExecutor {
     /** For each intent of the current decision. */
     private final boolean[] isDropped = new boolean[DecisionPart.MAX_INTENTS];
 
+    private final boolean[] isProtecting = new boolean[DecisionPart.MAX_INTENTS];
+
     IntentExecutor(BotStrategy bot, StagedDecision decision, OrderKeys keys, StrategyContext context) {
         this.bot = bot;
         this.decision = decision;
@@ -69,13 +71,16 @@ final class IntentExecutor {
 
     /**
      * Of a stale decision, only cancels, exits and reductions are executed, because they protect. An exit is dropped with the
-     * signal that it belongs to.
+     * signal that it belongs to, unless it {@link #addsProtection}.
      *
      * @return whether a stale signal was dropped
      */
     boolean execute(boolean isStale) {
         for (int i = 0; i < decision.size(); i++) {
             isDropped[i] = isStale && decision.kind(i).trades() && !isReduction(i);
+        }
+        for (int i = 0; i < decision.size(); i++) {
+            isProtecting[i] = isStale && addsProtection(i);
         }
         boolean hasDropped = false;
         for (int i = 0; i < decision.size(); i++) {
@@ -94,6 +99,7 @@ final class IntentExecutor {
             } else if (!isStale
                     || kind == IntentKind.CANCEL_ALL
                     || kind.trades()
+                    || isProtecting[i]
                     || (kind.managesTrades() && !kind.request().followsSignal())
                     || !dropsSignalOn(decision.shardId(i))) {
                 execute(i, leg);
@@ -126,6 +132,34 @@ final class IntentExecutor {
 
     private static boolean isTowardZero(long lots, long fromLots) {
         return isWithin(lots, Math.min(0, fromLots), Math.max(0, fromLots));
+    }
+
+    /** Whether an intent gives the position that is held or being entered its first stop of that kind, or a nearer fixed stop. */
+    private boolean addsProtection(int intent) {
+        final IntentKind kind = decision.kind(intent);
+        final boolean trails = kind == IntentKind.TRAILING_STOP || kind == IntentKind.TRAILING_ACTIVATION;
+        if ((kind != IntentKind.STOP_LOSS && !trails) || !context.has(Behaviour.LATE_STOPS)) {
+            return false;
+        }
+        final PortfolioLeg leg = bot.leg(decision.shardId(intent));
+        final int side = leg.side() == 0 ? Long.signum(leg.target().value()) : leg.side();
+        final long value = decision.value(intent);
+        if (side == 0 || value == 0 || leg.target().isClosingOut() || isReversed(leg, side)) {
+            return false;
+        }
+        final long level = leg.exits().level(trails ? ExitKind.TRAILING_STOP : ExitKind.STOP_LOSS);
+        return level == 0 || (!trails && side * (value - level) > 0);
+    }
+
+    /** Whether the pending target or one of this decision is on the other side, so that the exits belong to that position. */
+    private boolean isReversed(PortfolioLeg leg, int side) {
+        boolean isReversed = Long.signum(leg.target().value()) == -side;
+        for (int i = 0; i < decision.size(); i++) {
+            isReversed |= decision.kind(i).isTarget()
+                    && decision.shardId(i) == leg.shard().shardId()
+                    && Long.signum(decision.value(i)) == -side;
+        }
+        return isReversed;
     }
 
     private boolean dropsSignalOn(int shardId) {
