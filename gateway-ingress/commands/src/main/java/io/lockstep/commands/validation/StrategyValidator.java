@@ -187,7 +187,9 @@ final class StrategyValidator {
                 .withRemedy(
                         RejectReason.UNKNOWN_STRATEGY,
                         "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
-                .withRemedy(RejectReason.INVALID_VALUE, "The quantity must not exceed the holder's position.")
+                .withRemedy(
+                        RejectReason.INVALID_VALUE,
+                        "The quantity must not exceed the holder's position, or leave a portfolio or bot short on spot.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,
                         "The holder needs a position that no order is closing. Below behaviour level 9, it must be UNOWNED.");

@@ -45,15 +45,13 @@ final class Reassignment {
         } else if (lots < 0 || lots > Holdings.exactLots(shard, fromId, side) || stopTicks < 0) {
             return RejectReason.INVALID_VALUE;
         }
+        final long units =
+                lots == 0 ? heldUnits : -side.sign() * lots * shard.instrument().unitsPerLot();
+        if (moves && !canHold(shard, toId, units)) {
+            return RejectReason.INVALID_VALUE;
+        }
         if (moves) {
-            moveWithStop(
-                    shard,
-                    fromId,
-                    toId,
-                    lots == 0
-                            ? heldUnits
-                            : -side.sign() * lots * shard.instrument().unitsPerLot(),
-                    stopTicks == 0);
+            moveWithStop(shard, fromId, toId, units, stopTicks == 0);
         } else if (fromId == toId && Math.abs(shard.lostStops().signedTicks(toId)) == LostStops.UNKNOWN_TICKS) {
             shard.lostStops().forget(toId); // the operator confirms that it needs no stop
         }
@@ -64,6 +62,16 @@ final class Reassignment {
             shard.owners().unowned().clear();
         }
         return RejectReason.NONE;
+    }
+
+    /** A portfolio cannot express a target for a short spot position, or for the other side of a shard in hedge mode. */
+    private static boolean canHold(Shard shard, int ownerId, long moreUnits) {
+        final long units = shard.owners().units(ownerId) + moreUnits;
+        return shard.owners().find(ownerId) == null
+                || Holdings.toStep(shard, Math.abs(units) / shard.instrument().unitsPerLot()) == 0
+                || (shard.instrument().kind().isSpot()
+                        ? units > 0
+                        : shard.positionSide().permits(units));
     }
 
     private void setStop(Shard shard, int ownerId, long ticks) {
