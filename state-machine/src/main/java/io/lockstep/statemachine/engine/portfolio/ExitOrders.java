@@ -219,12 +219,35 @@ final class ExitOrders {
             }
         }
         exits.acceptChanges();
-        if (leg.hasClosableRemainder() && !leg.holdsLimitOrders() && leg.firstLimitOrder() == null) {
-            beginCloseOut(leg, null);
+        if (leg.hasClosableRemainder()) {
+            closeRemainder(leg, working);
         }
         if (leg.trade().review()) {
             update(leg);
         }
+    }
+
+    /** A remainder has no stop, so it waits only for an entry that makes it part of a new position. */
+    private void closeRemainder(PortfolioLeg leg, @Nullable SyntheticOrder working) {
+        final Target target = leg.target();
+        if (!leg.holdsLimitOrders() && leg.firstLimitOrder() == null) {
+            beginCloseOut(leg, null);
+        } else if (leg.shard().owners().areSeparate()
+                && !target.isManual()
+                && !target.isClosingOut()
+                && !mayGrow(leg, working)) {
+            closeBeforeReversal(leg);
+        }
+    }
+
+    private static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
+        final int side = leg.side();
+        boolean mayGrow = Long.signum(leg.target().value()) == side
+                || (working != null && working.side().sign() == side);
+        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
+            mayGrow |= order.side().sign() == side;
+        }
+        return mayGrow;
     }
 
     /** An assignment can reverse a position without a fill. */
