@@ -24,6 +24,9 @@ final class DecisionWatch {
     void onApplied(LogEntry entry, EngineState state) {
         final BotStrategy bot = BotStrategy.of(state.strategies().find(Traders.BOT));
         if (bot == null) {
+            // A bot that is defined again after its retirement has no checkpoint.
+            checkpoint = 0;
+            positions.clear();
             return;
         }
         if (bot.checkpoint().word(0) != checkpoint) {
