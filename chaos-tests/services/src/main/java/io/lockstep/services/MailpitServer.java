@@ -1,6 +1,7 @@
 package io.lockstep.services;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,8 +40,8 @@ public final class MailpitServer extends Server {
 
     @Override
     protected boolean isListening() {
-        try (Socket _ = new Socket(LOOPBACK, port());
-                Socket _ = new Socket(LOOPBACK, httpPort)) {
+        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port());
+                Socket _ = new Socket(InetAddress.getLoopbackAddress(), httpPort)) {
             return true;
         } catch (IOException _) {
             return false;

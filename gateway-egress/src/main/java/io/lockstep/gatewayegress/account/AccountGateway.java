@@ -4,7 +4,7 @@ import io.lockstep.gatewayegress.outbox.AccountBudget;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.LeaseExtras;
 import io.lockstep.gatewayegress.outbox.OrderHistory;
-import io.lockstep.gatewayegress.outbox.OutboxReader;
+import io.lockstep.gatewayegress.outbox.OutboxListener;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
 import io.lockstep.gatewayegress.outbox.SentAttempts;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * One account between engine and venue: sends what the engine committed, once; tells the log what the venue says; and
  * finds out what became of everything that was open whenever lease or connection are new. Nothing is sent before that.
  */
-public final class AccountGateway implements OutboxReader.Listener, VenueSession.Listener, AutoCloseable {
+public final class AccountGateway implements OutboxListener, VenueSession.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccountGateway.class);
 
     private enum State {

@@ -34,50 +34,6 @@ import org.agrona.DirectBuffer;
  * inside.
  */
 public final class OutboxReader {
-    /** Told what the engine wants. */
-    public interface Listener {
-        /** Precedes {@link #onLease}, with the log's time of the grant. */
-        default void onGranted(long grantedNs) {}
-
-        /** This gateway acts for the account from now on; what is on the book must be reconciled first. */
-        void onLease(long epoch, List<VenueShard> shards, List<AttemptId> onBook);
-
-        /** A renewal has confirmed that no entry is missing. Until the first one, attempts in doubt may still arrive. */
-        default void onOutboxComplete() {}
-
-        /** The account has one shard more. */
-        void onShard(VenueShard shard);
-
-        /** It is about to give the lease back, in good order; {@link #onLeaseLost} follows. */
-        void onRelease();
-
-        /** It does no longer: nothing more may be sent. */
-        void onLeaseLost();
-
-        /** @param nowNs on the log's clock, read behind the entry: what comes late must not be sent */
-        void onPlace(long nowNs, PlaceRequest request);
-
-        void onCancel(AttemptId id);
-
-        void onResolve(ResolveRequest request);
-
-        default void onBudget(AccountBudget budget) {}
-
-        /** The ids of the shards that a kill file or a shutdown blocks, or 65535 for the whole account. */
-        default List<Integer> killedShards() {
-            return List.of();
-        }
-
-        /** What lease requests report about earlier orders. */
-        default OrderHistory history() {
-            return OrderHistory.NONE;
-        }
-
-        default LeaseExtras extras() {
-            return LeaseExtras.NONE;
-        }
-    }
-
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RENEW_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RESUME_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -94,7 +50,7 @@ public final class OutboxReader {
     private final VenueEnvironment environment;
     private final Election election;
     private final LogWriter writer;
-    private final Listener listener;
+    private final OutboxListener listener;
     private final LeaseRequestEncoder leaseRequest = new LeaseRequestEncoder();
     private final LeaseRenewEncoder leaseRenew = new LeaseRenewEncoder();
     private final LeaseReleaseEncoder leaseRelease = new LeaseReleaseEncoder();
@@ -121,7 +77,7 @@ public final class OutboxReader {
             VenueEnvironment environment,
             Election election,
             LogWriter writer,
-            Listener listener) {
+            OutboxListener listener) {
         this.environment = environment;
         this.accountId = accountId;
         this.gatewayId = gatewayId;

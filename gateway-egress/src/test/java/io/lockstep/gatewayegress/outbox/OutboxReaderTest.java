@@ -157,7 +157,7 @@ final class OutboxReaderTest {
         }
     }
 
-    private final class Ignoring implements OutboxReader.Listener {
+    private final class Ignoring implements OutboxListener {
         @Override
         public OrderHistory history() {
             return findings;

@@ -106,7 +106,7 @@ public abstract class BackstopPlan {
         cover.stopTicks = wholeTicks == 0 ? farthestTicks : wholeTicks;
         if (leg != null && isDeclared && cover.stopTicks == 0) {
             cover.stopTicks = leg.target().isClosingOut()
-                    ? leg.exits().lastStopTicks(-side.sign())
+                    ? leg.exits().lastStop().ticks(-side.sign())
                     : leg.exits().level(ExitKind.STOP_LOSS);
         }
     }

@@ -34,7 +34,7 @@ final class ExitOrders {
     /** Notes what happened to the exit orders since the last pass: a trigger, or a cancellation by an operator or a halt. */
     void review(PortfolioLeg leg) {
         final Exits exits = leg.exits();
-        rememberStop(leg);
+        exits.lastStop().update(leg, orders);
         for (ExitKind kind : KINDS) {
             final long orderId = exits.orderId(kind);
             final SyntheticOrder order = orderId == SyntheticOrder.NONE ? null : orders.find(orderId);
@@ -58,29 +58,6 @@ final class ExitOrders {
         }
     }
 
-    /** A close-out cancels the stop's order. If the close then fails, the backstop returns at the price that is kept here. */
-    private void rememberStop(PortfolioLeg leg) {
-        if (leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED
-                || !leg.shard().owners().areSeparate()) {
-            return;
-        }
-        final int side = leg.reliesOnStop() ? leg.exits().side() : 0;
-        final long fixedTicks = stopTicks(leg, ExitKind.STOP_LOSS, side);
-        final long trailingTicks = stopTicks(leg, ExitKind.TRAILING_STOP, side);
-        final boolean trails = fixedTicks == 0 || (trailingTicks != 0 && side * (trailingTicks - fixedTicks) > 0);
-        final long ticks = trails ? trailingTicks : fixedTicks;
-        if (side == 0 || ticks != 0) {
-            leg.exits().setLastStop(side, ticks);
-        }
-    }
-
-    private long stopTicks(PortfolioLeg leg, ExitKind kind, int side) {
-        final SyntheticOrder order = side == 0 ? null : open(leg, kind);
-        return order == null || order.side().sign() == side || order.awaitsActivation()
-                ? 0
-                : order.terms().triggerTicks();
-    }
-
     /** Whether a triggered exit still waits although its position is closed. The close-out covers an entry that fills later. */
     private boolean hasLostPosition(PortfolioLeg leg, SyntheticOrder exit) {
         return exit.isTriggered()
@@ -99,7 +76,7 @@ final class ExitOrders {
         if (triggered != null) {
             leg.trade().setTriggeredExit(ExitKind.of(triggered));
         }
-        rememberStop(leg);
+        leg.exits().lastStop().update(leg, orders);
         cancelExcept(leg, triggered);
         leg.exits().clearLevels();
         leg.closeOut(Target.CloseOut.EXIT_TRIGGERED);
@@ -235,19 +212,9 @@ final class ExitOrders {
         } else if (leg.shard().owners().areSeparate()
                 && !target.isManual()
                 && !target.isClosingOut()
-                && !mayGrow(leg, working)) {
+                && !OrderSizes.mayGrow(leg, working)) {
             closeBeforeReversal(leg);
         }
-    }
-
-    private static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
-        final int side = leg.side();
-        boolean mayGrow = Long.signum(leg.target().value()) == side
-                || (working != null && working.side().sign() == side);
-        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
-            mayGrow |= order.side().sign() == side;
-        }
-        return mayGrow;
     }
 
     /** An assignment can reverse a position without a fill. */

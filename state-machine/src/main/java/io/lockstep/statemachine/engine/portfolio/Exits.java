@@ -13,16 +13,14 @@ public final class Exits {
     private static final int FIELDS = SIDE + 3;
 
     private final long[] state;
-
-    /** Negative for a short position. It stays zero below behaviour level 9. */
-    private final long[] lastStop;
+    private final LastStop lastStop;
 
     /** One bit for each kind that was set during the current input. */
     private int changed;
 
     Exits(Shard shard, StateBlocks blocks, StateBlocks laterBlocks) {
         state = blocks.declare("the exits on shard " + shard.shardId(), FIELDS);
-        lastStop = laterBlocks.declare("the last stop on shard " + shard.shardId(), 1);
+        lastStop = new LastStop(shard, laterBlocks);
     }
 
     /** The trigger price in ticks, or the distance of a trailing stop in ppm; 0 if there is no such exit. */
@@ -96,13 +94,8 @@ public final class Exits {
         state[BEST_TICKS] = ticks;
     }
 
-    /** The price of the stop that a close-out has replaced on a position of this sign; 0 if there was none. */
-    public long lastStopTicks(int side) {
-        return Math.max(0, side * lastStop[0]);
-    }
-
-    void setLastStop(int side, long ticks) {
-        lastStop[0] = side * ticks;
+    public LastStop lastStop() {
+        return lastStop;
     }
 
     /** When exits that could not be placed are tried again; 0 if none waits. */

@@ -3,7 +3,9 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import org.jspecify.annotations.Nullable;
 
 /** The sizes that a shard allows for market orders. Quantities are signed: negative sells. */
 public final class OrderSizes {
@@ -72,5 +74,16 @@ public final class OrderSizes {
         final long units = amountUnits == 0 ? 0 : instrument.ticksOf(Math.abs(amountUnits), priceTicks);
         final long lots = (units == Money.OVERFLOW ? Long.MAX_VALUE / 4 : units) / instrument.unitsPerLot();
         return Long.signum(amountUnits) * toStep(shard, lots);
+    }
+
+    /** Whether the target or an open order adds to the position. */
+    static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
+        final int side = leg.side();
+        boolean mayGrow = Long.signum(leg.target().value()) == side
+                || (working != null && working.side().sign() == side);
+        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
+            mayGrow |= order.side().sign() == side;
+        }
+        return mayGrow;
     }
 }
