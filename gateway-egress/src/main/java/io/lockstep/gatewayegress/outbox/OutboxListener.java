@@ -36,7 +36,7 @@ public interface OutboxListener {
         return List.of();
     }
 
-    /** What lease requests report about earlier orders. */
+    /** The earlier orders that lease requests report. */
     default OrderHistory history() {
         return OrderHistory.NONE;
     }

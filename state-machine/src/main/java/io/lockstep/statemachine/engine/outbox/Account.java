@@ -101,7 +101,7 @@ public final class Account {
         firstUnconfirmedOrderId = orderId;
     }
 
-    /** The ids of the shards that a kill file blocked at the last renewal; {@link Shard#NONE} stands for all. */
+    /** The ids of the shards that a kill file or a shutdown blocked at the last renewal; {@link Shard#NONE} stands for all. */
     public IntArrayList killFiles() {
         return killFiles;
     }
