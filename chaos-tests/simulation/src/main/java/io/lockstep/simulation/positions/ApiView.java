@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -43,6 +44,12 @@ public record ApiView(EngineState state) implements UserView {
                                 each.state().name(),
                                 each.state().isUnprotected() || each.backstop().state() == BackstopState.FAILING))
                         .toList();
+    }
+
+    @Override
+    public boolean trades(int strategyId, int shardId) {
+        final StrategySlot slot = state.strategies().find(strategyId);
+        return slot != null && slot.trades(state.shards().get(shardId));
     }
 
     @Override

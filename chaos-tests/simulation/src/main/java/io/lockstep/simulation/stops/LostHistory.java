@@ -60,7 +60,7 @@ final class LostHistory {
     }
 
     void review(CellRecord cell, UserView view) {
-        backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell));
+        backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell, view));
         if (backstops.removeIf(backstop -> filledIds.contains(backstop.id) && hasAlert(backstop.holding, view))) {
             cell.verdicts.exempt(Exemption.LOST_BACKSTOP_FIRED);
         }
@@ -78,9 +78,10 @@ final class LostHistory {
                 .toList();
     }
 
-    private static boolean isKept(Order backstop, CellRecord cell) {
+    private static boolean isKept(Order backstop, CellRecord cell, UserView view) {
         final int side = backstop.side;
-        final Holding holding = cell.shards.get(backstop.holding.shard.id).holding(backstop.holding.owner);
+        final Holding holding =
+                cell.shards.get(backstop.holding.shard.id).recoveredHolding(backstop.holding.owner, view);
         final long closedLots = Math.max(0, backstop.holding.against(side) - holding.against(side));
         final long lots = holding.shard.inSteps(Math.min(backstop.liveLots - closedLots, holding.against(side)));
         final long stopLots = holding.sum(

@@ -26,7 +26,7 @@ record Ownership(CellRecord cell, Division division) {
         final Holding operator = shard.holding(Holding.OPERATOR);
         final long longUnits = Math.max(0, operator.units);
         if (lost != null) {
-            onRecovered(lost, shard.holding(lost.holding.owner), units, view);
+            onRecovered(lost, shard.recoveredHolding(lost.holding.owner, view), units, view);
         } else if (order == null) {
             onOutsideTrade(shard, units, shard.isHedged || fill.fillOrigin() != FillOrigin.ORDER, view);
         } else {
@@ -132,6 +132,7 @@ record Ownership(CellRecord cell, Division division) {
         } else {
             Division.take(holding, division.closeSuspense(holding, units, view));
         }
+        holding.shard.suspenseUnits += holding.owner == lost.holding.owner ? 0 : units;
     }
 
     private void onPlain(Order order, long units, UserView view) {

@@ -65,6 +65,11 @@ final class ShardRecord {
         return holding(owner);
     }
 
+    /** The suspense account stands in for a strategy that a restored log does not have on this shard (rule 1). */
+    Holding recoveredHolding(int owner, UserView view) {
+        return holding(view.trades(owner, id) ? owner : Holding.OPERATOR);
+    }
+
     /** The position that a manual exit without an owner applies to (rule 2). */
     Holding defaultHolding() {
         final Holding operator = holding(Holding.OPERATOR);

@@ -36,6 +36,9 @@ public interface UserView {
 
     List<Position> positions(int shardId);
 
+    /** Whether a strategy is defined on a shard. */
+    boolean trades(int strategyId, int shardId);
+
     /** Whether the condition of that alert holds for any position of a shard, or for its unowned coins. */
     boolean hasAlert(int shardId);
 }

@@ -88,10 +88,9 @@ final class Attribution implements ExitPolicy.Trades {
             attributeOrder(known, trade);
         } else if (isLost && lost.ownerId(shard, fill) != ExecutionReport.UNKNOWN_OWNER) {
             attributeLost(shard, fill, trade);
+        } else if (isLost) {
+            attributeUnowned(shard, fill, trade);
         } else {
-            if (isLost) {
-                lost.markUnowned(shard, fill, trade);
-            }
             attributeOutside(shard, trade.priceTicks(), fill.fillOrigin() != FillOrigin.ORDER);
         }
         Transfers.finish(shard);
@@ -143,8 +142,7 @@ final class Attribution implements ExitPolicy.Trades {
 
     private void attributeLost(Shard shard, ExecutionReport fill, Trade trade) {
         final int ownerId = fill.ownerId();
-        if (fill.attempt() == Attempt.BACKSTOP
-                || !shard.positionSide().permits(fill.side().sign())
+        if (cannotOpen(shard, fill)
                 || (Holdings.isSpotSale(shard, fill.side())
                         && (ownerId == Owner.OPERATOR || shard.owners().find(ownerId) != null))) {
             close(shard, ownerId, trade);
@@ -158,6 +156,19 @@ final class Attribution implements ExitPolicy.Trades {
         if (ownerId == Owner.ANY) {
             crossIfFlat(shard, trade.priceTicks());
         }
+    }
+
+    /** What a strategy opens stays in the suspense account if the log has lost that strategy, because it is no other owner's exit. */
+    private void attributeUnowned(Shard shard, ExecutionReport fill, Trade trade) {
+        lost.markUnowned(shard, fill, trade);
+        if (fill.ownerId() == ExecutionReport.UNKNOWN_OWNER || cannotOpen(shard, fill)) {
+            attributeOutside(shard, trade.priceTicks(), false);
+        }
+    }
+
+    private static boolean cannotOpen(Shard shard, ExecutionReport fill) {
+        return fill.attempt() == Attempt.BACKSTOP
+                || !shard.positionSide().permits(fill.side().sign());
     }
 
     private void attributeOutside(Shard shard, long priceTicks, boolean isReduceOnly) {
