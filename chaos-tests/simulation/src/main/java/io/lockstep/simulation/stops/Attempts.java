@@ -5,6 +5,7 @@ import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
@@ -32,6 +33,7 @@ record Attempts(CellRecord cell) {
         order.attempt = place.attempt();
         order.liveLots = place.quantityLots();
         order.sentTicks = place.priceTicks();
+        order.mayRest = place.timeInForce() == TimeInForce.GTC;
         order.isAccepted = false;
         order.isCancelling = false;
         order.isOvertaken = false;

@@ -121,7 +121,12 @@ record BackstopRules(CellRecord cell) {
                 holding.against(side) - holding.sum(side, _ -> true, BackstopRules::offeredLots)));
     }
 
+    /** The limit exit of a portfolio with a stop must wait in the engine, so it excuses nothing while it waits or rests. */
     private static long offeredLots(Order order) {
+        if (order.holding.wantsStop
+                && (order.isWaiting || (order.mayRest && order.liveLots > 0 && !order.awaitsVenue()))) {
+            return 0;
+        }
         return order.holding.shard.isSpot
                         && order.terms.type() == OrderType.LIMIT
                         && (order.parent == null || order.promisedLots > 0)

@@ -87,6 +87,9 @@ final class Order {
 
     long sentTicks;
 
+    /** Whether its attempt is good till cancelled. */
+    boolean mayRest;
+
     /** The shard's number of fills when it was first sent. */
     long fillsBefore;
     /** Whether its attempt opened nothing when it was sent. */

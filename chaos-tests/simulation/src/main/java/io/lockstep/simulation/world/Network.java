@@ -4,7 +4,9 @@ import java.util.Arrays;
 
 /** Which ways between nodes are cut; each direction of its own. */
 public final class Network {
-    private final int[] cuts = new int[Node.values().length * Node.values().length];
+    private static final int NODES = Node.values().length;
+
+    private final int[] cuts = new int[NODES * NODES];
 
     /** What {@code from} sends does not reach {@code to}, until it is healed as often as it was cut. */
     public void cut(Node from, Node to) {
@@ -29,6 +31,6 @@ public final class Network {
     }
 
     private static int place(Node from, Node to) {
-        return from.ordinal() * Node.values().length + to.ordinal();
+        return from.ordinal() * NODES + to.ordinal();
     }
 }

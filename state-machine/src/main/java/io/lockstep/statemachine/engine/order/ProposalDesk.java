@@ -125,6 +125,12 @@ public final class ProposalDesk {
         return report(proposal, unlessDisplacing(proposal, reason, true));
     }
 
+    /** Opens a portfolio's limit order, which is not sent until it is released. */
+    public RejectReason holdForPortfolio(Proposal proposal) {
+        legs[0] = proposal;
+        return report(proposal, desk.open(ListKind.SINGLE, legs, 1, true));
+    }
+
     /** Publishes a rejection, and passes the decision to the strategy. Returns the reason. */
     public RejectReason report(Proposal proposal, RejectReason reason) {
         if (reason != RejectReason.NONE) {

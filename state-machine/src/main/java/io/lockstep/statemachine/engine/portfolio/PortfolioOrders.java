@@ -38,6 +38,11 @@ final class PortfolioOrders {
         return desk.openForPortfolio(proposal);
     }
 
+    /** The order is not sent until it is released. */
+    RejectReason hold(Proposal proposal) {
+        return desk.holdForPortfolio(proposal);
+    }
+
     /** Reports a held order that failed its checks on release in the same way as one that failed them at once. */
     void reportRejection(SyntheticOrder order) {
         desk.report(describe(order), order.reason());

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -48,14 +49,15 @@ public final class Rebalancer {
             StrategyRuntime strategies,
             ProposalDesk proposals,
             OrderDesk desk,
-            RiskEngine risk) {
+            RiskEngine risk,
+            RiskScopes scopes) {
         this.orders = orders;
         this.strategies = strategies;
         this.desk = desk;
         this.risk = risk;
         proposer = new PortfolioOrders(limits, orders, proposals);
         limitOrders = new LimitOrders(strategies, desk, risk.exitRules(), proposer);
-        targetLimits = new TargetLimitOrders(orders, strategies, desk, risk, proposer);
+        targetLimits = new TargetLimitOrders(orders, strategies, desk, risk, scopes, proposer);
         exits = new ExitOrders(orders, desk, risk, proposer);
     }
 

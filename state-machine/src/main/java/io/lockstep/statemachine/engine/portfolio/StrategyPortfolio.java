@@ -179,7 +179,7 @@ public final class StrategyPortfolio {
             onTrade(shard, midTicks, 0);
         }
         final PortfolioLeg leg = shard.owners().find(strategyId);
-        if (leg != null && leg.hasClosableRemainder()) {
+        if (leg != null && (leg.hasClosableRemainder() || TargetLimitOrders.isDue(leg))) {
             leg.markChanged();
         }
     }

@@ -5,7 +5,10 @@ import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 
@@ -18,6 +21,7 @@ final class TargetLimitOrders {
     private final StrategyRuntime strategies;
     private final OrderDesk desk;
     private final RiskEngine risk;
+    private final RiskScopes scopes;
     private final PortfolioOrders proposer;
 
     TargetLimitOrders(
@@ -25,11 +29,13 @@ final class TargetLimitOrders {
             StrategyRuntime strategies,
             OrderDesk desk,
             RiskEngine risk,
+            RiskScopes scopes,
             PortfolioOrders proposer) {
         this.orders = orders;
         this.strategies = strategies;
         this.desk = desk;
         this.risk = risk;
+        this.scopes = scopes;
         this.proposer = proposer;
     }
 
@@ -42,6 +48,22 @@ final class TargetLimitOrders {
         return Long.signum(leg.target().value()) * leg.side() < 0;
     }
 
+    /** A resting spot sale would lock the coins that its backstop needs. It is held until it can trade, and then sent as IOC. */
+    private boolean waitsInEngine(PortfolioLeg leg, int side) {
+        return side < 0
+                && leg.shard().instrument().kind().isSpot()
+                && leg.reliesOnStop()
+                && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0;
+    }
+
+    /** Whether the market has reached the price of an order that waits in the engine. */
+    static boolean isDue(PortfolioLeg leg) {
+        final long orderId = leg.target().limit().orderId();
+        final SyntheticOrder order =
+                orderId == SyntheticOrder.NONE ? null : leg.portfolio().orders().findOpen(orderId);
+        return order != null && order.isHeld() && TriggerList.isMarketable(order);
+    }
+
     void review(PortfolioLeg leg) {
         final TargetLimit limit = leg.target().limit();
         final SyntheticOrder order = limit.orderId() == SyntheticOrder.NONE ? null : orders.find(limit.orderId());
@@ -49,6 +71,10 @@ final class TargetLimitOrders {
             if (order.goal() != SyntheticOrder.Goal.CANCEL && isOutdated(leg, order)) {
                 limit.setWithdrawn();
                 desk.cancel(order);
+            } else if (isDue(leg)
+                    && !isBlocked(leg)
+                    && !Rebalancer.isTemporary(risk.closed(leg.shard(), leg.strategyId()))) {
+                desk.release(order, order.leavesLots());
             }
             return;
         }
@@ -62,12 +88,13 @@ final class TargetLimitOrders {
         }
     }
 
-    private static boolean isOutdated(PortfolioLeg leg, SyntheticOrder order) {
+    private boolean isOutdated(PortfolioLeg leg, SyntheticOrder order) {
         final int side = order.side().sign();
         final long heldLots = leg.position().units() / leg.shard().instrument().unitsPerLot();
         final long roundingLots = Math.abs(heldLots - leg.lots());
         return !applies(leg)
                 || leg.target().limit().isExpired()
+                || order.terms().isImmediate() != waitsInEngine(leg, side)
                 || order.terms().priceTicks() != priceTicks(leg, side)
                 || order.leavesLots()
                         > side * (OrderSizes.toStep(leg.shard(), leg.target().value()) - heldLots) + roundingLots;
@@ -81,7 +108,7 @@ final class TargetLimitOrders {
             if (target.limit().isLastOrder()) {
                 target.drop();
             }
-        } else if (order.state() == OrderState.NOT_SENT || isCancelledByGateway(leg, order)) {
+        } else if (order.state() == OrderState.NOT_SENT || isCancelledByGateway(leg, order) || hasMissed(order)) {
             target.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
         } else if (!target.limit().isWithdrawn()) {
             final boolean isByPerson = order.state() == OrderState.CANCELLED
@@ -89,6 +116,14 @@ final class TargetLimitOrders {
                     && !risk.isHalted(leg.shard(), leg.strategyId());
             end(leg, target.limit().endsAtMarket() && order.side().sign() * leg.lots() < 0 && !isByPerson);
         }
+    }
+
+    /** Whether an IOC order found too little at its price, or met a temporary obstacle. */
+    private static boolean hasMissed(SyntheticOrder order) {
+        return order.terms().isImmediate()
+                && order.goal() != SyntheticOrder.Goal.CANCEL
+                && order.state() != OrderState.REJECTED
+                && (order.reason() == RejectReason.NONE || Rebalancer.isTemporary(order.reason()));
     }
 
     /** A gateway cancels its orders at a shutdown and under a kill file. That only delays an exit. */
@@ -120,13 +155,15 @@ final class TargetLimitOrders {
             return false; // it would displace the backstop
         }
         final Target target = leg.target();
+        final boolean waits = waitsInEngine(leg, Long.signum(lots));
         final Proposal proposal = proposer.begin(leg, lots)
                 .limit(priceTicks(leg, Long.signum(lots)))
-                .retryUnsentFor(Proposal.RETRY_UNSENT_NS);
+                .timeInForce(waits ? TimeInForce.IOC : TimeInForce.GTC)
+                .retryUnsentFor(waits ? 0 : Proposal.RETRY_UNSENT_NS);
         // It can rest while the cell is down, and must not open a position after the backstop has closed this one.
         proposal.reduceOnly(isReduction && !leg.shard().instrument().kind().isSpot());
         target.limit().setOrder(proposal.orderId(), isLast);
-        final RejectReason reason = proposer.decide(proposal);
+        final RejectReason reason = waits ? proposer.hold(proposal) : proposer.decide(proposal);
         if (reason != RejectReason.NONE) {
             target.limit().setOrder(SyntheticOrder.NONE, false);
             if (!Rebalancer.isTemporary(reason) && target.owns(proposal.orderId())) {
