@@ -279,6 +279,13 @@ final class Simulation implements ClusterObserver {
     }
 
     @Override
+    public void onTimersRun(LogEntry entry, EngineState state) {
+        if (positions != null) {
+            positions.onTimersRun(entry, state);
+        }
+    }
+
+    @Override
     public void onApplied(LogEntry entry, EngineState behind) {
         if (positions != null) {
             positions.onApplied(entry, behind);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +41,17 @@ public final class KillFiles {
     private final Path ofCommands;
     private final int accountId;
     private final Map<String, Long> lastSeenNs = new HashMap<>();
-    private boolean isLookedFor = true;
+    private final Predicate<Path> exists;
     private boolean isKilledByHand;
     private Set<String> killedByCommand = Set.of();
 
     public KillFiles(Path killFile, int accountId) {
+        this(killFile, accountId, path -> Files.exists(path, FOLLOW_LINKS));
+    }
+
+    /** @param exists replaces the file system in a simulation */
+    public KillFiles(Path killFile, int accountId, Predicate<Path> exists) {
+        this.exists = exists;
         this.killFile = killFile;
         ofCommands = ofCommands(killFile);
         this.accountId = accountId;
@@ -52,9 +59,7 @@ public final class KillFiles {
 
     /** There are none, and none is looked for: of a gateway that nobody can reach. */
     public static KillFiles none(int accountId) {
-        final KillFiles none = new KillFiles(Path.of("kill"), accountId);
-        none.isLookedFor = false;
-        return none;
+        return new KillFiles(Path.of("kill"), accountId, _ -> false);
     }
 
     /**
@@ -78,9 +83,6 @@ public final class KillFiles {
      * @return whether there is any
      */
     public boolean look(long nowNs) {
-        if (!isLookedFor) {
-            return false;
-        }
         lookForKillFile(nowNs);
         killedByCommand = list();
         if (!killedByCommand.isEmpty()) {
@@ -90,14 +92,14 @@ public final class KillFiles {
     }
 
     private void lookForKillFile(long nowNs) {
-        isKilledByHand = isLookedFor && Files.exists(killFile, FOLLOW_LINKS);
+        isKilledByHand = exists.test(killFile);
         if (isKilledByHand) {
             lastSeenNs.put(BY_HAND, nowNs);
         }
     }
 
     private Set<String> list() {
-        if (!Files.exists(ofCommands, FOLLOW_LINKS)) {
+        if (!exists.test(ofCommands)) {
             return Set.of();
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(ofCommands)) {

@@ -60,6 +60,11 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     @Override
     public void onMessage(long newPosition, long timeNs, long sessionId, DirectBuffer buffer, int offset, int length) {
         beginInput(newPosition, timeNs);
+        finishMessage(sessionId, buffer, offset, length);
+    }
+
+    /** Completes {@link #beginInput}. A simulation calls both itself, to observe the timers' effects apart from the message's. */
+    public void finishMessage(long sessionId, DirectBuffer buffer, int offset, int length) {
         dispatcher.dispatch(sessionId, buffer, offset, length);
         endInput();
     }
@@ -140,7 +145,8 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
         return quarantine != null && quarantine.rejectsMessage();
     }
 
-    private void beginInput(long newPosition, long timeNs) {
+    /** Advances the time, and runs the timers that are due. */
+    public void beginInput(long newPosition, long timeNs) {
         position = newPosition;
         final Quarantine found = strategies.quarantineAt(newPosition, timeNs);
         if (found != null) {

@@ -55,6 +55,10 @@ public final class PositionTrading {
         stops.onOutput(buffer, offset, length);
     }
 
+    public void onTimersRun(LogEntry entry, EngineState state) {
+        stops.onTimersRun(entry, new ApiView(state));
+    }
+
     public void onApplied(LogEntry entry, EngineState state) {
         final Quarantine quarantine = world.cluster().agreed().quarantines().of(entry);
         if (quarantine != null) {

@@ -139,9 +139,10 @@ public final class RecoverySimulation implements ClusterObserver {
         final LogPlayer player = new LogPlayer(
                 world.cluster().agreed().quarantines(),
                 (_, buffer, offset, length) -> checker.onOutput(buffer, offset, length));
+        final ApiView view = new ApiView(player.host().state());
         for (final LogEntry entry : log) {
-            player.play(entry);
-            checker.onApplied(entry, new ApiView(player.host().state()));
+            player.play(entry, () -> checker.onTimersRun(entry, view));
+            checker.onApplied(entry, view);
         }
     }
 
@@ -202,6 +203,11 @@ public final class RecoverySimulation implements ClusterObserver {
     public void onOutput(LogEntry entry, DirectBuffer buffer, int offset, int length) {
         stops.onOutput(buffer, offset, length);
         narrator.onOutput(entry, buffer, offset, length);
+    }
+
+    @Override
+    public void onTimersRun(LogEntry entry, EngineState state) {
+        stops.onTimersRun(entry, new ApiView(state));
     }
 
     @Override

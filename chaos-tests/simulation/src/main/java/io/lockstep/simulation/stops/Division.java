@@ -82,8 +82,11 @@ record Division(CellRecord cell) {
                 && holders.stream().anyMatch(each -> each.orders.stream().anyMatch(order -> isClosing(order, side)))) {
             cell.verdicts.exempt(Exemption.REDUCED_WHILE_CLOSING);
             for (Holding holder : holders) {
-                final long freeLots =
-                        holder.against(side) - holder.sum(side, each -> isClosing(each, side), each -> each.leavesLots);
+                final long freeLots = holder.against(side)
+                        - holder.sum(
+                                side,
+                                each -> isClosing(each, side),
+                                each -> Math.max(each.leavesLots, each.wantedLots()));
                 final long listedLots = side * (listedLots(holder, view) - shard.inSteps(holder.lots()));
                 rest -= take(
                         holder,

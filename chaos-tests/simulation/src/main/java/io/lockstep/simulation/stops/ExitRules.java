@@ -181,7 +181,7 @@ record ExitRules(CellRecord cell) {
             return;
         }
         if (stop.isTriggered && isContinued(stop, missingLots)) {
-            holding.toCloseLots = Math.max(holding.toCloseLots, missingLots);
+            holding.toCloseLots = Math.max(holding.toCloseLots, Math.min(missingLots, stop.heldLots()));
         } else {
             cell.verdicts.fail(
                     Checker.PROTECTED,

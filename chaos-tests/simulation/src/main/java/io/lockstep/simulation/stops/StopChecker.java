@@ -89,6 +89,16 @@ public final class StopChecker {
         }
     }
 
+    /** The outputs so far precede the entry's message, and are judged without it. */
+    public void onTimersRun(LogEntry entry, UserView view) {
+        if (!outputs.isEmpty()) {
+            cell.verdicts.advance(entry.timeNs());
+            applyOutputs(new Message(entry.bytes()), view);
+            review(view);
+            outputs.clear();
+        }
+    }
+
     /** To be called after the entry's outputs. */
     public void onApplied(LogEntry entry, UserView view) {
         cell.verdicts.advance(entry.timeNs());
@@ -102,8 +112,7 @@ public final class StopChecker {
                 && outputs(LeaseRefusedDecoder.TEMPLATE_ID).isEmpty();
         final Runnable afterOutputs = isAccepted ? inputs.apply(input, view) : () -> {};
         if (!outputs.isEmpty()) {
-            registerOrders(input, view);
-            outputs.forEach(output -> apply(input, output, view));
+            applyOutputs(input, view);
         }
         outputs(BotLeaseInfoDecoder.TEMPLATE_ID)
                 .forEach(each -> bots.onResponse(input, each.as(new BotLeaseInfoDecoder())));
@@ -121,6 +130,11 @@ public final class StopChecker {
             review(view);
         }
         outputs.clear();
+    }
+
+    private void applyOutputs(Message input, UserView view) {
+        registerOrders(input, view);
+        outputs.forEach(output -> apply(input, output, view));
     }
 
     private List<Message> outputs(int template) {
@@ -157,7 +171,6 @@ public final class StopChecker {
     private void apply(Message input, Message output, UserView view) {
         switch (output.template()) {
             case PostedDecoder.TEMPLATE_ID -> {
-                // Timers that are due act before the transfer is booked.
                 if (input.template() == TransferReportDecoder.TEMPLATE_ID
                         && output.as(new PostedDecoder()).reason() == PostingReason.TRANSFER) {
                     ownership.onTransfer(input.as(new TransferReportDecoder()), view);

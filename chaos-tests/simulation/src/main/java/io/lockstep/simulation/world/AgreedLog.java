@@ -56,6 +56,12 @@ public final class AgreedLog {
         }
     }
 
+    void onTimersRun(ModelledMember member, LogEntry entry) {
+        if (entry.index() == hashes.size()) {
+            observer.onTimersRun(entry, member.host().state());
+        }
+    }
+
     void onApplied(ModelledMember member, LogEntry entry, long hash) {
         begin(entry);
         if (entry.index() == hashes.size()) {

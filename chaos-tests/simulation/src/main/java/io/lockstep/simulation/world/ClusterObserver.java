@@ -27,4 +27,7 @@ public interface ClusterObserver {
 
     /** A line that helps to understand the next violation. */
     default void onNote(String line) {}
+
+    /** The timers that were due before a message have run, and the message is not applied yet. */
+    default void onTimersRun(LogEntry entry, EngineState state) {}
 }

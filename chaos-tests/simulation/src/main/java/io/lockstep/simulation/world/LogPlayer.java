@@ -66,6 +66,11 @@ public final class LogPlayer {
     }
 
     public void play(LogEntry entry) {
+        play(entry, () -> {});
+    }
+
+    /** @param afterTimers see {@link ClusterObserver#onTimersRun} */
+    public void play(LogEntry entry, Runnable afterTimers) {
         switch (entry.kind()) {
             case NEW_TERM -> host.onNewTerm(0, entry.newestLevel());
             case SNAPSHOT -> {}
@@ -82,13 +87,10 @@ public final class LogPlayer {
             }
             case MESSAGE -> {
                 if (!closed.contains(entry.session())) {
-                    host.onMessage(
-                            entry.position(),
-                            entry.timeNs(),
-                            entry.session(),
-                            entry.bytes(),
-                            0,
-                            entry.bytes().capacity());
+                    host.beginInput(entry.position(), entry.timeNs());
+                    afterTimers.run();
+                    host.finishMessage(
+                            entry.session(), entry.bytes(), 0, entry.bytes().capacity());
                 }
             }
         }

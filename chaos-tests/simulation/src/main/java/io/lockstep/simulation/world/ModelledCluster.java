@@ -309,6 +309,11 @@ public final class ModelledCluster {
         }
 
         @Override
+        public void onTimersRun(ModelledMember member, LogEntry entry) {
+            agreed.onTimersRun(member, entry);
+        }
+
+        @Override
         public void onSnapshot(LogEntry entry, List<byte[]> rows) {
             agreed.onSnapshot(entry, rows);
         }

@@ -27,7 +27,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -46,14 +48,15 @@ public final class ModelledGateway implements ClusterLink.Listener {
      * @param id of the gateway, from 1
      * @param directory where its journal is
      * @param clockNs the machine's, which may be wrong
+     * @param killFiles those that exist; polling real files would take a fifth of a run
      */
-    public record Place(int id, Node node, Path directory, LongSupplier clockNs, int boots) {
+    public record Place(int id, Node node, Path directory, LongSupplier clockNs, int boots, Set<Path> killFiles) {
         public Place(int id, Node node, Path directory, LongSupplier clockNs) {
-            this(id, node, directory, clockNs, 1);
+            this(id, node, directory, clockNs, 1, new HashSet<>());
         }
 
         Place rebooted() {
-            return new Place(id, node, directory, clockNs, boots + 1);
+            return new Place(id, node, directory, clockNs, boots + 1, killFiles);
         }
 
         Path journal() {
@@ -111,8 +114,8 @@ public final class ModelledGateway implements ClusterLink.Listener {
     }
 
     private Account open(int account, SplittableRandom random) {
-        final AssetRiskGate gate =
-                new AssetRiskGate(new KillFiles(place.directory.resolve("kill"), account), NO_LIMITS);
+        final AssetRiskGate gate = new AssetRiskGate(
+                new KillFiles(place.directory.resolve("kill"), account, place.killFiles::contains), NO_LIMITS);
         final io.lockstep.codecs.outbox.Venue market = io.lockstep.codecs.outbox.Venue.valueOf(
                 around.accounts.get(account).name());
         final AccountGateway gateway = new AccountGateway(

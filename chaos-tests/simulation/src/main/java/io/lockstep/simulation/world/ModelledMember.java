@@ -29,6 +29,8 @@ final class ModelledMember implements OutputSink {
 
         void onOutput(ModelledMember member, LogEntry entry, long session, DirectBuffer bytes, int offset, int length);
 
+        void onTimersRun(ModelledMember member, LogEntry entry);
+
         void onSnapshot(LogEntry entry, List<byte[]> rows);
 
         void onMark(Mark mark);
@@ -303,13 +305,10 @@ final class ModelledMember implements OutputSink {
             }
             case MESSAGE -> {
                 if (of.sessions.containsKey(entry.session())) {
-                    of.host.onMessage(
-                            entry.position(),
-                            entry.timeNs(),
-                            entry.session(),
-                            entry.bytes(),
-                            0,
-                            entry.bytes().capacity());
+                    of.host.beginInput(entry.position(), entry.timeNs());
+                    listener.onTimersRun(this, entry);
+                    of.host.finishMessage(
+                            entry.session(), entry.bytes(), 0, entry.bytes().capacity());
                 }
             }
             case TIMER -> of.host.onTimer(entry.position(), entry.timeNs());

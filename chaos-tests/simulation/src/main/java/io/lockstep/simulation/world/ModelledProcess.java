@@ -154,7 +154,10 @@ final class ModelledProcess {
         }
     }
 
-    Path killFile() {
-        return place.directory().resolve("kill");
+    void setKillFile(boolean exists) {
+        place.killFiles().clear();
+        if (exists) {
+            place.killFiles().add(place.directory().resolve("kill"));
+        }
     }
 }

@@ -8,9 +8,7 @@ import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
 import io.lockstep.venue.exchange.request.Parameters;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.util.List;
 
 /** What the account's owner can do without the cell: use the exchange's app, and create the gateways' kill files. */
@@ -58,14 +56,8 @@ public record OutsideAccess(World world) {
         venue().immediateOrders().settle();
     }
 
-    public void setKillFiles(boolean exist) throws IOException {
-        for (ModelledProcess gateway : world.processes()) {
-            if (exist) {
-                Files.writeString(gateway.killFile(), "");
-            } else {
-                Files.deleteIfExists(gateway.killFile());
-            }
-        }
+    public void setKillFiles(boolean exist) {
+        world.processes().forEach(gateway -> gateway.setKillFile(exist));
     }
 
     private PaperVenue venue() {
