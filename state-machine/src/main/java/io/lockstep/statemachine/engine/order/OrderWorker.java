@@ -199,6 +199,10 @@ public final class OrderWorker {
             requestCancel(order);
             return;
         }
+        if (order.purpose().extraLots() > 0) { // it includes a pending amendment, which ends here
+            order.purpose()
+                    .setExtraLots(Math.max(0, order.purpose().extraLots() + order.quantityLots() - order.wantedLots()));
+        }
         order.goal = SyntheticOrder.Goal.CANCEL;
         order.reason = reason;
         if (order.attempt.state.isFinal()) {

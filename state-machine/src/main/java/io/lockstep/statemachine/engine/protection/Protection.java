@@ -93,9 +93,10 @@ public final class Protection {
         return !order.isHeld() && !order.awaitsActivation() && order.goal() != SyntheticOrder.Goal.CANCEL;
     }
 
-    /** The most that an exit takes from its owner's position. */
+    /** The most that an exit takes from its owner's position. A pending amendment has changed its extra part already. */
     public static long coveredLots(SyntheticOrder exit) {
-        return Math.max(0, exit.leavesLots() - exit.purpose().extraLots());
+        final long extraLots = exit.purpose().extraLots();
+        return Math.max(0, (extraLots > 0 ? exit.wantedLots() - exit.filledLots() : exit.leavesLots()) - extraLots);
     }
 
     /** Whether a stop on this side triggers before another one. A price of 0 stands for no stop. */
