@@ -74,6 +74,7 @@ public final class Drill {
             observer.onViolation(Checker.SETTLED, world.condition());
         }
         await(EXIT_SECONDS, () -> LedgerComparison.differences(world).isEmpty());
+        stops.finish();
     }
 
     private boolean isHealed() {

@@ -2,6 +2,7 @@ package io.lockstep.simulation.stops;
 
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.world.TradedWorld;
+import java.util.List;
 
 /** Sets the record from which the rules begin to hold. */
 final class LevelRaise {
@@ -25,7 +26,7 @@ final class LevelRaise {
             holding.wantsStop &= holding.hadStop
                     || view.positions(shard.id).stream()
                             .noneMatch(each -> each.owner() == holding.owner
-                                    && each.state().equals("NONE"));
+                                    && List.of("NONE", "CANCELLED").contains(each.state()));
         }
         shard.suspenseUnits =
                 view.positions(shard.id).stream().anyMatch(each -> each.state().equals("UNOWNED"))
@@ -38,6 +39,10 @@ final class LevelRaise {
             order.leavesLots =
                     order.isEnded ? 0 : order.terms.leavesLots(); // level 8 resizes a due stop without an event
 
+            if (order.role == Role.PLAIN && order.terms.partnerId() != 0) {
+                order.role = Role.TARGET; // level 8 makes an OCO of a due stop and the order that it displaces
+                order.wasReducing |= order.terms.onlyReduces();
+            }
             order.role = order.terms.isForShard() ? Role.PLAIN : order.role;
             order.isReleased |= (order.awaitsVenue() || order.hasReason)
                     && order.liveLots > 0; // the earlier level may be ending it
@@ -54,6 +59,7 @@ final class LevelRaise {
                 order.walletLots = order.terms.extraLots();
                 order.promisedLots = Math.max(0, order.wantedLots() - order.walletLots);
             }
+            order.sellsWallet = order.walletLots > 0 && order.promisedLots == 0;
         }
     }
 }

@@ -96,6 +96,7 @@ record Ownership(CellRecord cell, Division division) {
 
     private void onOutsideTrade(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
         final Holding operator = shard.holding(Holding.OPERATOR);
+        shard.unreportedUnits -= Division.within(units, shard.unreportedUnits);
         if (shard.isSpot && units < 0) {
             final long ofSuspense = Division.within(units, -shard.suspenseUnits);
             final long rest = Math.min(0, units - ofSuspense + shard.unownedUnits());
@@ -161,6 +162,12 @@ record Ownership(CellRecord cell, Division division) {
         final long excess = lots - order.maxLots() - order.entryLots;
         if (excess > 0 && order.isOvertaken) {
             cell.verdicts.exempt(Exemption.OVERTAKEN);
+        } else if (excess > 0
+                && !holding.shard.isSpot
+                && order.isSentReduceOnly
+                && order.heldLots() == holding.shard.against(order.side)) {
+            cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
+            holding.shard.unreportedUnits -= order.side * excess * LOT;
         } else if (excess > 0) {
             cell.verdicts.fail(
                     order.role == Role.BACKSTOP ? Checker.BACKSTOPPED : Checker.EXITED,

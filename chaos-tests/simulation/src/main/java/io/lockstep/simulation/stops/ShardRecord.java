@@ -25,6 +25,9 @@ final class ShardRecord {
     long fills;
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
+
+    /** What reduce-only exits have closed beyond the whole position. Only an outside trade that is reported later explains it. */
+    long unreportedUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
     long dustUnits;
 

@@ -321,6 +321,15 @@ public final class StopChecker {
         return cell.lost.lostBackstops();
     }
 
+    /** To be called when the venue has reported all trades. */
+    public void finish() {
+        cell.shards.stream()
+                .filter(shard -> shard.unreportedUnits != 0)
+                .forEach(shard -> cell.verdicts.fail(
+                        Checker.BACKSTOPPED,
+                        "an exit on shard " + shard.id + " has traded beyond its position (rule 4)"));
+    }
+
     /** Whether the backstop of an open position is being cancelled. */
     public boolean isCancellingBackstop() {
         return isCancellingBackstop;
