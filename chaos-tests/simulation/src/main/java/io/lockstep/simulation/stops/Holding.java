@@ -30,7 +30,7 @@ final class Holding {
 
     /** Whether that stop has been armed. It is not if the portfolio closes the position as soon as it opens. */
     boolean hadStop;
-    /** Whether an operator has cancelled a portfolio's stop, which then may also be missing for the entry in progress. */
+    /** Whether an operator has left a portfolio's position without a stop, which then may also be missing for the entry in progress. */
     boolean isStopCancelled;
     /** What a command or a loss limit has ordered to be closed. */
     long toCloseLots;

@@ -236,6 +236,7 @@ record Ownership(CellRecord cell, Division division) {
                                     && (each.state().equals("NONE") || isFartherThanAll(each, from)))) {
                 cell.verdicts.fail(Checker.PROTECTED, to + " was assigned a position without its stop (rule 1)");
             }
+            to.isStopCancelled |= !hasStop && !to.wantsStop; // a resize of that position sets none
             from.spareLots += Math.abs(units) / LOT;
             List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             Division.take(from, -units);
