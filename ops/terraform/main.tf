@@ -1,4 +1,4 @@
-# One environment of Lockstep on AWS: ops/docs/operations/aws.md. All sizes come from profiles/NAME.json, which ./lockstep cost also reads.
+# One environment of Lockstep on AWS: ops/docs/operations/aws.md. All sizes come from profiles/NAME.json, which lockstep cost also reads.
 
 terraform {
   required_version = ">= 1.9"

@@ -34,7 +34,7 @@ def test_first_bot(engine: Engine) -> None:
     Path("cross.py").write_text(CROSS)
 
     single, search = (
-        engine.run(*shlex.split(each)) for each in re.findall(r"^    \./lockstep (backtest .*)", PAGE, re.M)
+        engine.run(*shlex.split(each)) for each in re.findall(r"^    lockstep (backtest .*)", PAGE, re.M)
     )
 
     assert re.search(r"^trades +[1-9]", single.stdout, re.M)

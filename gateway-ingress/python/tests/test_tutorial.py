@@ -74,11 +74,11 @@ def test_the_readme(engine: Engine, wheel_user: UserEnvironment) -> None:
     with ManualShell(wheel_user) as shell:
         for step in steps(ROOT / "README.md"):
             program, *arguments = shlex.split(step.command)
-            if program == "pip" or arguments == ["test"]:
+            if program in ("export", "pip") or arguments == ["test"]:
                 continue
             if arguments[0] == "simulate":
                 engine.run(*arguments)
             elif arguments == ["demo"]:
                 shell.run(Step("lockstep demo --for 5s --data-dir data/demo", "nothing lost"))
             else:
-                shell.run(Step(step.command.removeprefix("./"), "running as" if arguments == ["up"] else step.shown))
+                shell.run(Step(step.command, "running as" if arguments == ["up"] else step.shown))

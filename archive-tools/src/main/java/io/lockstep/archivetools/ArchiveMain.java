@@ -92,7 +92,7 @@ public final class ArchiveMain {
             final CommandLine command = parsed.asCommandLineList().getLast();
             command.getErr()
                     .println(command.getCommandSpec().qualifiedName() + ": not enough memory (" + e.getMessage()
-                            + "). Increase the heap: LOCKSTEP_JAVA_OPTIONS=-Xmx4g ./lockstep …");
+                            + "). Increase the heap: LOCKSTEP_JAVA_OPTIONS=-Xmx4g lockstep …");
             return command.getCommandSpec().exitCodeOnInvalidInput();
         }
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Example: ./lockstep certify --data-dir data",
+            "Example: lockstep certify --data-dir data",
             "",
             "Exit codes: 0 the hashes match, 1 they differ or there is nothing to compare, 2 the logs cannot be read."
         })
@@ -62,14 +62,14 @@ public final class CertifyMain implements Callable<Integer> {
                             "member %d, position %d: %s%n", finding.memberId(), finding.position(), finding.what()));
             System.out.println(
                     verification.isOtherBuild()
-                            ? "Do not upgrade to this build. Run ./lockstep archive verify for details."
-                            : "Repair the log before you upgrade; this build did not cause the fault. Run ./lockstep"
+                            ? "Do not upgrade to this build. Run lockstep archive verify for details."
+                            : "Repair the log before you upgrade; this build did not cause the fault. Run lockstep"
                                     + " archive verify for instructions.");
             return 1;
         }
         if (verification.liveReportsCompared() == 0) {
             System.out.println(
-                    "The log has no state hashes to compare yet: request them with ./lockstep command checkpoint.");
+                    "The log has no state hashes to compare yet: request them with lockstep command checkpoint.");
             return 1;
         }
         final long inputs = verification.members().values().stream()

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
             "With --follow, keeps a live copy of the committed log and the snapshots over the network"
                     + " until it is stopped (SIGTERM, Ctrl-C). It uses the members' settings; the setting backup is"
                     + " its own address.",
-            "./lockstep replace restores any member of the same cell from either kind of backup."
+            "lockstep replace restores any member of the same cell from either kind of backup."
         },
         footer = {
             "",
@@ -90,7 +90,7 @@ public final class BackupMain implements Callable<Integer> {
         try {
             MemberCopy.make(member, to);
             System.out.println(
-                    to + " is a copy of " + member + ". Check it: ./lockstep archive verify --data-dir " + to);
+                    to + " is a copy of " + member + ". Check it: lockstep archive verify --data-dir " + to);
             return 0;
         } catch (IOException e) {
             return fail(e, 1);

@@ -108,7 +108,7 @@ public final class Principals {
     public static Principals read(Path file) throws IOException {
         if (!Files.isReadable(file)) {
             throw new IOException("cannot read the principals file " + file
-                    + ": copy it from another member, or for a new cell make one with" + " ./lockstep principals "
+                    + ": copy it from another member, or for a new cell make one with" + " lockstep principals "
                     + file);
         }
         final Principals principals = new Principals();

@@ -51,6 +51,6 @@ public interface HistoryProvider {
                 .orElseThrow(
                         () -> new IllegalArgumentException("history cannot be downloaded from '" + venue + "': use "
                                 + all().stream().map(HistoryProvider::venue).collect(Collectors.joining(" or "))
-                                + ", or add your own files with ./lockstep data import"));
+                                + ", or add your own files with lockstep data import"));
     }
 }

@@ -25,10 +25,10 @@ import picocli.CommandLine.Spec;
         version = Release.NAME,
         header = "Finds the first log position at which two builds produce different outputs, and compares"
                 + " their state there.",
-        description = "Each build replays the log with its own ./lockstep archive.",
+        description = "Each build replays the log with its own lockstep archive.",
         footer = {
             "",
-            "  ./lockstep archive bisect --good ../lockstep-1.0 --bad . --data-dir data",
+            "  lockstep archive bisect --good ../lockstep-1.0 --bad . --data-dir data",
             "",
             "Exit codes: 0 no difference, 1 a difference, 2 the log cannot be read, or a build cannot be run."
         })

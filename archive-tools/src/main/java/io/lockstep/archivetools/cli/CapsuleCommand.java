@@ -26,9 +26,9 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "  ./lockstep archive capsule save mistake.zip --from 23:50 --to 23:56",
-            "  ./lockstep archive capsule open mistake.zip mistake",
-            "  ./lockstep archive why --data-dir mistake last refusal",
+            "  lockstep archive capsule save mistake.zip --from 23:50 --to 23:56",
+            "  lockstep archive capsule open mistake.zip mistake",
+            "  lockstep archive why --data-dir mistake last refusal",
             "",
             "Exit codes: 0 done, 1 the log is damaged, 2 it cannot be read or written."
         })
@@ -68,7 +68,7 @@ public final class CapsuleCommand {
             @Parameters(paramLabel = "DIR", description = "Destination, which must not exist yet.") Path directory) {
         return CommandRunner.run(spec, out -> {
             out.println(Slice.open(file, directory).strip());
-            out.println("To inspect it: ./lockstep archive why --data-dir " + directory);
+            out.println("To inspect it: lockstep archive why --data-dir " + directory);
         });
     }
 }

@@ -30,7 +30,7 @@ public final class CommandRunner {
         } catch (DamagedLogException e) {
             err.println(name + ": " + e.getMessage()
                     + ". Another member may have an intact copy: select it with --member N, or"
-                    + " compare all with ./lockstep archive verify");
+                    + " compare all with lockstep archive verify");
             return 1;
         } catch (IOException e) {
             err.println(name + ": " + FileErrors.text(e));

@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "  ./lockstep archive export --what fills,ledger --out tables",
+            "  lockstep archive export --what fills,ledger --out tables",
             "  duckdb -c \"select shard, sum(fee) from 'tables/fills/**/*.csv' group by shard\"",
-            "  ./lockstep archive export --what market --format parquet --from -1d --out tables",
+            "  lockstep archive export --what market --format parquet --from -1d --out tables",
             "",
             "Exit codes: 0 written, 1 the log is damaged, 2 it cannot be read or written."
         })

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
                 + " Run it as the user who runs the queries. The cell may be running.",
         footer = {
             "",
-            "  ./lockstep archive index",
-            "  nice ./lockstep archive index --follow",
+            "  lockstep archive index",
+            "  nice lockstep archive index --follow",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or the index cannot be written."
         })

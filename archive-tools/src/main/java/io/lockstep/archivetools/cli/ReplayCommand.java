@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "  ./lockstep archive replay --from 23:50 --until \"rejected POSITION_LIMIT\"",
-            "  ./lockstep archive replay --from 23:50 --step",
+            "  lockstep archive replay --from 23:50 --until \"rejected POSITION_LIMIT\"",
+            "  lockstep archive replay --from 23:50 --step",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read."
         })

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "  ./lockstep report --from 2026-11-01 --to 2026-11-30 --output november",
-            "  ./lockstep report --from -7d --strategy my-trend --csv trades",
+            "  lockstep report --from 2026-11-01 --to 2026-11-30 --output november",
+            "  lockstep report --from -7d --strategy my-trend --csv trades",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 invalid options, or the log cannot be read."
         })

@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
         description = "Replays the log from the nearest snapshot. It is read-only, and can run while the cell does.",
         footer = {
             "",
-            "  ./lockstep archive state --at 2026-12-17 23:56 --only orders,positions",
-            "  ./lockstep archive state --at -10m --diff -5m",
+            "  lockstep archive state --at 2026-12-17 23:56 --only orders,positions",
+            "  lockstep archive state --at -10m --diff -5m",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such position, time or part."
         })

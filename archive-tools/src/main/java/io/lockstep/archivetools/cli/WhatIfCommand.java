@@ -40,15 +40,15 @@ import picocli.CommandLine.Spec;
         description = {
             "Replays the log through the original engine and a modified one, and compares their outputs."
                     + " Each decision starts from the recorded state, so the differences are exact, but the market's"
-                    + " reaction is not simulated. For that, use ./lockstep backtest --source DIR. The log is only"
+                    + " reaction is not simulated. For that, use lockstep backtest --source DIR. The log is only"
                     + " read."
         },
         footer = {
             "",
-            "  ./lockstep archive what-if --param my-dips.buyBelowBp=20 --from -1h",
-            "  ./lockstep archive what-if --limit BTCUSDT.spot#0.MAX_POSITION_LOTS=0.05",
-            "  ./lockstep archive what-if --grid my-dips.buyBelowBp=10..50..10 --html grid.html",
-            "  ./lockstep archive what-if --build ../lockstep-next",
+            "  lockstep archive what-if --param my-dips.buyBelowBp=20 --from -1h",
+            "  lockstep archive what-if --limit BTCUSDT.spot#0.MAX_POSITION_LOTS=0.05",
+            "  lockstep archive what-if --grid my-dips.buyBelowBp=10..50..10 --html grid.html",
+            "  lockstep archive what-if --build ../lockstep-next",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such strategy,"
                     + " parameter or limit."
@@ -60,7 +60,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Option(
             names = {"--param", "--set"},
             paramLabel = "STRATEGY.PARAMETER=VALUE",
-            description = "A strategy's parameter, as in ./lockstep command set. May be repeated.")
+            description = "A strategy's parameter, as in lockstep command set. May be repeated.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(

@@ -34,10 +34,10 @@ import picocli.CommandLine.Spec;
                 "Replays the log and reads the gateways' journals. It is read-only, and can run while the cell does.",
         footer = {
             "",
-            "  ./lockstep archive why 17",
-            "  ./lockstep archive why 17 --html why-17.html",
-            "  ./lockstep archive why fill 601",
-            "  ./lockstep archive why position BTCUSDT.spot#0",
+            "  lockstep archive why 17",
+            "  lockstep archive why 17 --html why-17.html",
+            "  lockstep archive why fill 601",
+            "  lockstep archive why position BTCUSDT.spot#0",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such order, fill or position."
         })
@@ -198,7 +198,7 @@ public final class WhyCommand implements Callable<Integer> {
                 .forEach((strategy, reasons) ->
                         reasons.forEach(because -> out.println("  " + strategy + ": " + because.sentence())));
         moment.said().forEach(line -> out.println("  > " + line));
-        moment.orders().forEach(orderId -> out.println("  details: ./lockstep archive why " + orderId));
+        moment.orders().forEach(orderId -> out.println("  details: lockstep archive why " + orderId));
     }
 
     /** In a line, or with JSON whole. */

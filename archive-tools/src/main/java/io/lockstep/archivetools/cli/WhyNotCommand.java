@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "  ./lockstep archive why-not --strategy my-dips --from -1h",
+            "  lockstep archive why-not --strategy my-dips --from -1h",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 it cannot be read, or has no such strategy."
         })

@@ -165,7 +165,7 @@ public final class Slice {
 
     private static String require(@Nullable String about, Path file) throws IOException {
         if (about == null) {
-            throw new IOException(file + " is not a capsule: create one with ./lockstep archive capsule save");
+            throw new IOException(file + " is not a capsule: create one with lockstep archive capsule save");
         }
         return about;
     }

@@ -48,7 +48,7 @@ final class Repair {
                 whole.stream().filter(member -> member.endPosition() >= written).toList();
         if (complete.size() >= majority) {
             return "stop member " + memberId + ", give " + directory
-                    + " a copy of another member's data (./lockstep replace --id " + memberId + "), and start it while "
+                    + " a copy of another member's data (lockstep replace --id " + memberId + "), and start it while "
                     + names(complete) + " run: they have the whole log (ops/runbooks/damaged-log.md)";
         }
         if (whole.size() >= majority) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** Variants for people: as a table, and as a page that needs nothing but a browser. */
 public final class VariantsText {
     private static final String EXACT =
-            "Each decision starts from the recorded state, so fills and PnL are not simulated. For those, run ./lockstep backtest --source DIR.";
+            "Each decision starts from the recorded state, so fills and PnL are not simulated. For those, run lockstep backtest --source DIR.";
 
     private final Variants variants;
     private final Grid grid;

@@ -44,7 +44,7 @@ public final class WhatIf implements Watcher {
             if (!changes.unknown().isEmpty()) {
                 throw new IllegalArgumentException("no parameter or limit matches " + changes.unknown()
                         + " in the selected period. Use --param STRATEGY.PARAMETER=VALUE or --limit SCOPE.LIMIT=VALUE;"
-                        + " ./lockstep archive state lists the names");
+                        + " lockstep archive state lists the names");
             }
         }
         return outcomes;

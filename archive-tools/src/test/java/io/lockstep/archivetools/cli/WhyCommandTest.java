@@ -113,7 +113,7 @@ final class WhyCommandTest {
         assertThat(why("at", position).out())
                 .contains("position " + position)
                 .contains("  > order 1/EA-1 PENDING")
-                .endsWith("  details: ./lockstep archive why 1\n");
+                .endsWith("  details: lockstep archive why 1\n");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class RepairTest {
         member(2);
         assertThat(whatToDo(1))
                 .startsWith("stop member 1, give " + dataDir.resolve("node-1") + " a copy")
-                .contains("./lockstep replace --id 1")
+                .contains("lockstep replace --id 1")
                 .contains("while members 0 and 2 run");
     }
 

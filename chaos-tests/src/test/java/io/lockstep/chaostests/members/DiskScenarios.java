@@ -143,7 +143,7 @@ final class DiskScenarios {
         cluster.awaitAcquaintance();
         final MemberUnderTest follower = killFollower(cluster);
         IoUtil.delete(follower.directory().toFile(), false);
-        assertThatThrownBy(follower::start).hasMessageContaining("./lockstep replace --id " + follower.id());
+        assertThatThrownBy(follower::start).hasMessageContaining("lockstep replace --id " + follower.id());
         replace(cluster, follower);
     }
 

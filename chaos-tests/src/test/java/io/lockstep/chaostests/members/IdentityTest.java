@@ -32,12 +32,12 @@ final class IdentityTest {
             for (MemberUnderTest member : empty) {
                 Files.move(member.directory(), directory.resolve("unmounted-" + member.id()));
                 assertThatThrownBy(() -> member.startWith("cell-identity=\"" + identity + "\""))
-                        .hasMessageContainingAll(identity, "./lockstep replace --id " + member.id());
+                        .hasMessageContainingAll(identity, "lockstep replace --id " + member.id());
             }
             survivor.start();
             for (MemberUnderTest member : empty) {
                 assertThatThrownBy(member::start)
-                        .hasMessageContainingAll("member 0 has the cell's log", "./lockstep replace");
+                        .hasMessageContainingAll("member 0 has the cell's log", "lockstep replace");
             }
 
             // With the survivor down and no setting, they cannot be told apart from a new installation.

@@ -89,7 +89,7 @@ final class ReplacementTest {
             refusesDamaged(member, ofStopped);
             try (FileChannel lock = FileChannel.open(member.directory().resolve("lock"), StandardOpenOption.WRITE);
                     FileLock _ = lock.lock()) {
-                refuses(member, "a member, or ./lockstep replace");
+                refuses(member, "a member, or lockstep replace");
             }
 
             Files.createFile(member.directory().resolve("replacing"));

@@ -65,7 +65,7 @@ public final class FileEndpoint implements HttpHandler {
                 respond(
                         exchange,
                         HttpURLConnection.HTTP_BAD_METHOD,
-                        "use ./lockstep strategy deploy, or ./lockstep bot push");
+                        "use lockstep strategy deploy, or lockstep bot push");
         }
     }
 

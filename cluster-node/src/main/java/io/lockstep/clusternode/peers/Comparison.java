@@ -76,7 +76,7 @@ public record Comparison(Profile own, Principals principals, Map<Integer, Profil
     public static String emptyDirectory(int memberId, String evidence) {
         return "the data directory is empty, but " + evidence
                 + ". An empty member must not vote. Mount its volume, or, if"
-                + " the data is lost, run ./lockstep replace --id " + memberId;
+                + " the data is lost, run lockstep replace --id " + memberId;
     }
 
     /** Settings that should be equal and are not. They may differ during a rolling change. */

@@ -48,7 +48,7 @@ public final class LogGapDetector implements AutoCloseable {
             return false; // an election changes its files: the next look will tell
         }
         LOG.error(
-                "this member cannot catch up: its log ends before position {}, where the leader's begins. Give it newer data with ./lockstep replace --id {}: ops/runbooks/damaged-log.md",
+                "this member cannot catch up: its log ends before position {}, where the leader's begins. Give it newer data with lockstep replace --id {}: ops/runbooks/damaged-log.md",
                 leader.logBegin(),
                 config.id());
         return true;

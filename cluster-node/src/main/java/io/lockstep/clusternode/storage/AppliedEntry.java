@@ -32,7 +32,7 @@ public record AppliedEntry(long position, long timeNs, boolean isUnfinished, int
 
     /** The location of an unfinished entry, and the remedy. */
     public String advice() {
-        return location() + ". If every member stops there, run ./lockstep quarantine --position " + position
+        return location() + ". If every member stops there, run lockstep quarantine --position " + position
                 + ": see ops/runbooks/crash-loop.md";
     }
 }

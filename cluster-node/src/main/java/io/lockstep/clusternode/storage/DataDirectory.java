@@ -29,13 +29,13 @@ public final class DataDirectory implements AutoCloseable {
                 this.path.resolve("lock"),
                 PATIENCE_NS,
                 "another process uses " + this.path
-                        + " (a member, or ./lockstep replace): stop it, or set another data-dir");
+                        + " (a member, or lockstep replace): stop it, or set another data-dir");
     }
 
     /** @throws IOException if somebody has deleted the log and left what refers to it, or has replaced only a part */
     public void checkWhole() throws IOException {
         if (DataSwap.wasInterrupted(path)) {
-            throw new IOException("the replacement of " + path + " was interrupted: run ./lockstep replace again");
+            throw new IOException("the replacement of " + path + " was interrupted: run lockstep replace again");
         }
         mustBeFinished(path);
         final File state = new File(cluster(), "recording.log");
@@ -43,7 +43,7 @@ public final class DataDirectory implements AutoCloseable {
         if (state.length() > 0 && (recordings == null || recordings.length == 0)) {
             throw new IOException(
                     "the log in " + archive() + " is missing, but " + cluster()
-                            + " is still there. Do not move or delete anything: ./lockstep replace gives it a copy of another member's data, if that is safe (ops/runbooks/damaged-log.md)");
+                            + " is still there. Do not move or delete anything: lockstep replace gives it a copy of another member's data, if that is safe (ops/runbooks/damaged-log.md)");
         }
     }
 
@@ -56,7 +56,7 @@ public final class DataDirectory implements AutoCloseable {
     public static void mustBeFinished(Path directory) throws IOException {
         if (Files.exists(unfinished(directory))) {
             throw new IOException(directory
-                    + " is an incomplete backup: keep ./lockstep backup --follow running until it has caught up");
+                    + " is an incomplete backup: keep lockstep backup --follow running until it has caught up");
         }
     }
 

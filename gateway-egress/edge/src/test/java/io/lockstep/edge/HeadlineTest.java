@@ -74,6 +74,6 @@ final class HeadlineTest {
     @ValueSource(strings = {"", " --account 0", " --shard BTCUSDT.spot#0", " --strategy maker-btc-spot"})
     void shouldNameTheCommandThatResumes(String scope) {
         StopCommandsTest.command(desk, 0, ("reduce" + scope).split(" "));
-        assertThat(lines().get(1)).endsWith("./lockstep command unkill" + scope);
+        assertThat(lines().get(1)).endsWith("lockstep command unkill" + scope);
     }
 }

@@ -35,7 +35,7 @@ final class SingleOperatorTest {
         assertThat(command(desk, 0, "show")).contains("everything: HALTED", "pending approvals: none");
 
         assertThatThrownBy(() -> new Commands(desk, TIMEOUT_NS).execute(RESUME))
-                .hasMessageContaining("./lockstep command approve 2");
+                .hasMessageContaining("lockstep command approve 2");
         command(desk, 0, "approve", "2");
         assertThat(command(desk, 0, "show")).contains("halts: none");
 

@@ -58,7 +58,7 @@ final class LimitsEndpoint implements HttpHandler {
             final FirmPolicy wanted = RiskConfig.load(file, overrides).policy();
             if (!wanted.currency().equals(policy.currency())) {
                 throw new IllegalArgumentException(
-                        "the currency has changed, which needs a restart: run ./lockstep upgrade");
+                        "the currency has changed, which needs a restart: run lockstep upgrade");
             }
             final List<String> changes = changes(policy.limits(), wanted.limits());
             if (exchange.getRequestMethod().equals("PUT")) {

@@ -174,7 +174,7 @@ public record VenueConfig(
             if (amount == Decimals.INVALID) {
                 throw new IllegalArgumentException("balances." + asset
                         + " must be an amount of at most 92 billion with at most eight decimals, but is \""
-                        + config.getString(asset) + "\". Add more with: ./lockstep venue-simulator deposit");
+                        + config.getString(asset) + "\". Add more with: lockstep venue-simulator deposit");
             }
             units.put(asset, amount);
         }

@@ -219,7 +219,7 @@ final class CommandValidatorTest {
     void shouldRejectACloseThatAKillFileWouldBlock() {
         cell.status = new CellQueries.ShardStatus(10, 10, 10, 1, 2);
         cell.hasKillFile = true;
-        assertThat(explanation(new ClosePosition("0", true))).contains("kill file", "./lockstep status");
+        assertThat(explanation(new ClosePosition("0", true))).contains("kill file", "lockstep status");
     }
 
     @Test

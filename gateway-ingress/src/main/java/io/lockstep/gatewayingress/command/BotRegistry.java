@@ -30,7 +30,7 @@ public final class BotRegistry {
                 .toList();
         if (shards.isEmpty()) {
             throw new IOException("the cell has no shard" + (accounts.isEmpty() ? "" : " on the accounts " + accounts)
-                    + ": add one to the cell file, and run ./lockstep command apply");
+                    + ": add one to the cell file, and run lockstep command apply");
         }
         return shards;
     }
@@ -62,7 +62,7 @@ public final class BotRegistry {
         });
         if (directory.level() < Behaviour.BOTS_AND_CALCULATIONS.level()) {
             throw new IOException("bots need behaviour level " + Behaviour.BOTS_AND_CALCULATIONS.level()
-                    + ", but the cell is at " + directory.level() + ": run ./lockstep command upgrade");
+                    + ", but the cell is at " + directory.level() + ": run lockstep command upgrade");
         }
         final Directory.Strategy known = directory.strategies().stream()
                 .filter(each -> each.name().equalsIgnoreCase(name))

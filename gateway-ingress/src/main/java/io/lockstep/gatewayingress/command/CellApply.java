@@ -335,7 +335,7 @@ public final class CellApply {
             return commands.executeIfApplicable(
                     new ControlStrategy(commands.directory().strategyReference(strategy.id()), StrategyAction.START));
         } else if (known != null && known.isStopped()) {
-            notes.add("\n" + known.name() + " stays stopped. To start it: ./lockstep strategy start " + known.name());
+            notes.add("\n" + known.name() + " stays stopped. To start it: lockstep strategy start " + known.name());
         }
         return false;
     }

@@ -28,7 +28,7 @@ final class CellText {
                     strategy.id(), strategy.name(), strategy.kind(), strategy.state(), shards(cell, strategy)));
         }
         final String more = directory.knownLevel() > directory.level()
-                ? "; every member supports level " + directory.knownLevel() + ": ./lockstep command upgrade"
+                ? "; every member supports level " + directory.knownLevel() + ": lockstep command upgrade"
                 : "";
         return text + "\nbehaviour level " + directory.level() + more;
     }

@@ -218,7 +218,7 @@ final class ClusterQueries implements CellQueries {
     LedgerReader.Ledger ledger() {
         if (directory().level() < RISK_AND_LEDGER_LEVEL) {
             throw failure("this command needs behaviour level " + RISK_AND_LEDGER_LEVEL + ", but the cell is at level "
-                    + directory().level() + ". Upgrade all members, then run: ./lockstep command upgrade");
+                    + directory().level() + ". Upgrade all members, then run: lockstep command upgrade");
         }
         return query(
                 "the ledger",

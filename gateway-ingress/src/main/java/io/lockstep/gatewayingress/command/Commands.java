@@ -219,7 +219,7 @@ public final class Commands {
     String awaitsApproval(String subject, long changeId) throws IOException {
         if (hasSingleOperator()) {
             return subject + " waits for your confirmation as change " + changeId
-                    + ". Confirm it with: ./lockstep command approve " + changeId + ". Next time, --yes does both";
+                    + ". Confirm it with: lockstep command approve " + changeId + ". Next time, --yes does both";
         }
         return subject + " waits for a second person (four-eyes approval) as change " + changeId
                 + ". That person approves it with: " + approvalCommand(changeId);
@@ -227,7 +227,7 @@ public final class Commands {
 
     /** Settings precede the command's name, because the command does not know them as options. */
     static String approvalCommand(long changeId) {
-        return "./lockstep command --set principal=THEIR-NAME approve " + changeId;
+        return "lockstep command --set principal=THEIR-NAME approve " + changeId;
     }
 
     /** Sets a strategy parameter. */

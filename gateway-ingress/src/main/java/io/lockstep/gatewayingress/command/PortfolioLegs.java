@@ -28,7 +28,7 @@ public record PortfolioLegs(Commands commands) {
     public Directory.Strategy require(String name) throws IOException {
         final Directory.Strategy known = find(name);
         if (known == null) {
-            throw new IOException("the cell has no portfolio strategy " + name + ": run ./lockstep apply");
+            throw new IOException("the cell has no portfolio strategy " + name + ": run lockstep apply");
         }
         return known;
     }

@@ -100,8 +100,8 @@ final class PositionReport {
                 .filter(each -> wasOnlyStopped || each.hasKillFile())
                 .map(each -> "NOT CLOSED: " + text(directory, each)
                         + (each.hasKillFile()
-                                ? ". A gateway's kill file blocks its orders: see ./lockstep status"
-                                : ". The strategy has only stopped. To close it: ./lockstep close --shard "
+                                ? ". A gateway's kill file blocks its orders: see lockstep status"
+                                : ". The strategy has only stopped. To close it: lockstep close --shard "
                                         + each.shardId()
                                         + " --owner "
                                         + (each.strategyId() == before.id()

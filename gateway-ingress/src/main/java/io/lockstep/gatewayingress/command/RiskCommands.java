@@ -43,7 +43,7 @@ final class RiskCommands {
         public Integer call() {
             if (flatten && scope.strategy != null) {
                 throw usageError(
-                        "--flatten closes whole shards, so it cannot be combined with --strategy. Use: ./lockstep command exit "
+                        "--flatten closes whole shards, so it cannot be combined with --strategy. Use: lockstep command exit "
                                 + scope.strategy + " --force");
             }
             final HaltTrading halt = new HaltTrading(scope.shard, scope.account(), scope.strategy, flatten);

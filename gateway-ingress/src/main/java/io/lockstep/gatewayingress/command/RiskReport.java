@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** Reports halts, limits and pending approvals for {@code show}, {@code unkill} and {@code approve}. */
 final class RiskReport {
     private static final int OPERATORS = 65_535;
-    private static final String COMMAND = "./lockstep command ";
+    private static final String COMMAND = "lockstep command ";
 
     private final Directory directory;
     private final RiskStatus status;

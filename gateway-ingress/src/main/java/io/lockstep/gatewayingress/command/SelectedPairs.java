@@ -23,7 +23,7 @@ public record SelectedPairs(String rule, long intervalMs, int candidates, List<I
     public static void requireLevel(Directory directory) throws IOException {
         if (directory.level() < Behaviour.PAIR_LISTS.level()) {
             throw new IOException("pair lists need behaviour level " + Behaviour.PAIR_LISTS.level()
-                    + ", but the cell is at " + directory.level() + ": run ./lockstep command upgrade");
+                    + ", but the cell is at " + directory.level() + ": run lockstep command upgrade");
         }
     }
 

@@ -62,7 +62,7 @@ final class WarmUp {
                     + (cold.size() > MAX_LISTED ? "; and " + (cold.size() - MAX_LISTED) + " more" : "")
                     + (BotKind.isBot(strategy.kind())
                             ? ""
-                            : ". To supply history: repeat ./lockstep command apply with --download"));
+                            : ". To supply history: repeat lockstep command apply with --download"));
         }
         return lines.stream().map(line -> "\n" + line).toList();
     }

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
                     + " compressed file per market and day. After a restart it continues the recording. To play it"
                     + " back:",
             "",
-            "  ./lockstep demo --source file:DIR",
-            "  ./lockstep backtest --help",
+            "  lockstep demo --source file:DIR",
+            "  lockstep backtest --help",
             ""
         },
         footer = {

@@ -19,7 +19,7 @@ class CommandMainTest {
     @Test
     void shouldAcceptTheApprovalCommandThatItPrints() {
         final List<String> words = List.of(Commands.approvalCommand(7).split(" "));
-        assertThat(words).startsWith("./lockstep", "command");
+        assertThat(words).startsWith("lockstep", "command");
 
         final String[] arguments = words.subList(2, words.size()).toArray(String[]::new);
         final ParseResult parsed = new CommandLine(new CommandMain()).parseArgs(arguments);

@@ -64,13 +64,13 @@ final class RiskReportTest {
                         "",
                         "trading is still restricted:",
                         "  everything: HALTED, cause UNKNOWN",
-                        "    to resume: ./lockstep command unkill",
+                        "    to resume: lockstep command unkill",
                         "  account 0: HALTED, cause COMMAND",
-                        "    to resume: ./lockstep command --set principal=THEIR-NAME approve 7",
+                        "    to resume: lockstep command --set principal=THEIR-NAME approve 7",
                         "  strategy maker: HALTED, cause DRAWDOWN",
-                        "    to resume: raise DRAWDOWN_UNITS, then ./lockstep command unkill --strategy 2",
+                        "    to resume: raise DRAWDOWN_UNITS, then lockstep command unkill --strategy 2",
                         "  BTCUSDT.spot#0: HALTED, cause COMMAND",
-                        "    to resume: ./lockstep command unkill --shard 3");
+                        "    to resume: lockstep command unkill --shard 3");
     }
 
     @Test

@@ -27,6 +27,7 @@ import io.lockstep.marketfiles.command.ReadArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -53,15 +54,15 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  ./lockstep backtest --strategy my.jar --symbol BTCUSDT,ETHUSDT --from 2024-01-01",
-            "  ./lockstep backtest --bot cross.py --source candles --param fast=20",
-            "  ./lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
-            "  ./lockstep backtest --strategy momentum --source recordings \\",
+            "  lockstep backtest --strategy my.jar --symbol BTCUSDT,ETHUSDT --from 2024-01-01",
+            "  lockstep backtest --bot cross.py --source candles --param fast=20",
+            "  lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
+            "  lockstep backtest --strategy momentum --source recordings \\",
             "      --symbol BTCUSDT.usdm --param thresholdPpm=20",
-            "  ./lockstep backtest --strategy my.jar --source candles \\",
+            "  lockstep backtest --strategy my.jar --source candles \\",
             "      --from 2021-06-01 --warm-up 30d --report result",
-            "  ./lockstep backtest --cell my-cell.conf --strategy my.jar --source candles",
-            "  ./lockstep backtest --source data --from 2026-12-23 --param my-dips.buyBelowBp=10..50..10",
+            "  lockstep backtest --cell my-cell.conf --strategy my.jar --source candles",
+            "  lockstep backtest --source data --from 2026-12-23 --param my-dips.buyBelowBp=10..50..10",
             "",
             "Exit codes: 0 at least one fill, 1 no fill, 2 invalid options, unreadable data, or an error in the bot."
         })
@@ -231,7 +232,8 @@ public final class BacktestMain implements Callable<Integer> {
 
     /** The command line, quoted for a shell, which reproduces the result. */
     private String command() {
-        return "./lockstep backtest "
+        final boolean isInClone = Files.isRegularFile(Path.of("lockstep"));
+        return (isInClone ? "./" : "") + "lockstep backtest "
                 + spec.commandLine().getParseResult().originalArgs().stream()
                         .map(BacktestMain::quoted)
                         .collect(Collectors.joining(" "));

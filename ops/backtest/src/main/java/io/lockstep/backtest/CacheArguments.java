@@ -53,7 +53,7 @@ final class CacheArguments {
         }
         if (arguments.symbols.isEmpty()) {
             throw new IllegalArgumentException("no market data is selected: use --symbol for the history cache (see"
-                    + " ./lockstep data list), or --source for files (./lockstep data sample generates some)");
+                    + " lockstep data list), or --source for files (lockstep data sample generates some)");
         }
         final List<Symbol> symbols = arguments.symbols.stream()
                 .map(text -> Symbol.parse(text).orIn(reading.market()))

@@ -94,14 +94,14 @@ final class CachedHistoryTest {
         assertThat(backtest("--symbol BTCUSDT --from 2023-12-01")).isNotEqualTo(2);
         assertThat(errors)
                 .contains(
-                        "./lockstep data download --venue okx --symbols BTCUSDT.usdm --interval 4h --from 2023-12-01 --to 2024-01-01",
+                        "lockstep data download --venue okx --symbols BTCUSDT.usdm --interval 4h --from 2023-12-01 --to 2024-01-01",
                         "the cache lacks okx BTCUSDT.usdm funding");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --from 2024-01-01                               | use --symbol for the history cache
-        --symbol ETHUSDT                                | has no data for ETHUSDT. Add it with ./lockstep data download
+        --symbol ETHUSDT                                | has no data for ETHUSDT. Add it with lockstep data download
         --symbol BTCUSDT                                | from binance and okx: select the venue
         --symbol BTCUSDT --venue okx                    | use BTCUSDT.spot or BTCUSDT.usdm
         --symbol BTCUSDT.usdm --from 2025-01-01         | only okx BTCUSDT.usdm 1d candles for 2024-01-01 to 2024-03-11

@@ -36,7 +36,7 @@ final class SplitSearchTest {
                                 + options.replace("DIR", directory.toString()))
                         .split(" ", -1));
         assertThat(actual).as("%s%s", out, err).isEqualTo(exitCode);
-        return exitCode == 0 ? out.toString().replaceAll("\\./lockstep backtest [^\"]*", "") : err.toString();
+        return exitCode == 0 ? out.toString().replaceAll("lockstep backtest [^\"]*", "") : err.toString();
     }
 
     @Test

@@ -74,7 +74,7 @@ final class GettingStartedTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldBuildAStrategyAndRunTheDemo() throws IOException, InterruptedException {
         buildStrategy();
-        runDemoCommand("./lockstep demo");
+        runDemoCommand("lockstep demo");
     }
 
     @Test
@@ -82,7 +82,7 @@ final class GettingStartedTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldRunEveryCommand() throws IOException, InterruptedException {
         buildStrategy();
-        shell.run("./lockstep strategy new rotation --template rotation && ./lockstep strategy build rotation", 0);
+        shell.run("lockstep strategy new rotation --template rotation && lockstep strategy build rotation", 0);
         for (final String command : ManualShell.commands("start/demo.md")) {
             runDemoCommand(command);
         }
@@ -117,11 +117,11 @@ final class GettingStartedTest {
     }
 
     private void runDemoCommand(String command) throws IOException, InterruptedException {
-        if (command.equals("./lockstep demo")) {
+        if (command.equals("lockstep demo")) {
             assertThat(shell.run(command + " --headless --for 5s --gateways 1 --data-dir data/first", 0))
                     .contains("paper trading: synthetic market")
                     .contains("0 duplicate, 0 lost, 0 invented");
-            assertThat(shell.run("./lockstep archive log --data-dir data/first", 0))
+            assertThat(shell.run("lockstep archive log --data-dir data/first", 0))
                     .contains("DAILY_LOSS_UNITS", "DRAWDOWN_UNITS");
         } else if (command.contains("--headless")) {
             assertThat(shell.run(
@@ -167,7 +167,7 @@ final class GettingStartedTest {
 
     private void runBacktestCommand(String command) throws IOException, InterruptedException {
         if (command.contains("data download")) {
-            shell.run("./lockstep data import --venue binance --market spot candles", 0);
+            shell.run("lockstep data import --venue binance --market spot candles", 0);
         } else {
             final LocalDate today = LocalDate.now(ZoneOffset.UTC);
             shell.run(

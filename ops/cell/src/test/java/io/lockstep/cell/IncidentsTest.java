@@ -31,7 +31,7 @@ final class IncidentsTest {
     private static final List<String> JVM =
             ChildProcess.jvmArguments(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m"));
     private static final String BLOCK = "    ";
-    private static final String COMMAND = BLOCK + "./lockstep ";
+    private static final String COMMAND = BLOCK + "lockstep ";
     private static final int BLOCKS = 12;
 
     /** A command, and pieces of what it prints. */

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs the manual's commands with Bash, in a directory that is also the home directory and has a {@code ./lockstep}. */
+/** Runs the manual's commands with Bash, in a directory that is also the home directory and has the command {@code lockstep}. */
 final class ManualShell {
     static final Path ROOT = Path.of(System.getProperty("lockstep.root", "../.."));
     static final long TIMEOUT_MINUTES = 4;
@@ -57,7 +57,7 @@ final class ManualShell {
         final List<String> commands = new ArrayList<>();
         String before = "";
         for (final String line : Files.readAllLines(ROOT.resolve("ops/docs").resolve(page))) {
-            if (line.startsWith(INDENT + "./lockstep ")) {
+            if (line.startsWith(INDENT + "lockstep ")) {
                 commands.add(before + line.replaceFirst("\\s+# .*", "").strip());
                 before = "";
             } else if (line.matches(INDENT + "(\\w+=\\$\\(|printf ).*")) {
@@ -73,6 +73,7 @@ final class ManualShell {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
+        builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
         builder.environment().put("HOME", directory.toString());
         builder.environment().put("LOCKSTEP_HISTORY", directory.resolve("cache").toString());
         builder.environment()

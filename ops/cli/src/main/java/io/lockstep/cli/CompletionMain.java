@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = "Prints a script that completes commands, options and their values in Bash and Zsh.",
-        footer = {"", "To enable it in the current shell:", "  source <(./lockstep completion)"})
+        footer = {"", "To enable it in the current shell:", "  source <(lockstep completion)"})
 public final class CompletionMain implements Runnable {
     public static void main(String[] args) {
         System.exit(new CommandLine(new CompletionMain()).execute(args));

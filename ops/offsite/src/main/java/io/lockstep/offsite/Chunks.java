@@ -36,7 +36,7 @@ record Chunks(Bucket bucket) {
     byte[] get(String sha256) throws IOException {
         final Bucket.Stored stored = bucket.get(FOLDER + sha256)
                 .orElseThrow(() -> new IOException(bucket.url() + FOLDER + sha256
-                        + " is missing. If ./lockstep offsite is running, it may have replaced it: try again"));
+                        + " is missing. If lockstep offsite is running, it may have replaced it: try again"));
         final String name = bucket.url() + FOLDER + sha256;
         final byte[] content = decompress(stored, name);
         if (!sha256(content).equals(sha256)) {

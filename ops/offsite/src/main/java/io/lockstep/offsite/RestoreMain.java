@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Rebuilds this machine's members from the copy in S3-compatible storage, after all members were lost. It"
                     + " verifies the copy, and overwrites no data. Run it on each member's machine, then start them.",
-            "The cell starts halted, and reconciles with the venue. For a single lost member, use ./lockstep replace."
+            "The cell starts halted, and reconciles with the venue. For a single lost member, use lockstep replace."
         },
         footer = {
             "",
@@ -129,7 +129,7 @@ public final class RestoreMain implements Callable<Integer> {
                 .toList();
         if (!running.isEmpty()) {
             throw new IOException(
-                    "the members " + running + " are running. If a majority has its data, use ./lockstep replace;"
+                    "the members " + running + " are running. If a majority has its data, use lockstep replace;"
                             + " otherwise stop all members, and restore each");
         }
     }

@@ -51,7 +51,7 @@ final class Uploader {
         DataDirectory.mustBeFinished(directory);
         if (!Files.exists(directory.resolve(RAFT_LOG)) || !Files.exists(directory.resolve(CellPin.FILE_NAME))) {
             throw new IOException(directory + " is not the backup of a cell at behaviour level 6 or higher: start"
-                    + " ./lockstep backup --follow --to " + directory + ", or change offsite.backup-dir");
+                    + " lockstep backup --follow --to " + directory + ", or change offsite.backup-dir");
         }
         final Manifest.Versioned previous = Manifest.read(bucket).orElse(null);
         final Path metadata = Files.createTempDirectory("lockstep-offsite");

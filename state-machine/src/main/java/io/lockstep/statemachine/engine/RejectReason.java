@@ -9,7 +9,7 @@ public enum RejectReason {
 
     MALFORMED(
             "the bytes are not a message of this schema",
-            "Run the same build on all members, then run ./lockstep command upgrade."),
+            "Run the same build on all members, then run lockstep command upgrade."),
     NOT_AUTHORISED(
             "the session's role may not send this, or the source belongs to another session",
             "Use a principal whose role is OPERATOR."),
@@ -36,7 +36,7 @@ public enum RejectReason {
     IMPOSSIBLE_TRANSITION("not a valid transition from the order's current state"),
 
     HALTED("trading is halted in one of the order's scopes", "Resume trading first; this needs four-eyes approval."),
-    NO_LIMITS("the shard has no risk limits", "Set the shard's limits in cell.conf and run ./lockstep command apply."),
+    NO_LIMITS("the shard has no risk limits", "Set the shard's limits in cell.conf and run lockstep command apply."),
     NO_GATEWAY("no gateway holds the account's lease", "Start an order gateway for the account."),
     SHARD_IN_DOUBT(
             "the outcome of an order on the shard is unknown: no new risk until it is known",
@@ -116,7 +116,7 @@ public enum RejectReason {
     OTHER_TARGET("in this cell, the id belongs to a different name"),
     LEVEL_UNKNOWN(
             "a member's build does not support the behaviour level, or has not reported its version yet",
-            "Run the same build on all members, then run ./lockstep command upgrade."),
+            "Run the same build on all members, then run lockstep command upgrade."),
     PRICES_NOT_LIVE(
             "the account is live, but the prices do not come from the exchange: only reducing orders pass",
             "Connect the feed to the live exchange."),
@@ -138,13 +138,13 @@ public enum RejectReason {
             "not sent: a kill file, the gateway's last check or its full disk blocked it; see the gateway's log"),
     NO_BUDGET(
             "the budget from the firm's risk service has expired, or does not include the account: only reducing orders pass",
-            "Check the firm's risk service: ./lockstep risk status."),
+            "Check the firm's risk service: lockstep risk status."),
     FIRM_EXPOSURE(
             "exposure in the asset, or at the venue, would exceed the cell's share of the firm's limit",
-            "Reduce positions, or raise the firm's limit: see ./lockstep risk status."),
+            "Reduce positions, or raise the firm's limit: see lockstep risk status."),
     FIRM_LOSS(
             "the cell's daily loss has reached its share of the firm's limit: only reducing orders pass",
-            "Reduce positions, or raise the firm's limit: see ./lockstep risk status."),
+            "Reduce positions, or raise the firm's limit: see lockstep risk status."),
     UNOWNED_POSITION("the shard has a recovered position without an owner: assign or close it"),
     OPPOSITE_POSITION(
             "a manual stop, target or entry with exits would reduce a strategy's position",

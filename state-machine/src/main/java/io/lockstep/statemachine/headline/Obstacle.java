@@ -5,56 +5,56 @@ import java.util.List;
 /** Why a strategy cannot open a trade on a shard. In the texts, {@code %s} is the subject. */
 public enum Obstacle {
     NONE("", ""),
-    STOPPED("it is stopped", "To start it: ./lockstep strategy start %s"),
-    BOT_STOPPED("it is stopped", "To start it: ./lockstep bot start %s"),
-    PAUSED("it is paused", "To resume it: ./lockstep strategy resume %s"),
-    EXITING("it is closing its positions", "To trade again afterwards: ./lockstep strategy start %s"),
+    STOPPED("it is stopped", "To start it: lockstep strategy start %s"),
+    BOT_STOPPED("it is stopped", "To start it: lockstep bot start %s"),
+    PAUSED("it is paused", "To resume it: lockstep strategy resume %s"),
+    EXITING("it is closing its positions", "To trade again afterwards: lockstep strategy start %s"),
     FAULTED(
             "its code has failed",
             "Find the error in the bot's or a member's log, correct it, and start the strategy again"),
     BOT_OFFLINE(
             "the bot is OFFLINE",
-            "A runner starts it within a minute; if not, read the runner's output. Without a runner, start %s with ./lockstep bot run"),
+            "A runner starts it within a minute; if not, read the runner's output. Without a runner, start %s with lockstep bot run"),
     BOT_CATCHING_UP(
             "the bot is starting, or is behind the market",
             "If this lasts, read its output: its callbacks may be too slow"),
     BOT_DRY_RUN(
             "its Freqtrade configuration has dry_run: true, so it only manages its open trades",
-            "To trade real money, set it to false and run ./lockstep apply"),
+            "To trade real money, set it to false and run lockstep apply"),
     BOT_NO_SELECTION(
             "no process applies its pair list, so it only manages its open trades",
-            "List the bot in the deployment file, and run ./lockstep apply"),
-    KILLED("the kill switch has halted %s, and suspends its stops", "To resume: ./lockstep command unkill%s"),
-    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: ./lockstep command unkill%s"),
+            "List the bot in the deployment file, and run lockstep apply"),
+    KILLED("the kill switch has halted %s, and suspends its stops", "To resume: lockstep command unkill%s"),
+    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep command unkill%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT(
             "the daily loss limit has halted %s",
-            "Trading resumes at midnight UTC, or after you raise the limit and run ./lockstep command unkill%s"),
+            "Trading resumes at midnight UTC, or after you raise the limit and run lockstep command unkill%s"),
     DAILY_LOSS(
             "the daily loss limit has halted %s",
-            "Raise it or wait until midnight UTC, then run ./lockstep command unkill%s"),
-    DRAWDOWN("the drawdown limit has halted %s", "Raise it, then run ./lockstep command unkill%s"),
+            "Raise it or wait until midnight UTC, then run lockstep command unkill%s"),
+    DRAWDOWN("the drawdown limit has halted %s", "Raise it, then run lockstep command unkill%s"),
     DIFFERENCE(
             "a ledger difference has halted %s",
-            "Review it with ./lockstep command ledger; if you can explain it, command accept-balances resumes"),
-    RECOVERY("%s is halted after a possible loss of records", "./lockstep command show prints how to resume"),
-    RESTRICTED("the engine has restricted %s", "./lockstep command show prints the cause, and how to resume"),
+            "Review it with lockstep command ledger; if you can explain it, command accept-balances resumes"),
+    RECOVERY("%s is halted after a possible loss of records", "lockstep command show prints how to resume"),
+    RESTRICTED("the engine has restricted %s", "lockstep command show prints the cause, and how to resume"),
     LOW_DISK_SPACE("the members' disks are nearly full", "Free disk space"),
-    NO_LIMITS("no limits are set for %s", "Run ./lockstep command apply"),
+    NO_LIMITS("no limits are set for %s", "Run lockstep command apply"),
     NO_GATEWAY(
-            "no gateway serves %s", "./lockstep status shows whether its gateway is down, or the exchange rejects it"),
-    KILL_FILE("a gateway's kill file blocks %s", "Delete the file, which ./lockstep status names"),
+            "no gateway serves %s", "lockstep status shows whether its gateway is down, or the exchange rejects it"),
+    KILL_FILE("a gateway's kill file blocks %s", "Delete the file, which lockstep status names"),
     GATEWAY_NOT_TRADING(
             "the gateway of %s is disconnected, reconciling or blocked",
-            "If this lasts, see ./lockstep status and the gateway's log"),
+            "If this lasts, see lockstep status and the gateway's log"),
     INSTRUMENT_CLOSED("the venue does not trade %s", "If it was delisted, remove it from the strategy"),
     DELISTING("the venue is delisting %s", "Close the position, and remove it from the strategy"),
-    LEVERAGE("the leverage of %s is not the requested one, or is above its limit", "See ./lockstep command leverage"),
+    LEVERAGE("the leverage of %s is not the requested one, or is above its limit", "See lockstep command leverage"),
     STALE_PRICES("the prices of %s are stale", "Check the feed and its log"),
     PRICES_NOT_LIVE("the prices of %s are not the exchange's", "Run only feeds whose source is the exchange"),
     NO_BUDGET("%s has no budget from the firm's risk service", "Check the service and its log"),
     UNOWNED_POSITION("a position on %s has no owner", "Assign or close it on the dashboard's Trades page"),
     IN_DOUBT("an order on %s is in doubt", "If this lasts, read the gateway's log"),
-    WARMING_UP("it is warming up on %s", "Wait for more bars; ./lockstep command show STRATEGY counts them");
+    WARMING_UP("it is warming up on %s", "Wait for more bars; lockstep command show STRATEGY counts them");
 
     static final String WHOLE_CELL = "the cell";
 

@@ -42,7 +42,7 @@ public final class HostedStrategy implements Strategy {
             Runnable beforeCall) {
         if (!context.has(Behaviour.PORTFOLIOS)) {
             throw new IllegalStateException("portfolio strategies need behaviour level " + Behaviour.PORTFOLIOS.level()
-                    + ": run ./lockstep command upgrade");
+                    + ": run lockstep command upgrade");
         }
         this.context = context;
         this.beforeCall = beforeCall;

@@ -59,7 +59,7 @@ final class BybitApi implements RestSource.Api {
             case FUNDING -> "funding/history" + symbol + "&limit=200&startTime=" + period.fromMs() + "&endTime=";
             case TRADES ->
                 throw new UnavailableException(
-                        "Bybit's API has no trade history: download candles, or add its daily trade files with ./lockstep data import");
+                        "Bybit's API has no trade history: download candles, or add its daily trade files with lockstep data import");
         };
         final List<Row> rows = new ArrayList<>();
         long endMs = period.toMs() - 1;

@@ -109,6 +109,6 @@ public record Selection(
         }
         return "the cache " + cache.root() + " has no " + (others.isEmpty() ? "" : "matching ") + "data for " + symbol
                 + (others.isEmpty() ? "" : ", only " + String.join("; ", others))
-                + ". Add it with ./lockstep data download or ./lockstep data import, or name files with --source";
+                + ". Add it with lockstep data download or lockstep data import, or name files with --source";
     }
 }

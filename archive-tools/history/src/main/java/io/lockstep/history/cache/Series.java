@@ -110,7 +110,7 @@ public record Series(
 
     /** The command that adds a period to this series. */
     public String downloadCommand(TimeRange period) {
-        return "./lockstep data download --venue " + venue + " --symbols " + symbol
+        return "lockstep data download --venue " + venue + " --symbols " + symbol
                 + (interval == null ? " --kind " + kind : " --interval " + interval)
                 + " --from " + TimeRange.text(period.fromMs()) + " --to " + TimeRange.text(period.toMs());
     }

@@ -124,7 +124,7 @@ final class ExportCommand implements Callable<Integer> {
             throw new IOException("the cache " + cache.root() + " has no "
                     + (wanted == DataKind.CANDLES ? interval + " " : "") + wanted + " of " + parsed
                     + (cached.isEmpty() ? "" : ", only " + cached)
-                    + ". Add them with ./lockstep data download or ./lockstep data import");
+                    + ". Add them with lockstep data download or lockstep data import");
         }
         if (wanted == DataKind.CANDLES) {
             warnOfOmissions(cache, series, period);

@@ -47,7 +47,7 @@ final class ListCommand extends CacheCommand {
         }
         if (table.size() == 1) {
             err.println("the cache " + cache.root()
-                    + " is empty: fill it with ./lockstep data download or ./lockstep data import");
+                    + " is empty: fill it with lockstep data download or lockstep data import");
         } else if (!isJson) {
             print(table, out);
         }

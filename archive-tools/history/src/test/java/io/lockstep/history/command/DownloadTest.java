@@ -74,7 +74,7 @@ final class DownloadTest {
 
     @Test
     void shouldRunTheCommandOfTheBacktestPage() throws IOException {
-        final String prefix = "    ./lockstep data download ";
+        final String prefix = "    lockstep data download ";
         final Path page = Path.of(System.getProperty("lockstep.root", "../.."), "ops/docs/research/backtest.md");
         succeed(Files.readAllLines(page).stream()
                 .filter(line -> line.startsWith(prefix))

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         header = "Validates market data files, and reports their content, detected layout and warnings.",
         footer = {
             "",
-            "Example: ./lockstep data check BTCUSDT-1m-2024-01.zip",
+            "Example: lockstep data check BTCUSDT-1m-2024-01.zip",
             "",
             "Exit codes: 0 no warnings, 1 warnings, 2 a file cannot be read."
         })

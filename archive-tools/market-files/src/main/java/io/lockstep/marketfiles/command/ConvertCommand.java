@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         header = "Merges market data files into one compact binary file that is much faster to read.",
         footer = {
             "",
-            "Example: ./lockstep data convert 'BTCUSDT-trades-2024-*.zip' --to btc.market",
+            "Example: lockstep data convert 'BTCUSDT-trades-2024-*.zip' --to btc.market",
             "",
             "Exit codes: 0 done, 2 a file cannot be read or written."
         })

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
                 "The prices are a random walk from 2024-01-01, and the same options always give the same files. Backtests label results on them as synthetic. An earlier sample in the folder is replaced.",
         footer = {
             "",
-            "Example: ./lockstep data sample candles --interval 5m --days 60",
+            "Example: lockstep data sample candles --interval 5m --days 60",
             "",
             "Exit codes: 0 done, 2 invalid options, or the files cannot be written."
         })

@@ -66,7 +66,7 @@ public final class PackedFile implements MarketFile {
 
     private static PackedFile readHead(Path path, DataInputStream in) throws IOException {
         if (in.readLong() != MARK) {
-            throw new IOException(path + " is not a " + SUFFIX + " file: create one with ./lockstep data convert");
+            throw new IOException(path + " is not a " + SUFFIX + " file: create one with lockstep data convert");
         }
         final int version = in.readInt();
         if (version != VERSION) {

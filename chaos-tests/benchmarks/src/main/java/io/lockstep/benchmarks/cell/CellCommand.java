@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Tick-to-order latency, hop by hop, under the load of ./lockstep demo --strategy load.",
+            "Tick-to-order latency, hop by hop, under the load of lockstep demo --strategy load.",
             "Also measures CPU and memory use, with and without market data, and compares it with an echo cluster."
         },
         footer = {"", "Exit codes: 0 measured, and the final audit passed; 1 the audit failed; 2 it could not run."})

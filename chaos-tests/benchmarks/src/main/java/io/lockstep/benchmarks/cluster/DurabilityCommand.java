@@ -125,7 +125,7 @@ public final class DurabilityCommand implements Callable<Integer> {
         figures.say(
                 "method",
                 String.format(
-                        "Cost: as ./lockstep bench cluster, engine only; medians of %d alternating runs each of"
+                        "Cost: as lockstep bench cluster, engine only; medians of %d alternating runs each of"
                                 + " replicated, forced, and unsynced (replicated with sync-interval = 0). Loss: cells in"
                                 + " containers; each member's file system is shut down without a flush after %d s of trading."
                                 + " lost: acknowledged commands that no member's log has afterwards. lostSeconds: age of the"

@@ -48,7 +48,7 @@ final class VolumeFaults {
         cell.await(member.name() + " to refuse its empty directory", () -> !member.isAlive());
         final String output = member.lastWords();
         member.kill();
-        if (!output.contains("./lockstep replace")) {
+        if (!output.contains("lockstep replace")) {
             throw new IOException(member.name() + " exited without naming the replace command: " + output);
         }
     }

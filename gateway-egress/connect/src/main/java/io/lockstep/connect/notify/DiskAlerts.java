@@ -26,7 +26,7 @@ final class DiskAlerts {
                 Severity.WARNING,
                 List.of(),
                 "The disk of member " + memberId + " will be full within a month",
-                "./lockstep status shows the days left. Enlarge the disk, or set retain.cold-dir or retain.delete.");
+                "lockstep status shows the days left. Enlarge the disk, or set retain.cold-dir or retain.delete.");
     }
 
     List<Alert> addTo(List<Alert> others) {

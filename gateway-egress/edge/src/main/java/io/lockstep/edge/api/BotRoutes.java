@@ -134,7 +134,7 @@ final class BotRoutes {
                                 ProblemType.NOT_FOUND, "there is no bot named \"" + call.path("bot") + '"')
                         .withRemedy(
                                 bots.isEmpty()
-                                        ? "Push it first with ./lockstep bot push."
+                                        ? "Push it first with lockstep bot push."
                                         : "The bots are "
                                                 + bots.stream()
                                                         .map(BotInfo::name)
@@ -170,7 +170,7 @@ final class BotRoutes {
         try {
             BotPackage.read(zip);
         } catch (IOException e) {
-            throw Problem.invalid("package", "is invalid: " + e.getMessage(), "Build it with ./lockstep bot push.");
+            throw Problem.invalid("package", "is invalid: " + e.getMessage(), "Build it with lockstep bot push.");
         }
         replica.awaitCurrent();
         replica.ask(host -> checkRoom(host.state(), name));
@@ -193,7 +193,7 @@ final class BotRoutes {
             throw conflict(
                     "bots need behaviour level " + Behaviour.PORTFOLIOS.level() + ", but the cell is at level "
                             + state.levels().current(),
-                    "Run ./lockstep command upgrade.");
+                    "Run lockstep command upgrade.");
         } else if (namesake != null && DeploymentDesk.strategyOf(state, name) == null) {
             throw conflict(
                     "\"" + name + "\" names a strategy of the kind " + namesake.kind(),
@@ -201,7 +201,7 @@ final class BotRoutes {
         } else if (state.deployments().size() == Deployments.CAPACITY
                 && state.deployments().find(name) == null) {
             throw conflict(
-                    "a cell can have " + Deployments.CAPACITY + " bots", "Remove one with ./lockstep bot remove.");
+                    "a cell can have " + Deployments.CAPACITY + " bots", "Remove one with lockstep bot remove.");
         }
         return name;
     }
@@ -215,7 +215,7 @@ final class BotRoutes {
                 ? known
                 : connected.stream()
                         .min(Comparator.comparingInt(RunnerInfo::bots))
-                        .orElseThrow(() -> conflict("no runner is connected", "Start one with ./lockstep bot runner."))
+                        .orElseThrow(() -> conflict("no runner is connected", "Start one with lockstep bot runner."))
                         .name();
         final List<String> names = connected.stream().map(RunnerInfo::name).toList();
         final List<String> warnings = names.contains(runner) || runner.equals(DeployedBots.ALL_RUNNERS)

@@ -41,7 +41,7 @@ public final class CommandDesk {
             "This is the outcome of the first order of an earlier request, and the position is still open. If it stays open, close it with a new Idempotency-Key.";
 
     static final String BEHIND_WARNING =
-            "The edge is behind the cell's log, so positions that it does not show may be open. Check them with ./lockstep command show.";
+            "The edge is behind the cell's log, so positions that it does not show may be open. Check them with lockstep command show.";
 
     private final Replica replica;
     private final Desk desk;

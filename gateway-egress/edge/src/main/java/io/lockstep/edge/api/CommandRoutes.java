@@ -98,7 +98,7 @@ public final class CommandRoutes {
             throw Problem.invalid(
                     "kind",
                     "must be an included strategy, but \"" + define.kind() + "\" is in a jar",
-                    "Use ./lockstep command define-strategy, which checks that every member has the jar.");
+                    "Use lockstep command define-strategy, which checks that every member has the jar.");
         }
     }
 }

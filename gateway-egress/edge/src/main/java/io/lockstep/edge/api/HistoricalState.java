@@ -32,7 +32,7 @@ final class HistoricalState {
     Path members() {
         if (members == null) {
             throw new Problem(ProblemType.NOT_READY, "the edge has no access to a member's log files")
-                    .withRemedy("Set data-dir in edge.conf, or use ./lockstep archive on a member's machine.");
+                    .withRemedy("Set data-dir in edge.conf, or use lockstep archive on a member's machine.");
         }
         return members;
     }

@@ -155,7 +155,7 @@ public final class HistoryRoutes {
                 throw new Problem(
                                 ProblemType.NOT_FOUND,
                                 "order " + id + " does not exist, or ended too long ago to be in memory")
-                        .withRemedy("Search the log with ./lockstep archive log.");
+                        .withRemedy("Search the log with lockstep archive log.");
             }
             return Envelope.of(host, order);
         });

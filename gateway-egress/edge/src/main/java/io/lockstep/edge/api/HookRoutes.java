@@ -155,7 +155,7 @@ public final class HookRoutes {
                             ProblemType.CONFLICT,
                             "hooks need behaviour level " + Behaviour.HOOKS.level() + ", but the cell is at level "
                                     + directory.level())
-                    .withRemedy("Run ./lockstep command upgrade.");
+                    .withRemedy("Run lockstep command upgrade.");
         }
         final List<String> assets =
                 Problem.unlessInvalid(() -> Stream.of(wanted.shards().split(",", -1))

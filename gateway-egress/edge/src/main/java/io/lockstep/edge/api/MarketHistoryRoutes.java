@@ -239,7 +239,7 @@ public final class MarketHistoryRoutes {
 
     private static Problem notCached(String content) {
         return new Problem(ProblemType.NOT_FOUND, "the history cache has no " + content)
-                .withRemedy("GET /v1/history lists the cache. Fill it with ./lockstep data download.");
+                .withRemedy("GET /v1/history lists the cache. Fill it with lockstep data download.");
     }
 
     private static TimeRange period(Call call) {

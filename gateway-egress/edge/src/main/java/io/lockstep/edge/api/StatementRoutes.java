@@ -87,7 +87,7 @@ public final class StatementRoutes {
             if (text.append(line).append("\r\n").length() > MAX_CSV_CHARS) {
                 throw new Problem(
                                 ProblemType.INVALID_VALUE, "the table is larger than " + (MAX_CSV_CHARS >> 20) + " MiB")
-                        .withRemedy("Choose a shorter period, or use ./lockstep report.");
+                        .withRemedy("Choose a shorter period, or use lockstep report.");
             }
         };
         if (listing == Listing.FILLS) {
@@ -115,7 +115,7 @@ public final class StatementRoutes {
                     .withRemedy("Change the period, the strategy or the account.");
         } catch (IOException | DamagedLogException | MissingStrategyError e) {
             throw new Problem(ProblemType.NOT_READY, "the log cannot be read: " + e.getMessage())
-                    .withRemedy("Check data-dir in edge.conf, and run ./lockstep archive verify.");
+                    .withRemedy("Check data-dir in edge.conf, and run lockstep archive verify.");
         }
     }
 

@@ -215,7 +215,7 @@ public final class CellControl {
                     : new Problem(
                                     ProblemType.CONFLICT,
                                     "keeping the stops needs behaviour level " + Behaviour.VISIBLE_PROTECTION.level())
-                            .withRemedy("Run ./lockstep command upgrade.");
+                            .withRemedy("Run lockstep command upgrade.");
         }
         return desk.send(person, command);
     }

@@ -23,7 +23,7 @@ public interface Replica {
     static Problem notCurrent() {
         return new Problem(ProblemType.NOT_READY, "the edge is still replaying the cell's log, or the cell is down")
                 .withRemedy(
-                        "Try again, and check that the cluster has a leader. ./lockstep command works without the edge.")
+                        "Try again, and check that the cluster has a leader. lockstep command works without the edge.")
                 .withHeader("Retry-After", "5");
     }
 

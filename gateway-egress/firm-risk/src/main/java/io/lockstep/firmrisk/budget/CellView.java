@@ -74,7 +74,7 @@ public final class CellView {
 
     private static String obstacle(EngineState state, List<Shard> shards, String currency) {
         if (!state.levels().has(Behaviour.FIRM_BUDGETS)) {
-            return "its behaviour level has no budgets: run ./lockstep command upgrade";
+            return "its behaviour level has no budgets: run lockstep command upgrade";
         }
         final int reporting = state.valuation().reportingAssetId();
         final boolean isInCurrency = reporting == Assets.NONE
@@ -83,7 +83,7 @@ public final class CellView {
                 : state.assets().name(reporting).equals(currency);
         return isInCurrency
                 ? ""
-                : "it does not value everything in " + currency + ": run ./lockstep command reporting-asset "
+                : "it does not value everything in " + currency + ": run lockstep command reporting-asset "
                         + currency;
     }
 

@@ -157,7 +157,7 @@ public record Directory(
                         field,
                         field + " \"" + wanted + "\" does not exist",
                         candidates.isEmpty()
-                                ? "The cell has none: run ./lockstep command apply."
+                                ? "The cell has none: run lockstep command apply."
                                 : "Use one of " + candidates.stream().map(name).toList() + "."));
     }
 

@@ -169,7 +169,7 @@ final class Arguments {
                 Kind.INVALID_VALUE,
                 null,
                 what + " needs behaviour level " + needed + ", but the cell is at level " + directory.level(),
-                "Run this build on all members, then run ./lockstep command upgrade.");
+                "Run this build on all members, then run lockstep command upgrade.");
     }
 
     boolean isStrict() {

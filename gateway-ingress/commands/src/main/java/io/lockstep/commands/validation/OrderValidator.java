@@ -171,7 +171,7 @@ final class OrderValidator {
             throw InvalidCommandException.rejected(
                     RejectReason.GATEWAY_BLOCKED,
                     "a gateway's kill file blocks all orders on " + shard.name(),
-                    "Run ./lockstep kill, so that trading stays halted. Then delete any kill file that ./lockstep status still names, and close again.");
+                    "Run lockstep kill, so that trading stays halted. Then delete any kill file that lockstep status still names, and close again.");
         }
         if (!isForced && cell.hasStalePrices(shard)) {
             throw InvalidCommandException.rejected(

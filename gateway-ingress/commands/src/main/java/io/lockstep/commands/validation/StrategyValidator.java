@@ -107,9 +107,9 @@ final class StrategyValidator {
         return Strategies.isOfJar(kind)
                 ? kind
                         + " cannot trade on this shard (its constructor threw an exception, or the shards of a portfolio settle in different assets), or the cell's behaviour level is too"
-                        + " low: run ./lockstep command upgrade."
+                        + " low: run lockstep command upgrade."
                 : "There is no strategy " + kind
-                        + " for these shards. If it is your own, upload it with ./lockstep strategy deploy FILE.jar.";
+                        + " for these shards. If it is your own, upload it with lockstep strategy deploy FILE.jar.";
     }
 
     ValidCommand control(ControlStrategy control) {

@@ -84,7 +84,7 @@ public record Deployment(
                             + FirmFile.withCell(file, parsed.cells().getFirst()));
         } else if (!parsed.isDeployment()) {
             throw new IllegalArgumentException(
-                    file + " has no section \"deployment\". Create a deployment file with ./lockstep init");
+                    file + " has no section \"deployment\". Create a deployment file with lockstep init");
         }
         final Config config = ConfigFiles.load(SECTION, file, List.of());
         final Path absolute = file.toAbsolutePath().normalize();

@@ -165,7 +165,7 @@ public final class DerivedSettings {
             final String environment = settings.getString("venue-environment");
             if (isExplicit.test("venue-environment") && !environment.equals(mode.name())) {
                 throw new IllegalArgumentException("venue-environment is " + environment + ", but deployment.mode is "
-                        + mode.label() + ". Change the mode with ./lockstep go-live, which starts a new log");
+                        + mode.label() + ". Change the mode with lockstep go-live, which starts a new log");
             }
             derived.put("venue-environment", mode.name());
         }

@@ -123,7 +123,7 @@ public final class VenueBodies {
                     : new NotThereYetException(
                             "cannot reach " + url + ": " + failure.reason()
                                     + (Route.isHere(url.getHost())
-                                            ? ". Is it running? ./lockstep venue-simulator starts the paper venue"
+                                            ? ". Is it running? lockstep venue-simulator starts the paper venue"
                                             : ". Is this machine online? A proxy is set with live.proxy"),
                             null);
         }

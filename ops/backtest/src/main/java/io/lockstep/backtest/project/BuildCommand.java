@@ -50,7 +50,7 @@ final class BuildCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (!Files.isRegularFile(folder.resolve("pom.xml"))) {
             throw new IOException(folder + " has no pom.xml: give the folder of your project, or create one with"
-                    + " ./lockstep strategy new NAME");
+                    + " lockstep strategy new NAME");
         }
         final PrintWriter out = spec.commandLine().getOut();
         installLockstep();
@@ -66,8 +66,8 @@ final class BuildCommand implements Callable<Integer> {
         final Path jar = newestJar();
         review.run(jar, out);
         out.printf("""
-            Backtest it:    ./lockstep backtest --strategy %s --symbol SYMBOLS   (or --source FILES)
-            Paper-trade it: ./lockstep demo --strategy-jar %s
+            Backtest it:    lockstep backtest --strategy %s --symbol SYMBOLS   (or --source FILES)
+            Paper-trade it: lockstep demo --strategy-jar %s
             """, jar, jar);
         return 0;
     }

@@ -53,7 +53,7 @@ final class NewCommand implements Callable<Integer> {
                 .printf(
                         """
             Created %s and its test. Next steps:
-              ./lockstep strategy build %s
+              lockstep strategy build %s
             %s""",
                         project.source(directory),
                         directory,

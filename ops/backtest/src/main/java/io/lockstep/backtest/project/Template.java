@@ -42,12 +42,12 @@ enum Template {
     /** The commands that try a built jar, one on each line. */
     String nextSteps(String jar) {
         if (symbols.isEmpty()) {
-            return "./lockstep backtest --strategy " + jar + " --source DATA\n./lockstep demo --strategy-jar " + jar;
+            return "lockstep backtest --strategy " + jar + " --source DATA\n./lockstep demo --strategy-jar " + jar;
         }
-        return "./lockstep data download --venue " + VenueRegistry.DEFAULT.name() + " --symbols " + symbols
+        return "lockstep data download --venue " + VenueRegistry.DEFAULT.name() + " --symbols " + symbols
                 + " --from 365d\n"
-                + "./lockstep backtest --strategy " + jar + " --symbol " + symbols + "\n"
-                + "./lockstep demo --strategy-jar " + jar + " --symbols " + symbols;
+                + "lockstep backtest --strategy " + jar + " --symbol " + symbols + "\n"
+                + "lockstep demo --strategy-jar " + jar + " --symbols " + symbols;
     }
 
     @Override

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs the same backtest in two JVMs with different settings (compiler, hash codes, time zone, language), and"
                     + " compares every trade and figure. It detects non-determinism that the static check misses.",
-            "The options are those of ./lockstep backtest."
+            "The options are those of lockstep backtest."
         })
 final class VerifyCommand implements Callable<Integer> {
     private static final List<String> OTHER_JVM = List.of(
@@ -122,7 +122,7 @@ final class VerifyCommand implements Callable<Integer> {
             say(
                     hasTraded
                             ? "both runs are identical"
-                            : "both runs are identical, but without any fill: ./lockstep backtest shows why. Use data on which the strategy trades");
+                            : "both runs are identical, but without any fill: lockstep backtest shows why. Use data on which the strategy trades");
             return hasTraded ? 0 : 1;
         } finally {
             delete(folder);

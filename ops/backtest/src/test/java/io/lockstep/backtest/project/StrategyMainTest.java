@@ -119,7 +119,7 @@ final class StrategyMainTest {
         assertThat(run("build", folder)).isEqualTo(2);
         assertThat(run("verify", "--source", "x")).isEqualTo(2);
         assertThat(said.toString())
-                .contains("there is no file", "strategy new NAME", "FILE.jar", "./lockstep strategy verify --help");
+                .contains("there is no file", "strategy new NAME", "FILE.jar", "lockstep strategy verify --help");
     }
 
     @Test

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
                         + " that version did, or at --from if that is later. The log is only read.",
         footer = {
             "",
-            "  ./lockstep report drift my-trend --from -7d --output drift",
+            "  lockstep report drift my-trend --from -7d --output drift",
             "",
             "Exit codes: 0 success, 1 the log is damaged, 2 invalid options, an unreadable log, or an error in the bot."
         })

@@ -134,13 +134,13 @@ final class ShadowCode implements AutoCloseable {
     String promotion(LiveStrategy live) {
         final String name = live.slot().name();
         if (bot == null) {
-            return "./lockstep strategy deploy " + file + " --cell FILE"
+            return "lockstep strategy deploy " + file + " --cell FILE"
                     + (parameters.isEmpty() ? "" : "  # with" + parameters(" ") + " in FILE");
         }
         final boolean isPushed = live.pushed() != null;
         final String[] parts = file.toString().split(":(?=\\w+$)", 2);
         final String pushed = parts.length == 1 ? parts[0] : parts[0] + " --entry " + file.getFileName();
-        return "./lockstep bot "
+        return "lockstep bot "
                 + (isPushed ? "push " + pushed : "run " + (Files.isDirectory(file) ? file.resolve("bot.py") : file))
                 + (freqtradeConfig == null ? "" : " " + FreqtradeConfig.OPTION + " " + freqtradeConfig) + " --name "
                 + name + parameters(" --param ") + (timeframe == null || isPushed ? "" : " --timeframe " + timeframe);

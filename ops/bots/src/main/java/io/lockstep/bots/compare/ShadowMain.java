@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
                     + " The dashboard compares both versions. It cannot send orders: it needs a principal with the role READER, and an API key with"
                     + " only the rights read and run.",
             "",
-            "  ./lockstep shadow my-trend trend-2.jar --slippage 2bp",
+            "  lockstep shadow my-trend trend-2.jar --slippage 2bp",
             ""
         })
 public final class ShadowMain extends EdgeCommand {

@@ -155,7 +155,7 @@ final class BotSession implements BotFollower.Host {
         final StrategyState state =
                 Objects.requireNonNull(registry.find(definition.name())).state();
         if (state == StrategyState.PAUSED || (state == StrategyState.STOPPED && options.keepsStopped() && !isNew)) {
-            print("the strategy is " + state + ", and trades after ./lockstep strategy "
+            print("the strategy is " + state + ", and trades after lockstep strategy "
                     + (state == StrategyState.PAUSED ? "resume " : "start ") + definition.name());
         } else if (state == StrategyState.STOPPED || state == StrategyState.FAULTED) {
             registry.start(strategy, options.isStrict());

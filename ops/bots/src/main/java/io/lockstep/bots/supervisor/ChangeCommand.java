@@ -26,7 +26,7 @@ abstract class ChangeCommand extends EdgeCommand {
                 + (bot.isStarted() ? ", started on runner " + bot.runner() : ", stopped"));
         final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
         while (waits && bot.state() != BotInfo.State.RUNNING && bot.state() != BotInfo.State.STOPPED) {
-            final String logs = ". See ./lockstep bot logs " + bot.name();
+            final String logs = ". See lockstep bot logs " + bot.name();
             if (bot.state() == BotInfo.State.BACKOFF) {
                 throw new IOException(bot.name() + " failed, and its runner will restart it: " + bot.failure() + logs);
             } else if (System.nanoTime() - untilNs > 0) {

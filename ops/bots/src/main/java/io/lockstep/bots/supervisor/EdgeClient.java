@@ -95,7 +95,7 @@ public final class EdgeClient {
             }
         }
         throw new IOException(
-                "the cell did not respond, so the command may or may not be executed: check with ./lockstep bot list");
+                "the cell did not respond, so the command may or may not be executed: check with lockstep bot list");
     }
 
     private HttpRequest.Builder request(String method, String path, byte[] body) {

@@ -36,7 +36,7 @@ public final class ListCommand extends EdgeCommand {
         if (name == null) {
             final List<String> runners = edge.get("/v1/runners").findValuesAsText("name");
             print("Connected runners: "
-                    + (runners.isEmpty() ? "none. Start one with ./lockstep bot runner" : String.join(", ", runners)));
+                    + (runners.isEmpty() ? "none. Start one with lockstep bot runner" : String.join(", ", runners)));
         } else {
             printVersions(bots.getFirst());
         }
@@ -44,7 +44,7 @@ public final class ListCommand extends EdgeCommand {
 
     private void printBots(List<BotInfo> bots) {
         if (bots.isEmpty()) {
-            print("No bot has been pushed. Upload one with ./lockstep bot push.");
+            print("No bot has been pushed. Upload one with lockstep bot push.");
             return;
         }
         final List<List<String>> rows =

@@ -43,10 +43,10 @@ public final class NewCommand implements Callable<Integer> {
         spec.commandLine().getOut().printf("""
                 Created %1$s. Next:
 
-                    ./lockstep data sample candles
-                    ./lockstep backtest --bot %1$s --source candles
-                    ./lockstep demo --bot %1$s
-                    ./lockstep bot push %2$s && ./lockstep bot start %3$s
+                    lockstep data sample candles
+                    lockstep backtest --bot %1$s --source candles
+                    lockstep demo --bot %1$s
+                    lockstep bot push %2$s && lockstep bot start %3$s
                 """, file, folder, name).flush();
         return 0;
     }

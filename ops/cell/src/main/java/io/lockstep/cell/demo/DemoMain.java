@@ -247,7 +247,7 @@ public final class DemoMain implements Callable<Integer> {
         for (final OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
             if (!FIRM_OPTIONS.contains(option.longestName())) {
                 throw new IOException("--cells and " + option.longestName()
-                        + " cannot be combined: use ./lockstep init --cells, and edit its file");
+                        + " cannot be combined: use lockstep init --cells, and edit its file");
             }
         }
         return new FirmDemo(cells, emptyDirectory(), duration, seed, speed, report);
@@ -297,7 +297,7 @@ public final class DemoMain implements Callable<Integer> {
                 System.out.println("report: " + options.report());
             }
             System.out.println("data: " + options.dataDir());
-            System.out.println("verify the logs: ./lockstep archive verify --data-dir " + options.dataDir());
+            System.out.println("verify the logs: lockstep archive verify --data-dir " + options.dataDir());
             return result.isGood() ? 0 : 1;
         }
     }

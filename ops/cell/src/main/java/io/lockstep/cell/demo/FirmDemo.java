@@ -43,7 +43,7 @@ record FirmDemo(
             firm.start();
             firm.await("the dashboard", () -> link(firm).isPresent());
             System.out.println("dashboard: " + link(firm).orElseThrow());
-            System.out.println("limits and budgets: ./lockstep risk status --config " + firm.file());
+            System.out.println("limits and budgets: lockstep risk status --config " + firm.file());
             System.out.println("trading" + (duration == null ? "; press Enter to stop" : ""));
             trade(firm);
             final FirmReport result = firm.finish();

@@ -55,7 +55,7 @@ public abstract class DeploymentCommand implements Callable<Integer> {
     private Path file() {
         final Path found = SettingsFile.orDefault(file);
         if (found == null) {
-            throw new IllegalArgumentException("there is no deployment file. Create lockstep.conf with ./lockstep init,"
+            throw new IllegalArgumentException("there is no deployment file. Create lockstep.conf with lockstep init,"
                     + " or name one with --config FILE or LOCKSTEP_CONFIG");
         }
         return found;

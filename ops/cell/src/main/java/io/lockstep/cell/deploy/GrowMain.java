@@ -59,7 +59,7 @@ public final class GrowMain extends DeploymentCommand {
             throw new IllegalArgumentException(
                     "--hosts takes three or five machines, this one first, but got " + hosts);
         } else if (LocalProcess.isUnderUp(old)) {
-            throw new IOException("./lockstep up is running: stop it first");
+            throw new IOException("lockstep up is running: stop it first");
         }
         final Path secrets = old.secretsDirectory()
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -50,11 +50,11 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  ./lockstep init --bot MyStrategy.py --freqtrade-config config.json",
-            "  ./lockstep init --strategy trend.jar --pairs BTC/USDT,ETH/USDT",
-            "  ./lockstep init",
-            "  ./lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
-            "  ./lockstep init --cells majors,alts",
+            "  lockstep init --bot MyStrategy.py --freqtrade-config config.json",
+            "  lockstep init --strategy trend.jar --pairs BTC/USDT,ETH/USDT",
+            "  lockstep init",
+            "  lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
+            "  lockstep init --cells majors,alts",
             "",
             "Exit codes: 0 created, 2 invalid options, or the files exist or cannot be written.",
             "More: ops/docs/operations/deployment.md"
@@ -303,7 +303,7 @@ public final class InitMain implements Callable<Integer> {
                                     .map(each::qualifiedName))
                             .collect(Collectors.joining(", ")));
         }
-        final String up = "./lockstep up" + (directory.toString().isEmpty() ? "" : " --config " + file);
+        final String up = "lockstep up" + (directory.toString().isEmpty() ? "" : " --config " + file);
         out.println(
                 hosts.size() == 1
                         ? "Start the cell within 24 hours: " + up

@@ -54,7 +54,7 @@ final class PythonDemoTest {
 
     /** The arguments of each example of a subcommand, with the paths of the files in {@link #folder}. */
     private List<List<String>> examples(String page, String subcommand) throws IOException {
-        return Pattern.compile("(?m)^    \\./lockstep " + subcommand + " (.*)")
+        return Pattern.compile("(?m)^    lockstep " + subcommand + " (.*)")
                 .matcher(Files.readString(Path.of("../docs", page)))
                 .results()
                 .map(line -> Stream.of(line.group(1).split(" "))

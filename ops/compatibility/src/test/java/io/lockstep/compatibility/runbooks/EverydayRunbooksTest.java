@@ -28,7 +28,7 @@ final class EverydayRunbooksTest {
             assertThat(cell.has("cancelled", order)).isFalse();
 
             cell.configure("cell {");
-            assertThat(cell.run(page.command("./lockstep kill")))
+            assertThat(cell.run(page.command("lockstep kill")))
                     .contains("the file is invalid", "everything: trading is HALTED");
             Await.until("the cancellation", () -> cell.has("cancelled", order));
             cell.configure("}");

@@ -14,7 +14,7 @@ public enum StopState {
     PARTIAL("the stops cover only a part of the position"),
     BLOCKED("the triggered stop waits for its limit price, or until the venue confirms an order or the position"),
     UNOWNED("the owner of recovered fills is unknown, so strategies are blocked: use command assign, or command close"),
-    KILL_FILE("a gateway's kill file blocks the stop: delete the file, which ./lockstep status names");
+    KILL_FILE("a gateway's kill file blocks the stop: delete the file, which lockstep status names");
 
     /** An alert waits this long, so that a failover or a single retry raises none. */
     public static final long ALERT_DELAY_NS = 3_000_000_000L;

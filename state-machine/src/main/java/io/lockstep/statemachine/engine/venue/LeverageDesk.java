@@ -20,7 +20,7 @@ import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Passes requests for leverage to the lease holder until it reports a result. Repeating one at the venue is harmless. */
 public final class LeverageDesk {
-    public static final String UNAVAILABLE = "setting leverage needs behaviour level 9: run ./lockstep command upgrade";
+    public static final String UNAVAILABLE = "setting leverage needs behaviour level 9: run lockstep command upgrade";
 
     private final EngineState state;
     private final Leases leases;

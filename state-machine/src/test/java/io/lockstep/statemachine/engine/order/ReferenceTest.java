@@ -143,7 +143,7 @@ final class ReferenceTest {
 
                 ## Risk limits
 
-                For `./lockstep command limit`. The end of a name is its unit: `UNITS` are amounts such as 500 or 0.5, in the
+                For `lockstep command limit`. The end of a name is its unit: `UNITS` are amounts such as 500 or 0.5, in the
                 reporting asset (without one, in each settlement asset by itself). All others are whole numbers: `PPM` are parts
                 per million, `NS` nanoseconds. The first eight belong to a shard and are set together by `cell.conf`;
                 `ORDERS_PER_WINDOW` and `WINDOW_NS` can also be set for everything, an account or a strategy.
@@ -174,7 +174,7 @@ final class ReferenceTest {
 
                 What the engine decides differently since which level. A new cell begins at level\s""")
                 .append(Levels.NEWEST)
-                .append(", an older one\nstays at its own until `./lockstep command upgrade`.\n\n");
+                .append(", an older one\nstays at its own until `lockstep command upgrade`.\n\n");
         text.append("| level | since then | why |\n|---|---|---|\n");
         for (Behaviour behaviour : Behaviour.values()) {
             row(Integer.toString(behaviour.level()), behaviour.what(), behaviour.why());

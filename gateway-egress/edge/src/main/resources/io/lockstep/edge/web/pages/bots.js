@@ -64,7 +64,7 @@ function Versions({ bot }) {
 
 /** @param {Api<'Runner'>[] | undefined} runners @param {Problem | undefined} problem */
 const runnerList = (runners, problem) => html`
-  <${Panel} title="Runners" value=${runners} problem=${problem} isEmpty=${runners?.length === 0} why="No runner is connected. Start one with ./lockstep bot runner." class="w4">
+  <${Panel} title="Runners" value=${runners} problem=${problem} isEmpty=${runners?.length === 0} why="No runner is connected. Start one with lockstep bot runner." class="w4">
     <ul class="lines">${runners?.map((each) => html`<li key=${each.name}><span><b>${each.name}</b> <small>${each.address}</small></span>
       <span class="num">${each.bots} ${each.bots === 1 ? 'bot' : 'bots'}</span></li>`)}</ul><//>`;
 
@@ -74,7 +74,7 @@ export function Page({ about }) {
     const chosen = bots?.find((each) => each.name === about) ?? bots?.[0];
     return html`<div class="grid">
       <${Panel} title="Bots" value=${bots} problem=${problem} isEmpty=${bots?.length === 0} class="w8"
-        why="No bot has been pushed. Create one with ./lockstep bot new, and upload it with ./lockstep bot push."><div class="scroll" tabindex="0"><table>
+        why="No bot has been pushed. Create one with lockstep bot new, and upload it with lockstep bot push."><div class="scroll" tabindex="0"><table>
         <thead><tr><th>Bot</th><th>State</th><th class="num">Version</th><th class="wide">Runner</th><th class="num wide">Restarts</th><th class="num wide">PnL</th><td></td></tr></thead>
         <tbody>${bots?.map((bot) => html`<${Row} key=${bot.name} bot=${bot} isChosen=${bots.length > 1 && bot === chosen} />`)}</tbody></table></div><//>
       <${Fetched} path="/v1/runners" every=${2000} show=${runnerList} />

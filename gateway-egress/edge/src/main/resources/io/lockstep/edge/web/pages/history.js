@@ -70,7 +70,7 @@ export function Page() {
   return html`<div class="grid">
     <${Panel} title="History" actions=${html`<${Choice} label="list" choices=${['fills', 'orders']} words=${{ fills: 'All fills', orders: 'All orders' }} chosen=${view.list} onChoose=${choose} />`}>
       <${Filters} />
-      <small>The edge keeps the latest 20 000 fills and 5 000 ended orders. Export older ones with ./lockstep archive export.</small>
+      <small>The edge keeps the latest 20 000 fills and 5 000 ended orders. Export older ones with lockstep archive export.</small>
     <//>
     <${Fetched} key=${view.reload} path="/v1/${view.list}?${query({ limit: String(PAGE_ROWS), ...(before ? { before } : {}) })}" isLast=${Boolean} show=${results} />
   </div>`;

@@ -50,7 +50,7 @@ export function Page() {
       <${Figure} label="Orders in doubt" hint="sent, status unknown" class=${summary?.inDoubt ? 'bad' : ''}>${summary?.inDoubt ?? '–'}<//>
     </dl>
     <div class="grid">
-      <${Panel} title="Positions" value=${summary} isEmpty=${positions.length === 0} why=${summary?.positions.length ? 'No position is open.' : 'No market is configured. Run ./lockstep command apply.'}>
+      <${Panel} title="Positions" value=${summary} isEmpty=${positions.length === 0} why=${summary?.positions.length ? 'No position is open.' : 'No market is configured. Run lockstep command apply.'}>
         <${Positions} positions=${positions} limits=${cell.figures.limits?.data ?? []} />
       <//>
       <${PnlChart} asset=${asset} />

@@ -80,7 +80,7 @@ export function Page({ about }) {
     const chosen = reports?.find((each) => idOf(each) === about) ?? reports?.[0];
     return html`<div class="grid">
       <${Panel} title="Shadows" value=${reports} problem=${problem} isEmpty=${reports?.length === 0} class="w12"
-        why="A shadow runs a new version beside the live one, with simulated fills. Start one with ./lockstep shadow STRATEGY PATH."><div class="scroll" tabindex="0"><table>
+        why="A shadow runs a new version beside the live one, with simulated fills. Start one with lockstep shadow STRATEGY PATH."><div class="scroll" tabindex="0"><table>
         <thead><tr><th>Shadow</th><th class="wide">Strategy</th><th>State</th><th class="num wide">Started</th><th class="num wide">Live PnL</th>
           <th class="num wide">Shadow PnL</th><th class="num">Difference</th></tr></thead>
         <tbody>${reports?.map((each) => html`<${Row} key=${idOf(each)} report=${each} isChosen=${reports.length > 1 && each === chosen} />`)}</tbody></table></div><//>

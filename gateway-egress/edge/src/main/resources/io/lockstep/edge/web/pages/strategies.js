@@ -62,7 +62,7 @@ export function Page() {
   const rows = cell.figures.profit?.data ?? [];
   if (!strategies?.length) {
     return html`<${Panel} title="Strategies" value=${strategies} isEmpty=${true}
-      why="No strategy is defined. Define one in cell.conf, or create your own with ./lockstep strategy new." />`;
+      why="No strategy is defined. Define one in cell.conf, or create your own with lockstep strategy new." />`;
   }
   return html`<div class="grid">${strategies.map((each) => html`<${Card} key=${each.name} strategy=${each} rows=${rows} />`)}</div>`;
 }

@@ -98,7 +98,7 @@ final class CellChecks {
     void processes() {
         if (observations.stream()
                 .allMatch(each -> !each.isRunning() || each.health().state() == Health.State.UNKNOWN)) {
-            findings.otherwiseOk(PROCESSES, "none responds. Start them with ./lockstep up");
+            findings.otherwiseOk(PROCESSES, "none responds. Start them with lockstep up");
             return;
         }
         observations.forEach(this::process);
@@ -113,8 +113,8 @@ final class CellChecks {
                     PROCESSES,
                     name + " does not respond at " + seen.process().status(),
                     seen.profile() == null
-                            ? "run ./lockstep up on " + host
-                                    + ", and allow that TCP port in the firewall. If it was stopped: ./lockstep process start "
+                            ? "run lockstep up on " + host
+                                    + ", and allow that TCP port in the firewall. If it was stopped: lockstep process start "
                                     + name
                             : "it runs, so start the members that it waits for, or allow that TCP port in the firewall");
         } else if (seen.health().state() == Health.State.NOT_READY) {
@@ -130,7 +130,7 @@ final class CellChecks {
         seen.health()
                 .warnings()
                 .forEach(warning ->
-                        findings.warn(PROCESSES, name + " reports: " + warning, "run ./lockstep doctor on " + host));
+                        findings.warn(PROCESSES, name + " reports: " + warning, "run lockstep doctor on " + host));
     }
 
     void clocks(Shell shell) {
@@ -187,13 +187,13 @@ final class CellChecks {
                 new CellChanges(new Commands(desk, operator.timeoutNs()), CellConfig.load(deployment.file(), List.of()))
                         .differences()
                         .forEach(line -> findings.warn(
-                                LIMITS, "not applied: " + line, "run ./lockstep command apply, or correct the file"));
+                                LIMITS, "not applied: " + line, "run lockstep command apply, or correct the file"));
             }
         } catch (IOException | RuntimeException e) {
             findings.warn(
                     LIMITS,
                     "cannot compare the file with the engine: " + e.getMessage(),
-                    "correct that, and run ./lockstep doctor again");
+                    "correct that, and run lockstep doctor again");
         }
         findings.otherwiseOk(LIMITS, "the engine has the file's shards, limits, strategies and parameters");
     }
@@ -209,7 +209,7 @@ final class CellChecks {
             findings.warn(
                     BACKSTOPS,
                     "the file sets no backstops, so no stop works while the cell is down",
-                    "at behaviour level 8, add cell.backstop = \"1%\" and run ./lockstep command apply: ops/docs/trading/backstops.md");
+                    "at behaviour level 8, add cell.backstop = \"1%\" and run lockstep command apply: ops/docs/trading/backstops.md");
         }
         findings.otherwiseOk(BACKSTOPS, distance + " beyond each stop");
     }
@@ -228,7 +228,7 @@ final class CellChecks {
         }
         if (versions.size() > 1) {
             findings.warn(
-                    MISMATCH, "the processes run the versions " + versions, "finish the upgrade: ./lockstep upgrade");
+                    MISMATCH, "the processes run the versions " + versions, "finish the upgrade: lockstep upgrade");
         }
         OutdatedProcess.unlisted().forEach(each -> findings.warn(MISMATCH, each.problem(), each.remedy()));
         findings.otherwiseOk(
@@ -249,7 +249,7 @@ final class CellChecks {
             findings.warn(
                     MISMATCH,
                     process.name() + " was started with other settings in " + String.join(" and ", differing),
-                    "put the same file on every machine, then restart the processes with ./lockstep upgrade");
+                    "put the same file on every machine, then restart the processes with lockstep upgrade");
         }
     }
 

@@ -196,7 +196,7 @@ final class FileChecks {
                     findings.fail(
                             SECRETS,
                             directory + " has no secret for " + name,
-                            "copy that file from another machine. For a new process, run ./lockstep principals "
+                            "copy that file from another machine. For a new process, run lockstep principals "
                                     + directory.resolve(name) + " --names " + name + ", and copy it to all members");
                 }
             }

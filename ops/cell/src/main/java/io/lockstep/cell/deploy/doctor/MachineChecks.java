@@ -114,7 +114,7 @@ final class MachineChecks {
             findings.warn(
                     SHARED_MEMORY,
                     "systemd deletes this user's files in " + directory + " at their last logout",
-                    "use ./lockstep up --systemd, which runs as a system user, or set RemoveIPC=no in /etc/systemd/logind.conf");
+                    "use lockstep up --systemd, which runs as a system user, or set RemoveIPC=no in /etc/systemd/logind.conf");
         }
         findings.otherwiseOk(SHARED_MEMORY, directory + " has " + free / MB + " MB free");
     }

@@ -100,7 +100,7 @@ public record CellStatus(
                         ? trading.headline(mode)
                         : Headline.unknown(
                                 mode,
-                                "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with ./lockstep up"));
+                                "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"));
     }
 
     /** The gateways' settings may need variables that only their own machines have. */

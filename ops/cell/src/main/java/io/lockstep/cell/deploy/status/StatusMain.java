@@ -67,7 +67,7 @@ public final class StatusMain extends DeploymentCommand {
         } else {
             all.forEach(status -> status.print(this::print));
             if (!all.stream().allMatch(CellStatus::processesReady)) {
-                print("To find the cause, run ./lockstep doctor on the machine of a process that is not ready.");
+                print("To find the cause, run lockstep doctor on the machine of a process that is not ready.");
             }
         }
         return all.stream().allMatch(this::isSatisfied) ? 0 : 1;

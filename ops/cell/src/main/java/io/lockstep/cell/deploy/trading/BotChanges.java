@@ -50,7 +50,7 @@ final class BotChanges {
             if (bot.isStarted() && listed.stream().noneMatch(each -> each.name().equals(bot.name()))) {
                 if (!prunes) {
                     throw new IOException(bot.name()
-                            + " runs, but is not in trading.strategies. Nothing was changed. List it again, or stop it with apply --prune; to close its trades, first run ./lockstep strategy exit "
+                            + " runs, but is not in trading.strategies. Nothing was changed. List it again, or stop it with apply --prune; to close its trades, first run lockstep strategy exit "
                             + bot.name());
                 }
                 changes.add(new Change(DeploymentAction.STOP, bot.name(), ""));

@@ -96,7 +96,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
         try {
             if (deployment.mode() == null && !isOnPaper(deployment)) {
                 lines.accept(
-                        "the cell is not on the paper venue, so its strategies are started only by ./lockstep command apply");
+                        "the cell is not on the paper venue, so its strategies are started only by lockstep command apply");
                 return false;
             }
             if (deployment.all(ProcessKind.MEMBER).getFirst().isLocal()) {
@@ -107,7 +107,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             }
             return true;
         } catch (IOException | ConfigException e) {
-            lines.accept("the section cell was not applied; run ./lockstep command apply. " + e.getMessage());
+            lines.accept("the section cell was not applied; run lockstep command apply. " + e.getMessage());
             return false;
         }
     }

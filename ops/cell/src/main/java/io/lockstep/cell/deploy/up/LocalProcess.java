@@ -131,7 +131,7 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
         try {
             shell.require(command);
         } catch (IOException e) {
-            throw new IOException("./lockstep up is not running, and " + e.getMessage(), e);
+            throw new IOException("lockstep up is not running, and " + e.getMessage(), e);
         }
     }
 

@@ -81,9 +81,9 @@ public record OutdatedProcess(long pid, String command) {
     /** A new supervisor adopts the processes that a killed one has left running. */
     public String remedy() {
         return command.equals("up")
-                ? "replace it without stopping the cell: kill -KILL " + pid + ", then ./lockstep up"
+                ? "replace it without stopping the cell: kill -KILL " + pid + ", then lockstep up"
                 : isRestartable()
-                        ? "run ./lockstep upgrade --unlisted as its user and where it runs, or restart it"
+                        ? "run lockstep upgrade --unlisted as its user and where it runs, or restart it"
                         : "stop it, and start it again";
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Stops, starts or restarts one process on this machine, under ./lockstep up or systemd. A gateway keeps its open orders"
+                "Stops, starts or restarts one process on this machine, under lockstep up or systemd. A gateway keeps its open orders"
                         + " through a restart; for a stop, its setting on-shutdown applies.",
         footer = {"", "Exit codes: 0 done, 1 failed, 2 invalid options or settings."})
 @SuppressWarnings("NullAway.Init")
@@ -56,7 +56,7 @@ public final class ProcessMain extends DeploymentCommand {
         if (process.deployment().isShared(process.process())) {
             print(name + " shares a JVM, so this also applies to the other processes in it");
         }
-        print(name + (action == Action.STOP ? " is stopped" : " is starting: see ./lockstep status --wait 2m"));
+        print(name + (action == Action.STOP ? " is stopped" : " is starting: see lockstep status --wait 2m"));
         return 0;
     }
 

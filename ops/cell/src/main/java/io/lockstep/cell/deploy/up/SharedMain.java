@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Runs this machine's paper venue, feed and edge in one JVM, with the member if the cell has only one. ./lockstep up starts it if deployment.compact is true. Otherwise, with trading.exchange, it runs only the feed and the pair lists.",
+                "Runs this machine's paper venue, feed and edge in one JVM, with the member if the cell has only one. lockstep up starts it if deployment.compact is true. Otherwise, with trading.exchange, it runs only the feed and the pair lists.",
         footer = {
             "",
             "Exit codes: 0 stopped on request (143 or 130 by a signal), 2 invalid settings, 3 stopped by an error (see the log)."
@@ -63,7 +63,7 @@ public final class SharedMain extends DeploymentCommand {
                                 && process.kind()
                                         != ProcessKind.MEMBER) { // the dashboard's settings must not stop the engine
                             print(process.name()
-                                    + " did not start: correct its settings, then run ./lockstep process restart "
+                                    + " did not start: correct its settings, then run lockstep process restart "
                                     + process.name());
                         } else {
                             exit.complete(code);

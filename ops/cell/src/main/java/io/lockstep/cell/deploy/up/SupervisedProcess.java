@@ -99,9 +99,9 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
             reportingErrors(() -> Files.writeString(pidFile.stopMarker(), ""));
         }
         final String next = hasGivenUp
-                ? ", and is not restarted: correct its settings, then run ./lockstep process start or up"
+                ? ", and is not restarted: correct its settings, then run lockstep process start or up"
                 : Files.exists(pidFile.stopMarker())
-                        ? ", and stays stopped until ./lockstep process start"
+                        ? ", and stays stopped until lockstep process start"
                         : ", and restarts in " + delay.toSeconds() + " s";
         reportingErrors(() -> log.echo(lines));
         lines.accept("exited" + (code < 0 ? "" : " with code " + code) + next);

@@ -39,7 +39,7 @@ final class Supervisor implements AutoCloseable {
         if (lock.tryLock() == null) {
             lock.close();
             throw new IOException(
-                    "./lockstep up is already running for " + deployment.dataDir() + ": see ./lockstep status");
+                    "lockstep up is already running for " + deployment.dataDir() + ": see lockstep status");
         }
         for (final DeployedProcess process : launcher.services()) {
             if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) {

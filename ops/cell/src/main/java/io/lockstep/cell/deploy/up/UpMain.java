@@ -118,7 +118,7 @@ public final class UpMain extends DeploymentCommand {
     private int install(List<Launcher> launchers) throws IOException {
         for (final Launcher launcher : launchers) {
             if (LocalProcess.isUnderUp(launcher.deployment())) {
-                throw new IOException("./lockstep up is running: stop it first");
+                throw new IOException("lockstep up is running: stop it first");
             }
             new SystemdUnits(launcher, user == null ? SystemdUnits.defaultUser(launcher.deployment()) : user)
                     .install(SystemdUnits.DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Restarts a cell's outdated processes one at a time, so that they run the installed version and the current settings:"
                     + " followers, the leader, standby gateways, trading gateways, then all others. It stops at the first"
                     + " process that does not come back.",
-            "It uses ./lockstep process restart, on other machines through ssh. Gateways keep their open orders."
+            "It uses lockstep process restart, on other machines through ssh. Gateways keep their open orders."
         },
         footer = {
             "",
@@ -182,7 +182,7 @@ public final class UpgradeMain extends DeploymentCommand {
                     : shell.run(Machines.ssh(host, Launcher.lockstep(List.of("upgrade", "--unlisted"))));
             result.output().lines().forEach(line -> print(host + ": " + line));
             if (result.exitCode() != 0) {
-                print(host + ": for bots that were started by hand, run ./lockstep upgrade --unlisted there");
+                print(host + ": for bots that were started by hand, run lockstep upgrade --unlisted there");
             }
         }
     }
@@ -197,7 +197,7 @@ public final class UpgradeMain extends DeploymentCommand {
                         ? "all " + (others.isEmpty() ? "" : "other ") + "processes are up to date"
                         : "restarted " + count
                                 + " processes. After a change of version, watch the cell trade, then enable"
-                                + " the new behaviour with ./lockstep command upgrade");
+                                + " the new behaviour with lockstep command upgrade");
         return 0;
     }
 }

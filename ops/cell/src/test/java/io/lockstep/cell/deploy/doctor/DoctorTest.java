@@ -51,7 +51,7 @@ final class DoctorTest {
     @Test
     void shouldAcceptANewDeployment() {
         assertThat(doctor().expect(0))
-                .contains("OK    settings", "OK    secrets", "OK    ports", "Start them with ./lockstep up");
+                .contains("OK    settings", "OK    secrets", "OK    ports", "Start them with lockstep up");
     }
 
     @Test
