@@ -27,7 +27,7 @@ def _values(name: str, text: str) -> Any:
         return [_value(each.strip()) for each in text.split(",")]
     low, high, *step = numbers = [_value(each) for each in text.split("..")]
     if len(step) > 1 or not all(isinstance(each, (int, float)) for each in numbers) or low >= high:
-        raise ValueError(f"--set {name} must be LOW..HIGH or LOW..HIGH..STEP, but is {text}")
+        raise ValueError(f"--param {name} must be LOW..HIGH or LOW..HIGH..STEP, but is {text}")
     return Stepped(*numbers) if step else (low, high)
 
 

@@ -83,7 +83,7 @@ def optimize(
         loaded: Any = load_bot(option_text(bot), config) if is_file else bot
         if not getattr(loaded, "_freqtrade_settings", None):
             if chosen or save:
-                raise ValueError("spaces and save need a Freqtrade strategy: use params, and --set for the result")
+                raise ValueError("spaces and save need a Freqtrade strategy: use params, and --param for the result")
             return loaded
         from lockstep.freqtrade.spaces import extend
 

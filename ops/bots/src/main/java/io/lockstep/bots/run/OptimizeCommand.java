@@ -54,7 +54,7 @@ public final class OptimizeCommand implements Callable<Integer> {
     private List<String> spaces = new ArrayList<>();
 
     @Option(
-            names = "--set",
+            names = {"--param", "--set"},
             paramLabel = "NAME=VALUES",
             description =
                     "A parameter's bounds 5..50, with a step 5..50..5, a list 5,10, or a constant. May be repeated.")
