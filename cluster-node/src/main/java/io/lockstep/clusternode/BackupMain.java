@@ -89,8 +89,7 @@ public final class BackupMain implements Callable<Integer> {
     private int copy(Path member) {
         try {
             MemberCopy.make(member, to);
-            System.out.println(
-                    to + " is a copy of " + member + ". Check it: lockstep archive verify --data-dir " + to);
+            System.out.println(to + " is a copy of " + member + ". Check it: lockstep archive verify --data-dir " + to);
             return 0;
         } catch (IOException e) {
             return fail(e, 1);

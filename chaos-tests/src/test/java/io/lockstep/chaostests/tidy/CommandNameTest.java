@@ -20,7 +20,8 @@ final class CommandNameTest {
             Pattern.compile("(?<!\\.)\\./lockstep(\"| (?!(build|test|package|fuzz|simulate|chaos|check-\\w+)\\b))");
 
     private static final Pattern JAVA_COMMENT = Pattern.compile("\\s*(/\\*|\\*|//).*");
-    private static final Set<String> EXEMPT = Set.of("TradeRules.java", "trader.py", "backstops.md", "freqtrade.md", "reliability.md", "stops.md", "trade-management.md");
+    private static final Set<String> EXEMPT =
+            Set.of("TradeRules.java", "trader.py", "backstops.md", "freqtrade.md", "reliability.md");
 
     @Test
     void shouldNameTheInstalledCommand() throws IOException {
@@ -32,7 +33,8 @@ final class CommandNameTest {
                         .filter(path -> !EXEMPT.contains(path.substring(path.lastIndexOf('/') + 1)))
                         .flatMap(path -> tree.lines(path).stream()
                                 .filter(RELATIVE_COMMAND.asPredicate())
-                                .filter(line -> !path.endsWith(".java") || !JAVA_COMMENT.matcher(line).matches())
+                                .filter(line -> !path.endsWith(".java")
+                                        || !JAVA_COMMENT.matcher(line).matches())
                                 .map(line -> path + ": " + line.strip())))
                 .as("write lockstep, without ./")
                 .isEmpty();

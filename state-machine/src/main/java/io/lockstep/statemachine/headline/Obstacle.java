@@ -40,8 +40,7 @@ public enum Obstacle {
     RESTRICTED("the engine has restricted %s", "lockstep command show prints the cause, and how to resume"),
     LOW_DISK_SPACE("the members' disks are nearly full", "Free disk space"),
     NO_LIMITS("no limits are set for %s", "Run lockstep command apply"),
-    NO_GATEWAY(
-            "no gateway serves %s", "lockstep status shows whether its gateway is down, or the exchange rejects it"),
+    NO_GATEWAY("no gateway serves %s", "lockstep status shows whether its gateway is down, or the exchange rejects it"),
     KILL_FILE("a gateway's kill file blocks %s", "Delete the file, which lockstep status names"),
     GATEWAY_NOT_TRADING(
             "the gateway of %s is disconnected, reconciling or blocked",

@@ -200,8 +200,7 @@ final class BotRoutes {
                     "Push the bot under another name.");
         } else if (state.deployments().size() == Deployments.CAPACITY
                 && state.deployments().find(name) == null) {
-            throw conflict(
-                    "a cell can have " + Deployments.CAPACITY + " bots", "Remove one with lockstep bot remove.");
+            throw conflict("a cell can have " + Deployments.CAPACITY + " bots", "Remove one with lockstep bot remove.");
         }
         return name;
     }

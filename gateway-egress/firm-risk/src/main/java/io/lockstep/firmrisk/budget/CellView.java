@@ -83,8 +83,7 @@ public final class CellView {
                 : state.assets().name(reporting).equals(currency);
         return isInCurrency
                 ? ""
-                : "it does not value everything in " + currency + ": run lockstep command reporting-asset "
-                        + currency;
+                : "it does not value everything in " + currency + ": run lockstep command reporting-asset " + currency;
     }
 
     private void add(Shard shard) {
