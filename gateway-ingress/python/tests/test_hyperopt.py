@@ -121,7 +121,9 @@ def test_the_command_saves_what_a_backtest_then_repeats(engine):
     write_folder(Path("candles"))
     options = "--source candles --spaces all --objective loss.py --trials 2 --folds 1 --jobs 1 --save --json"
 
-    output = engine.run("bot", "optimize", "Mine.py", *options.split(), "--param=roi_p1=0.001..0.003", "--", "--fees=0%")
+    output = engine.run(
+        "bot", "optimize", "Mine.py", *options.split(), "--param=roi_p1=0.001..0.003", "--", "--fees=0%"
+    )
 
     result = json.loads(output.stdout)
     assert result["bestParams"]["buy_dip"] == round(result["bestParams"]["buy_dip"], 3)

@@ -33,9 +33,7 @@ def test_first_bot(engine: Engine) -> None:
     write_folder(Path("candles"))
     Path("cross.py").write_text(CROSS)
 
-    single, search = (
-        engine.run(*shlex.split(each)) for each in re.findall(r"^    lockstep (backtest .*)", PAGE, re.M)
-    )
+    single, search = (engine.run(*shlex.split(each)) for each in re.findall(r"^    lockstep (backtest .*)", PAGE, re.M))
 
     assert re.search(r"^trades +[1-9]", single.stdout, re.M)
     assert pd.read_csv("result/trades.csv").entryReason.str.startswith("close ").all()
