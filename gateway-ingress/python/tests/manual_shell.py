@@ -79,6 +79,8 @@ class ManualShell(ExitStack):
             wait_for(matches, TIMEOUT_SECONDS / 2, pause_seconds=2)
         finally:
             print(f"$ {step.command}\n{output}", flush=True)
+            for piece in step.missing(output, has_exact_numbers):
+                print(f"missing: {piece}")
 
     def log(self, service: str) -> Path:
         return self.user.home / f"{service}.log"

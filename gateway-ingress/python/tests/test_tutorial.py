@@ -60,7 +60,8 @@ def test_the_tutorial(wheel_user: UserEnvironment) -> None:
         for step in steps(TUTORIAL):
             if " grow " in step.command:
                 shell.stop("up")
-            shell.run(step, GO_LIVE_ANSWERS, has_exact_numbers=not shell.services)
+            has_live_prices = bool(shell.services) or step.command == "lockstep up"
+            shell.run(step, GO_LIVE_ANSWERS, has_exact_numbers=not has_live_prices)
 
         wait_for(lambda: re.search(r'"side":"SELL","type":"MARKET"', ledger.read_text()))
     if "LOCKSTEP_REWRITE" in os.environ:
