@@ -60,7 +60,8 @@ def test_the_tutorial(wheel_user: UserEnvironment) -> None:
         for step in steps(TUTORIAL):
             if " grow " in step.command:
                 shell.stop("up")
-            shell.run(step, GO_LIVE_ANSWERS, has_exact_numbers=not shell.services)
+            has_live_prices = bool(shell.services) or step.command == "lockstep up"
+            shell.run(step, GO_LIVE_ANSWERS, has_exact_numbers=not has_live_prices)
 
         wait_for(lambda: re.search(r'"side":"SELL","type":"MARKET"', ledger.read_text()))
     if "LOCKSTEP_REWRITE" in os.environ:
@@ -74,11 +75,11 @@ def test_the_readme(engine: Engine, wheel_user: UserEnvironment) -> None:
     with ManualShell(wheel_user) as shell:
         for step in steps(ROOT / "README.md"):
             program, *arguments = shlex.split(step.command)
-            if program == "pip" or arguments == ["test"]:
+            if program in ("export", "pip") or arguments == ["test"]:
                 continue
             if arguments[0] == "simulate":
                 engine.run(*arguments)
             elif arguments == ["demo"]:
                 shell.run(Step("lockstep demo --for 5s --data-dir data/demo", "nothing lost"))
             else:
-                shell.run(Step(step.command.removeprefix("./"), "running as" if arguments == ["up"] else step.shown))
+                shell.run(Step(step.command, "running as" if arguments == ["up"] else step.shown))
