@@ -45,7 +45,11 @@ final class PositionWorldsTest {
                 10_000_717,
                 10_001_959,
                 10_002_676,
-                10_005_030
+                10_005_030,
+                13_001_014,
+                14_000_834,
+                14_006_103,
+                14_009_078
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -185,7 +185,7 @@ final class KnownOrders implements Sender.Outcome {
 
     /** An end without all its fills is queried first. Otherwise the engine would send the quantity of a lost fill again. */
     void onStreamed(AttemptId id, VenueShard shard, VenueOrder order) {
-        final boolean ends = order.status() != VenueOrder.Status.OPEN && !id.isStop() && !ended.contains(id);
+        final boolean ends = order.status() != VenueOrder.Status.OPEN && !ended.contains(id);
         if (!ends || Decimals.parse(order.filledQuantity(), shard.quantityExponent()) <= fills.lots(id)) {
             tell(id, order);
         } else if (!startQuery(id)) {

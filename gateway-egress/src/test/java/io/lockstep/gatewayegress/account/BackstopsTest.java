@@ -3,8 +3,10 @@ package io.lockstep.gatewayegress.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.ClientOrderId;
+import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
+import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.statemachine.engine.Shard;
 import java.io.IOException;
@@ -53,6 +55,20 @@ final class BackstopsTest extends AccountFixture {
         trade(5, isStreamed);
         run(isStreamed ? 1 : 30);
         assertThat(fills).containsExactly("5 of order 41 on shard 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EXPIRED", "CANCELLED"})
+    void shouldReportAFillThatTheStreamLostBeforeTheEnd(VenueOrder.Status end) {
+        takeOver(List.of(STOP));
+        executions.clear();
+        respond("algoOrder", algo(STOP.clientOrderId(1), "FINISHED", "7"));
+        foundAs = "\"status\":\"EXPIRED\",\"executedQty\":\"0.001\"";
+        trade(5, false);
+        gateway.onOrder(
+                shard(3, "BTC"), new VenueOrder(STOP.clientOrderId(1), 7, end, FillOrigin.ORDER, "0.001"), nowNs);
+        run(1);
+        assertThat(executions).containsExactly("FILL of 41-65535", "EXPIRED of 41-65535");
     }
 
     @Test
