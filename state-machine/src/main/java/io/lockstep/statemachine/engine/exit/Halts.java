@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
@@ -26,8 +27,22 @@ final class Halts {
     }
 
     void onHalt(RiskScope scope) {
+        keepLimitExits(scope);
         cancelExcept(scope, order -> survivesHalt(order, scope.suspendsExits()));
         desk.backstopAgenda().addAll();
+    }
+
+    /** The order of a portfolio's limit exit is cancelled, but its target stays. */
+    private void keepLimitExits(RiskScope scope) {
+        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
+            if (leg != null
+                    && order.role() == OrderRole.REDUCTION
+                    && OrderDesk.isWithin(order, scope)
+                    && !Claims.isLeaving(order)) {
+                leg.target().limit().onWithdrawal(order.orderId());
+            }
+        }
     }
 
     /** After a loss of records, a portfolio derives its exits again, under ids that are safe. */

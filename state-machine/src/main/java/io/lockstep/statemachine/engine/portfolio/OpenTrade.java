@@ -85,14 +85,16 @@ public final class OpenTrade {
         return nowNs() < state[PAUSED_UNTIL_NS] || (exitNs() != 0 && nowNs() - exitNs() < cooldownNs);
     }
 
-    /** Reduces what a pending reduction leaves, so that it never buys back. */
+    /** Reduces what a pending reduction leaves, so that it never buys back. One with a limit may never fill, and is replaced. */
     void requestPartialExit(long ppm) {
         final Target target = leg.target();
         final long pending = target.kind() == Target.Kind.WEIGHT
                 ? leg.portfolio().funds().lotsOfWeight(leg, target.value())
                 : target.value();
         final long held = leg.lots();
-        final long lots = target.isPending() ? Math.clamp(pending, Math.min(0, held), Math.max(0, held)) : held;
+        final long lots = target.isPending() && !TargetLimitOrders.applies(leg)
+                ? Math.clamp(pending, Math.min(0, held), Math.max(0, held))
+                : held;
         if (lots != 0 && ppm != 0 && !target.isClosingOut()) {
             final long rest = OrderSizes.toStep(leg.shard(), lots - Money.multiplyDivide(lots, ppm, Money.PPM));
             // A remainder below the venue's minimum could have no stop.

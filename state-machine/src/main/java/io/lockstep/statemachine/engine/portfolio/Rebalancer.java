@@ -199,7 +199,7 @@ public final class Rebalancer {
     }
 
     /** The signed quantity that takes the position toward zero, and at most to zero; 0 if there is none to trade. */
-    private static long reductionLots(PortfolioLeg leg) {
+    static long reductionLots(PortfolioLeg leg) {
         final Target target = leg.target();
         if (!target.isClosingOut() && (!target.isPending() || target.kind() == Target.Kind.WEIGHT)) {
             return 0;

@@ -82,10 +82,29 @@ final class TargetLimitOrders {
             settle(leg, order);
         }
         limit.setOrder(SyntheticOrder.NONE, false);
-        if (limit.isExpired()) {
+        if (applies(leg)
+                && Rebalancer.reductionLots(leg) != 0
+                && isHalted(leg)
+                && (limit.endsAtMarket() || !limit.isExpired())) {
+            reviewHaltedExit(leg);
+        } else if (limit.isExpired()) {
             strategies.note(leg.strategyId(), leg.shard(), "limit order not filled: it was cancelled or has timed out");
             end(leg, limit.endsAtMarket());
         }
+    }
+
+    /** A halt admits no limit order, so the exit trades at market: at its price, or at once if it would end at market. A kill delays it. */
+    private void reviewHaltedExit(PortfolioLeg leg) {
+        final TargetLimit limit = leg.target().limit();
+        final long ticks = OrderSizes.touchTicks(leg.shard(), -leg.side());
+        final boolean isReached = ticks > 0 && leg.side() * (ticks - limit.ticks()) >= 0;
+        if ((isReached || limit.endsAtMarket()) && !risk.exitRules().areSuspended(leg.shard(), leg.strategyId())) {
+            leg.target().continueAtMarket();
+        }
+    }
+
+    private boolean isHalted(PortfolioLeg leg) {
+        return risk.isHalted(leg.shard(), leg.strategyId());
     }
 
     private boolean isOutdated(PortfolioLeg leg, SyntheticOrder order) {
@@ -100,7 +119,7 @@ final class TargetLimitOrders {
                         > side * (OrderSizes.toStep(leg.shard(), leg.target().value()) - heldLots) + roundingLots;
     }
 
-    /** An order that a person has cancelled is final. A reduction that the venue or a halt has ended may continue at market. */
+    /** An operator's cancellation is final. A reduction that the venue has ended may continue at market. */
     private void settle(PortfolioLeg leg, SyntheticOrder order) {
         final Target target = leg.target();
         if (order.state() == OrderState.FILLED) {
@@ -108,12 +127,10 @@ final class TargetLimitOrders {
             if (target.limit().isLastOrder()) {
                 target.drop();
             }
-        } else if (order.state() == OrderState.NOT_SENT || isCancelledByGateway(leg, order) || hasMissed(order)) {
+        } else if (order.state() == OrderState.NOT_SENT || isExitCancelledAtVenue(leg, order) || hasMissed(order)) {
             target.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
         } else if (!target.limit().isWithdrawn()) {
-            final boolean isByPerson = order.state() == OrderState.CANCELLED
-                    && order.reason() == RejectReason.NONE
-                    && !risk.isHalted(leg.shard(), leg.strategyId());
+            final boolean isByPerson = order.state() == OrderState.CANCELLED && order.reason() == RejectReason.NONE;
             end(leg, target.limit().endsAtMarket() && order.side().sign() * leg.lots() < 0 && !isByPerson);
         }
     }
@@ -126,13 +143,12 @@ final class TargetLimitOrders {
                 && (order.reason() == RejectReason.NONE || Rebalancer.isTemporary(order.reason()));
     }
 
-    /** A gateway cancels its orders at a shutdown and under a kill file. That only delays an exit. */
-    private boolean isCancelledByGateway(PortfolioLeg leg, SyntheticOrder order) {
+    /** A gateway's shutdown, a kill file or the dead-man switch only delays an exit. The report does not name the cause. */
+    private static boolean isExitCancelledAtVenue(PortfolioLeg leg, SyntheticOrder order) {
         return order.state() == OrderState.CANCELLED
                 && order.goal() != SyntheticOrder.Goal.CANCEL
                 && order.side().sign() * leg.lots() < 0
-                && isBlocked(leg)
-                && !risk.isHalted(leg.shard(), leg.strategyId());
+                && order.reason() == RejectReason.NONE;
     }
 
     private static boolean isBlocked(PortfolioLeg leg) {
@@ -151,8 +167,8 @@ final class TargetLimitOrders {
 
     /** Returns whether the order was accepted. */
     boolean send(PortfolioLeg leg, long lots, boolean isLast, boolean isReduction) {
-        if (isReduction && isBlocked(leg)) {
-            return false; // it would displace the backstop
+        if (isReduction && (isBlocked(leg) || isHalted(leg))) {
+            return false; // the exit stays, and is reviewed after the pause
         }
         final Target target = leg.target();
         final boolean waits = waitsInEngine(leg, Long.signum(lots));
