@@ -165,6 +165,8 @@ record ExitRules(CellRecord cell) {
             cell.verdicts.exempt(Exemption.STOP_REPLACED);
             stop.holding.spareLots -= lots;
             stop.promisedLots -= lots;
+            stop.entryLots =
+                    Math.clamp(Math.max(stop.leavesLots, stop.liveLots) - stop.promisedLots, 0, stop.entryLots);
         }
     }
 
