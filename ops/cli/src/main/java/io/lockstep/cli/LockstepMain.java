@@ -50,7 +50,16 @@ public final class LockstepMain implements Runnable {
                 return;
             }
         }
-        System.exit(commandLine().execute(args));
+        final String home = System.getProperty("lockstep.home");
+        System.exit((home == null ? commandLine() : commandLine(home)).execute(args));
+    }
+
+    /** Messages name the manual's pages relative to the installation, which a wheel hides in site-packages. */
+    static CommandLine commandLine(String home) {
+        final CommandLine root = commandLine();
+        final String manual = "%nThe manual (ops/docs), ops/runbooks and ops/examples are in%n%s%n".formatted(home);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> help.footer() + manual);
+        return root;
     }
 
     /** The root with the names and summaries of its subcommands, none of which is loaded. */

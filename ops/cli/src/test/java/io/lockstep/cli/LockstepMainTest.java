@@ -37,6 +37,12 @@ final class LockstepMainTest {
     }
 
     @Test
+    void shouldNameTheDirectoryOfTheManualOnOneLine() {
+        final String home = "/opt/100% " + "long/".repeat(20) + "lockstep";
+        assertThat(LockstepMain.commandLine(home).getUsageMessage()).contains("help --all", "ops/docs", home);
+    }
+
+    @Test
     void shouldPrintTheVersion() {
         assertThat(run(0, "--version").strip()).isEqualTo(Release.NAME);
     }

@@ -170,7 +170,7 @@ public final class GoLiveMain extends DeploymentCommand {
             if (!prompt.confirms(
                     "Under lockstep up, Python bots run as your user, and their code could read this key. Accept that?")) {
                 throw new IOException(
-                        "the deployment is unchanged. To give the bots their own user, first run: sudo lockstep up --systemd");
+                        "the deployment is unchanged. To give the bots their own user, first run: sudo \"$(command -v lockstep)\" up --systemd");
             }
             edit.set("runner.beside-gateway", "true");
         }

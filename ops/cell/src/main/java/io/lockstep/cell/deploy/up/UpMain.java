@@ -111,7 +111,7 @@ public final class UpMain extends DeploymentCommand {
             print("starting " + cell.name() + " in " + cell.banner(mode));
         }
         if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) {
-            print("to keep it running after a logout or reboot: sudo lockstep up --systemd");
+            print("to keep it running after a logout or reboot: sudo \"$(command -v lockstep)\" up --systemd");
         }
     }
 
