@@ -42,7 +42,7 @@ enum Template {
     /** The commands that try a built jar, one on each line. */
     String nextSteps(String jar) {
         if (symbols.isEmpty()) {
-            return "lockstep backtest --strategy " + jar + " --source DATA\n./lockstep demo --strategy-jar " + jar;
+            return "lockstep backtest --strategy " + jar + " --source DATA\nlockstep demo --strategy-jar " + jar;
         }
         return "lockstep data download --venue " + VenueRegistry.DEFAULT.name() + " --symbols " + symbols
                 + " --from 365d\n"
