@@ -24,7 +24,8 @@ final class LostHistory {
     /** The confirmed backstops whose protection has not been seen since the restore. */
     private final List<Order> backstops = new ArrayList<>();
 
-    void onRestore(CellRecord before, CellRecord restored) {
+    /** @param atVenue the ids of the open backstops. The log may not have shown yet that a person has cancelled one */
+    void onRestore(CellRecord before, CellRecord restored, List<Long> atVenue) {
         unbooked.addAll(before.lost.unbooked);
         unbooked.addAll(before.lost.booked);
         unbooked.removeAll(booked);
@@ -37,6 +38,7 @@ final class LostHistory {
         before.shards.stream()
                 .flatMap(ShardRecord::orders)
                 .filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling)
+                .filter(order -> atVenue.contains(order.id))
                 .forEach(backstops::add);
     }
 

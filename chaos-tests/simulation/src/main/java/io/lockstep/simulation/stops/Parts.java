@@ -43,8 +43,9 @@ final class Parts {
         }
         if (order.holding.shard.isSpot && order.side < 0 && order.holding.isOperator() && order.isArmed()) {
             divide(order, lots, order.terms.isReduceOnly());
-        } else if (order.entryLots > 0 && order.promisedLots == 0) {
-            order.entryLots = lots;
+        } else if (order.entryLots > 0 && (order.promisedLots == 0 || (order.isTriggered && order.liveLots == 0))) {
+            order.promisedLots = Math.min(lots, order.promisedLots); // a due stop has shrunk with its position (rule 4)
+            order.entryLots = lots - order.promisedLots;
         } else {
             order.walletLots = order.walletLots == 0 ? 0 : Math.clamp(order.walletLots + change, 0, lots);
             order.entryLots = order.entryLots == 0 ? 0 : Math.clamp(order.entryLots + change, 0, lots);

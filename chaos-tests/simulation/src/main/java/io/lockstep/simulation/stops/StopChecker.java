@@ -296,13 +296,14 @@ public final class StopChecker {
      * The checker for a restored log.
      *
      * @param replay passes that log to it
+     * @param venueStops see {@link #unsettled}
      */
-    public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay) {
+    public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay, Set<String> venueStops) {
         final StopChecker next = new StopChecker(cell.setup, observer);
         next.cell.lost.inherit(cell.lost);
         next.cell.verdicts.setEnforcing(false);
         replay.accept(next);
-        next.cell.lost.onRestore(cell, next.cell);
+        next.cell.lost.onRestore(cell, next.cell, orderIds(venueStops));
         return next;
     }
 
@@ -355,10 +356,7 @@ public final class StopChecker {
      */
     public List<Violation> unsettled(Set<String> venueStops) {
         final List<Violation> open = new ArrayList<>(cell.verdicts.unsettled());
-        final List<Long> atVenue = venueStops.stream()
-                .map(name -> ClientOrderId.parse(name).orderId())
-                .sorted()
-                .toList();
+        final List<Long> atVenue = orderIds(venueStops);
         final List<Long> reported = cell.shards.stream()
                 .flatMap(ShardRecord::orders)
                 .filter(order -> order.role == Role.BACKSTOP)
@@ -371,5 +369,12 @@ public final class StopChecker {
                     "the cell reports the backstops " + reported + ", but the venue has " + atVenue));
         }
         return open;
+    }
+
+    private static List<Long> orderIds(Set<String> clientOrderIds) {
+        return clientOrderIds.stream()
+                .map(name -> ClientOrderId.parse(name).orderId())
+                .sorted()
+                .toList();
     }
 }
