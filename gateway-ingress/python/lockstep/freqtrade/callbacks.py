@@ -26,7 +26,7 @@ class Callbacks:
     def __init__(self, definition: Definition, strategy: IStrategy, book: Book) -> None:
         self.defined = definition.methods
         self.sample = CallSample()
-        self._files = set(map(str, definition.source.nodes.values()))
+        self._files = set(map(str, definition.source.files))
         self._source = definition.source
         self._strategy = strategy
         self._book = book

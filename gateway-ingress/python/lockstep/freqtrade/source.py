@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 import gc
 from collections.abc import Iterator
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache
 from pathlib import Path
 
 from lockstep.errors import location
@@ -27,19 +27,39 @@ def _parse(code: bytes, name: str) -> ast.Module:
             gc.enable()
 
 
+def _walk(root: ast.AST) -> list[ast.AST]:
+    """Has the order of `ast.walk` at a fraction of its cost, and leaves out contexts and operators."""
+    nodes = [root]
+    for node in nodes:
+        for field in _child_fields(type(node).__name__):
+            value = getattr(node, field)
+            if isinstance(value, ast.AST):
+                nodes.append(value)
+            elif isinstance(value, list):
+                nodes += [each for each in value if isinstance(each, ast.AST)]
+    return nodes
+
+
+@cache
+def _child_fields(kind: str) -> list[str]:
+    fields = () if kind in ("Name", "Constant") else getattr(ast, kind)._fields
+    return [each for each in fields if each not in ("ctx", "op", "ops")]
+
+
 class Source:
     def __init__(self, file: Path) -> None:
         self.file = file.resolve()
         self.nodes: dict[ast.AST, Path] = {}
         self._packages: set[str] = set()
-        files = [self.file] if self.file.is_file() else []
+        self.files = files = [self.file] if self.file.is_file() else []
         for each in files:
             try:
                 tree = parse(each)
             except (SyntaxError, ValueError):  # reported when the file is imported
                 continue
-            for node in ast.walk(tree):
-                self.nodes[node] = each
+            nodes = _walk(tree)
+            self.nodes.update(dict.fromkeys(nodes, each))
+            for node in [node for node in nodes if type(node) in (ast.Import, ast.ImportFrom)]:
                 for name in _imported(node):
                     self._packages.add(name.partition(".")[0])
                     path = self.file.parent.joinpath(*name.split("."))
@@ -68,7 +88,7 @@ class Source:
             node.attr if isinstance(node, ast.Attribute) else str(node.value)
             for method in self.nodes
             if isinstance(method, ast.FunctionDef) and "indicators" not in method.name
-            for node in ast.walk(method)
+            for node in _walk(method)
             if isinstance(node, (ast.Attribute, ast.Constant))
         }
 

@@ -61,11 +61,13 @@ def main() -> None:
     where = sys.argv[1]
     try:
         extras = os.environ.get(EXTRAS_VARIABLE)
+        gc.disable()  # each collection would visit the syntax tree of a large strategy
         spec = Spec(load_bot(*sys.argv[1:]), pickle.loads(Path(extras).read_bytes()) if extras else None)
         where = locate(spec.cls)
         if spec.has_columns:
             importlib.import_module("pandas")  # before a live bot owes heartbeats
             gc.freeze()  # collections, also that of the exit, need not visit its many objects
+        gc.enable()
         watchdog.calls += 1
         watchdog.timeout = spec.cls.timeout
         greet(channel, spec)
