@@ -108,7 +108,7 @@ class BarBuffer:
         self.close_ns = 0
         self.size = 0
         self.signals = Columns(np.empty(0, np.int64), {}, set())
-        self.shortest = self
+        self.main = self
         self._capacity = 2 * keep + MAX_STAGED_BARS
         # As ratios of whole numbers, so that each value is rounded once.
         self._tick_ratio = tuple(map(float, instrument.price(1).as_integer_ratio()))

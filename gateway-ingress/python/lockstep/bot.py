@@ -62,6 +62,7 @@ class Bot:
     _lockstep_adapter: Any = None
     _first_sampled_row = 0
     _may_need_full_windows = False
+    _has_detail_bars = False  # whether the shortest time frame is only for callbacks
     _rows_per_timeout = float("inf")
     _warmup_name = "warmup"
 
@@ -116,7 +117,7 @@ class Bot:
     def history(self, symbol: str, bars: int | None = None, timeframe: str | None = None) -> History:
         """Returns the latest closed bars, or fewer if not that many exist. The default time frame is the shortest."""
         market = self._lockstep.market
-        buffer = market.shortest.get(symbol) if timeframe is None and type(symbol) is str else None
+        buffer = market.main.get(symbol) if timeframe is None and type(symbol) is str else None
         return (buffer or market.buffer(symbol, timeframe)).latest(bars)
 
     def is_warm(self, symbol: str) -> bool:

@@ -40,7 +40,7 @@ class Bar:
 
     def __getitem__(self, name: str) -> Any:
         """Returns the value of a signal column at the bar's close."""
-        return self._buffer.shortest.signals.until(name, self._values[self._at]).item(-1)
+        return self._buffer.main.signals.until(name, self._values[self._at]).item(-1)
 
     @property
     def open_time(self) -> datetime:

@@ -1,5 +1,6 @@
 """Loading a Freqtrade strategy, its configuration and its helpers, without the engine."""
 
+import ast
 import json
 import random
 import sys
@@ -19,6 +20,7 @@ from lockstep.freqtrade.api import helpers, qtpylib
 from lockstep.freqtrade.api.order import Order
 from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, Book, PairLocks, Trade
 from lockstep.freqtrade.config import read_config, read_json
+from lockstep.freqtrade.source import Source, parse
 from lockstep.freqtrade.trader import Trader
 from lockstep.runtime import check
 from lockstep.runtime.checkpoint import Checkpoint
@@ -114,6 +116,10 @@ def test_informative_pairs_are_declared():
         ("", {"max_open_trade": 3}, 0, "max_open_trade: ignored"),
         ("", {"stake_amount": 0}, 2, 'config.json: stake_amount must be positive or "unlimited", but is 0'),
         ("timeframe = ''", {}, 2, 'Mine.py:2: the strategy has no timeframe: add "timeframe"'),
+        ("timeframe = '1h'", {"callback_timeframe": "7m"}, 2, "callback_timeframe must divide the timeframe 1h"),
+        ("timeframe = '1h'", {"callback_timeframe": "60m"}, 0, "time frames  1h\n"),
+        ("", {"callback_timeframe": 5}, 2, "config.json: callback_timeframe must be a time frame"),
+        ("", {"timeframe_detail": "1m"}, 0, "timeframe_detail: ignored: set callback_timeframe"),
         ("minimal_roi = 0.1", {}, 2, "Mine.py:5: minimal_roi must be"),
         ("import talib", {}, 2, "-m pip install TA-Lib"),
     ],
@@ -260,3 +266,10 @@ def test_a_parameter_may_have_the_name_of_a_setting(name: str) -> None:
 def test_the_class_or_the_configuration_can_raise_the_timeout() -> None:
     assert [load_bot(*write(f"timeout = {each}")).timeout for each in (600, 5, "'1h'")] == [600, 120, 120]
     assert load_bot(*write(timeout=900)).timeout == 900
+
+
+def test_source_has_the_nodes_in_the_order_of_the_standard_walk():
+    file = Path(check.__file__).resolve()
+    source, without_location = Source(file), (ast.expr_context, ast.operator, ast.boolop, ast.unaryop, ast.cmpop)
+
+    assert list(source.nodes) == [each for each in ast.walk(parse(file)) if not isinstance(each, without_location)]

@@ -276,3 +276,36 @@ def test_the_manual(engine):
     trades = pd.read_csv("result/trades.csv")
     assert trades.symbol.str.startswith("ETH").all() and trades.entryReason.str.contains("average").all()
     assert len(trades) > 9 and trials.buy_length.nunique() == trials.profit.nunique() == 2
+
+
+def test_callbacks_between_the_closes_get_the_shorter_candles(engine):
+    body = """
+    timeframe = "4h"
+    position_adjustment_enable = use_custom_stoploss = True
+
+    def populate_entry_trend(self, frame, metadata):
+        return frame.assign(enter_long=frame.index == 0)
+
+    def adjust_trade_position(self, trade, current_rate, **kwargs):
+        closes = self.dp.get_analyzed_dataframe(trade.pair, self.timeframe)[0].close.tolist()
+        return -500 if current_rate == trade.max_rate == 104 and closes == [100] else None
+
+    def custom_stoploss(self, current_rate, **kwargs):
+        return stoploss_from_absolute(102, current_rate) if current_rate == 105 else None
+
+    def custom_exit(self, current_rate, **kwargs):
+        return current_rate == 97
+"""
+    later = {"HALF": [104, 107], "STOP": [101, 101, 105, 100], "OUT": [99, 99, 97, 99], "WAITS": [90, 90, 80]}
+    closes = {coin: [100] * 4 + each for coin, each in (later | {"EXPIRES": []}).items()}
+    config = {"exchange": {"pair_whitelist": [f"{coin}/USDT" for coin in closes]}, "max_open_trades": 3}
+
+    fills, _ = backtest(body, closes, callback_timeframe="1h", **config)
+
+    entry = (4, 10, 100)
+    assert fills == {
+        "HALF": [entry, (5, -5, 104)],
+        "STOP": [entry, (7, -10, 102)],
+        "OUT": [entry, (7, -10, 97)],
+        "WAITS": [(7, 12.5, 80)],
+    }

@@ -28,8 +28,12 @@ def _normalised(symbol: str) -> str:
 
 
 class Market:
-    def __init__(self, symbols: list[str], timeframes: list[Timeframe], legs: list[Leg]) -> None:
+    def __init__(
+        self, symbols: list[str], timeframes: list[Timeframe], legs: list[Leg], *, has_detail_bars: bool
+    ) -> None:
         self.timeframes = timeframes
+        self.main_period = -2 if has_detail_bars else -1
+        """The index of the time frame that has the signal columns, and is the default."""
         self._legs_by_name: dict[str, int] = {}
         # A plain symbol means spot, if the bot also trades the perpetual.
         for leg in sorted(range(len(legs)), key=lambda each: legs[each].rules[-1]):
@@ -43,10 +47,11 @@ class Market:
             [BarBuffer(instrument, frame.name, frame.length_ns, frame.keep) for instrument in self.instruments]
             for frame in timeframes
         ]
-        self.shortest = {each.instrument.symbol: each for buffers in self.buffers[-1:] for each in buffers}
+        self.main_buffers = self.buffers[self.main_period] if timeframes else []
+        self.main = {each.instrument.symbol: each for each in self.main_buffers}
         for buffers in self.buffers:
             for each in buffers:
-                each.shortest = self.buffers[-1][each.instrument.leg]
+                each.main = self.main_buffers[each.instrument.leg]
 
     def _name(self, leg: int, candidates: list[str]) -> str:
         return next((name for name in candidates if self._legs_by_name.get(_normalised(name)) == leg), candidates[-1])
@@ -73,4 +78,4 @@ class Market:
             raise ValueError("the bot has no bars: add timeframe = '1h' to the class")
         if timeframe is not None and timeframe not in names:
             raise ValueError(f"unknown time frame {timeframe!r}: the bot declares {', '.join(names)}")
-        return self.buffers[-1 if timeframe is None else names.index(timeframe)][leg]
+        return self.buffers[self.main_period if timeframe is None else names.index(timeframe)][leg]

@@ -15,7 +15,7 @@ class Mistakes:
         self._reported: set[str] = set()
 
     def check_exit(self, instrument: Instrument, kind: str, price: float) -> None:
-        buffer = self._market.shortest.get(instrument.symbol)
+        buffer = self._market.main.get(instrument.symbol)
         close = buffer.latest(1).close[0] if buffer and buffer.size else 0
         if price < min(1, close / 4):
             self._report(

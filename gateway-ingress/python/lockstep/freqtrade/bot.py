@@ -93,14 +93,18 @@ class _Run(Adapter):
         self._is_live = not bot._lockstep.is_backtest
         if self._is_live:
             require_support(bot.features, "live")
-        self._length_ns = bot._lockstep.market.buffers[-1][0].length_ns
-        self._book = Book.current = Book(timedelta(microseconds=self._length_ns // 1000))
+        self._length_ns = bot._lockstep.market.main_buffers[0].length_ns
+        shortest = bot._lockstep.market.buffers[-1][0]
+        self._step, self._step_ns = shortest.timeframe, shortest.length_ns
+        candle, step = (timedelta(microseconds=each // 1000) for each in (self._length_ns, self._step_ns))
+        self._book = Book.current = Book(candle, step)
         self._book.now = bot.now
         self._analyses: dict[str, Analysis] = {}
         self._has_started = False
         self._edits: StopEdits | None = None
         self._detailed: set[str] = set()
         self._entries = EntrySchedule({})
+        self._signalled: list[str] = []
         self._closed_ns = 0
         self._strategy = strategy = self._create_strategy()
         report_differences(bot.features, self._is_live, strategy)
@@ -114,7 +118,7 @@ class _Run(Adapter):
         self._backtest = BacktestAnalyses(bot.definition, strategy, self._callbacks, self._analyses)
         self._trader = Trader(bot, strategy, self._callbacks, symbols, self._analyses)
         # A candle does not show whether its high came before or after a step of minimal_roi.
-        resolution = timedelta(minutes=1) if self._is_live else self._book.candle
+        resolution = timedelta(minutes=1) if self._is_live else self._book.step
         bot.trade_rules = TradeRules(
             max_open_positions=int(strategy.max_open_trades) if math.isfinite(strategy.max_open_trades) else None,
             profit_targets=self._trader.exits.profit_targets(resolution),
@@ -127,7 +131,7 @@ class _Run(Adapter):
     def on_symbols(self) -> None:
         """The dicts that the provider, the wallets and the trader share are changed in place."""
         market, stake = self._bot._lockstep.market, self._strategy.stake_currency
-        self._buffers = market.shortest
+        self._buffers = market.main
         self._pairs = {each: pairs.pair_of(market.instrument(each), stake) for each in market.by_symbol}
         self._select_pairs()
         self._candidates = set(self._strategy.config["exchange"]["pair_whitelist"])
@@ -243,9 +247,9 @@ class _Run(Adapter):
 
     def on_bars(self, timeframe: str) -> None:
         bars, self.closed = self.closed, []
-        if timeframe != self._strategy.timeframe:
+        if timeframe != self._step:
             return
-        close_ns = self._buffers[bars[0].symbol].close_ns
+        close_ns = self._bot._lockstep.market.buffer(bars[0].symbol, timeframe).close_ns
         if self._is_live:
             self._trade(close_ns, [self._pairs[bar.symbol] for bar in bars], 1)
         else:
@@ -253,10 +257,14 @@ class _Run(Adapter):
 
     def on_close(self, close_ns: int) -> None:
         """A backtest calls the bot only at the closes at which it can act."""
-        candles = (close_ns - self._closed_ns) // self._length_ns if self._closed_ns else 1
+        candles = (close_ns - self._closed_ns) // self._step_ns if self._closed_ns else 1
         self._closed_ns = close_ns
-        self._trade(close_ns, self._entries.advance(close_ns), max(1, candles))
-        due_ns = 0 if "bot_loop_start" in self._callbacks.defined else NEVER
+        due = [*self._signalled, *self._entries.advance(close_ns)]
+        self._trade(close_ns, due, max(1, candles))
+        if self._bot._has_detail_bars:  # a signal is valid until the strategy's next candle closes
+            analyses = {pair: self._analyses[pair] for pair in due}
+            self._signalled = [pair for pair, each in analyses.items() if each.entries[each.row]]
+        due_ns = 0 if self._signalled or "bot_loop_start" in self._callbacks.defined else NEVER
         for pair, trade in self._book.open.items():
             if due_ns and pair in self._analyses:
                 due_ns = min(due_ns, self._trader.exits.next_review_ns(trade, self._analyses[pair]))
@@ -275,7 +283,7 @@ class _Run(Adapter):
 
     def on_fill(self, fill: Fill) -> None:
         # A backtest dates a fill by its candle, on which the durations of protections depend.
-        self._enter(fill.time if self._is_live else fill.time - (fill.time - EPOCH) % self._book.candle)
+        self._enter(fill.time if self._is_live else fill.time - (fill.time - EPOCH) % self._book.step)
         self._trader.on_fill(self._pairs[fill.symbol], fill)
         self._save()
 

@@ -9,7 +9,7 @@ from typing import Any
 from lockstep.bot import Bot
 from lockstep.events import MAX_DEPTH
 from lockstep.freqtrade import pair_lists, pairs
-from lockstep.freqtrade.api.helpers import RunMode
+from lockstep.freqtrade.api.helpers import RunMode, timeframe_to_seconds
 from lockstep.freqtrade.api.parameters import Parameter
 from lockstep.freqtrade.api.provider import DataProvider, depth_ratio
 from lockstep.freqtrade.api.strategy import IStrategy
@@ -42,6 +42,9 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
     settings = definition.config.get("exchange", {}).get("name"), config.get("trading_mode"), config.get("margin_mode")
     warmup = {timeframe: 1 for _, timeframe in informative}
     warmup[strategy.timeframe] = int(strategy.startup_candle_count) + 1
+    detail = strategy.callback_timeframe or strategy.timeframe
+    if has_detail_bars := timeframe_to_seconds(detail) < timeframe_to_seconds(strategy.timeframe):
+        warmup[detail] = 1
     params = {name: each.to_param() for name, each in vars(strategy).items() if isinstance(each, Parameter)}
     params["stoploss"] = Param(round(float(strategy.stoploss), 8))
     # `init` sets the first, and leaves room for further entries if the second exists.
@@ -68,6 +71,7 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "timeout": _timeout(strategy),
         "allow_look_ahead": strategy.allow_look_ahead,
         "_freqtrade_settings": [str(each or "") for each in settings],
+        "_has_detail_bars": has_detail_bars,
         "_freqtrade_dry_run": bool(definition.config.get("dry_run")),
         "_backtest_capital": _capital(config),
         "_backtest_fees": f"{round(config['fee'] * 10**6)}ppm" if "fee" in config else "",

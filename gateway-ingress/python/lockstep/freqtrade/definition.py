@@ -49,6 +49,7 @@ _PRICING_RULE = (
 )
 _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
     "timeframe": ("in minutes, hours or days, such as '5m'", _TIMEFRAME.fullmatch),
+    "callback_timeframe": ("a time frame such as '1m'", lambda value: value == "" or _TIMEFRAME.fullmatch(value)),
     "startup_candle_count": ("from 0 to 99999", lambda value: 0 <= value < 100_000),
     "stoploss": ("a negative fraction, such as -0.1", lambda value: abs(value) > 0),
     "minimal_roi": (
@@ -125,7 +126,7 @@ class Definition:
         for folder in (*configured, *(each for each in self.source.file.parents if each.name == "user_data")):
             if folder.is_dir() and os.access(folder, os.W_OK):
                 return folder.resolve()
-        if not any(b"user_data_dir" in file.read_bytes() for file in set(self.source.nodes.values())):
+        if not any(b"user_data_dir" in file.read_bytes() for file in self.source.files):
             return self.source.file.parent
         temporary = tempfile.mkdtemp(prefix="lockstep-user-data-")
         atexit.register(shutil.rmtree, temporary, ignore_errors=True)
@@ -190,3 +191,7 @@ class Definition:
                 is_valid = False
             if not is_valid:
                 raise DefinitionError(f"{self.locate(name)}: {name} must be {rule}, but is {config[name]!r:.200}")
+        timeframe, detail = config["timeframe"], config["callback_timeframe"]
+        if detail and timeframe_to_seconds(timeframe) % timeframe_to_seconds(detail):
+            where = self.locate("callback_timeframe")
+            raise DefinitionError(f"{where}: callback_timeframe must divide the timeframe {timeframe}, but is {detail}")

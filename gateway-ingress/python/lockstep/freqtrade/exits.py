@@ -12,6 +12,7 @@ from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.api.trades import Book, Trade
 from lockstep.freqtrade.callbacks import Callbacks
 from lockstep.freqtrade.orders import order_type
+from lockstep.freqtrade.prices import Prices
 from lockstep.timers import NEVER
 
 _MAX_TRAILING_DISTANCE = 0.5
@@ -27,6 +28,7 @@ class Exits:
         self._strategy = strategy
         self._callbacks = callbacks
         self._book = book
+        self.prices = Prices(bot, strategy, book)
         self._custom_exit = min(callbacks.defined & {"custom_exit", "custom_sell"}, default="")
         self._wants_after_fill = "after_fill" in inspect.signature(strategy.custom_stoploss).parameters
         # The engine cannot wait for Python's consent, and its table of targets is the same for all trades.
@@ -108,22 +110,27 @@ class Exits:
         strategy = self._strategy
         has_two_distances = strategy.trailing_stop_positive and not strategy.trailing_only_offset_is_reached
         follows = strategy.trailing_stop and (has_two_distances or not self._engine_distance(trade))
-        if self._needs_each_close or follows or trade.exit_reason or trade.open_order or not trade.amount:
+        is_pending = trade.exit_reason or trade.open_order or not trade.amount
+        if self._needs_each_close or self._bot._has_detail_bars or follows or is_pending:
             return 0
         steps = [trade.opened + 60 * int(age) for age in strategy.minimal_roi if self._is_roi_per_trade]
         signal_ns = analysis.next_exit_ns(trade.is_short) if strategy.use_exit_signal else NEVER
         return min([signal_ns, *(each * 10**9 for each in steps if each > self._book.now.timestamp())])
 
-    def review(self, symbol: str, trade: Trade, analysis: Analysis, candles: int) -> str | None:
+    def update_extremes(self, symbol: str, trade: Trade, analysis: Analysis, candles: int) -> bool:
+        """Returns whether the last `candles` had a new best price."""
+        before = _best_rate(trade)
+        trade.min_rate = min(trade.min_rate, *self.prices.latest(symbol, analysis, "low", candles))
+        trade.max_rate = max(trade.max_rate, *self.prices.latest(symbol, analysis, "high", candles))
+        return _best_rate(trade) != before
+
+    def review(self, symbol: str, trade: Trade, analysis: Analysis, *, has_new_best: bool) -> str | None:
         """To be called when candles have closed. Returns the reason to exit now, if there is one."""
         strategy, row = self._strategy, analysis.row
-        rate = analysis.close.item(row)
-        before, rows = _best_rate(trade), slice(max(0, row + 1 - candles), row + 1)
-        trade.min_rate = min(trade.min_rate, *analysis.low[rows].tolist())
-        trade.max_rate = max(trade.max_rate, *analysis.high[rows].tolist())
+        rate = self.prices.close(symbol, analysis)
         if strategy.trailing_stop:
             self._trail(symbol, trade)
-        if _best_rate(trade) not in (before, rate):
+        if has_new_best and _best_rate(trade) != rate:
             self._custom_stop(symbol, trade, _best_rate(trade), after_fill=False)
         self._custom_stop(symbol, trade, rate, after_fill=False)
         has_entry = analysis.flags["enter_short" if trade.is_short else "enter_long"].item(row)

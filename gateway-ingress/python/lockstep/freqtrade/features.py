@@ -56,7 +56,9 @@ _DIFFERENT = _by_name(
         "called at each close. The order keeps its amount and timeout": "adjust_entry_price adjust_exit_price"
         " adjust_order_price",
         "within a candle, the adverse extreme comes first, and the price pulls back": "trailing_stop",
-        "called at each close, with the closing price": "custom_exit custom_sell min_roi_reached adjust_trade_position",
+        "ignored: set callback_timeframe, which also applies to a live bot": "timeframe_detail",
+        "called at each close of timeframe or callback_timeframe, with the closing price": "custom_exit custom_sell"
+        " min_roi_reached adjust_trade_position",
         "called at each close, with the closing price and with a new best price": "custom_stoploss",
         "runs once for each candle": "bot_loop_start process_only_new_candles",
         "cannot cancel a stop; confirms the target of minimal_roi before each candle": "confirm_trade_exit",

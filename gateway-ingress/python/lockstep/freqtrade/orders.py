@@ -152,7 +152,7 @@ class Orders:
         order.order_type = order_type(self._strategy, _kind(trade, order))
         order.price, order.leverage = float(_plain(float(filled.price))), trade.leverage
         order.amount = order.filled = amount
-        order.time = time - time % int(self._book.candle.total_seconds()) if self._is_backtest else time
+        order.time = time - time % int(self._book.step.total_seconds()) if self._is_backtest else time
         return order
 
 

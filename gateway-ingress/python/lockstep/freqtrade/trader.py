@@ -86,12 +86,13 @@ class Trader:
 
     def _review(self, symbol: str, trade: Trade, analysis: Analysis, candles: int) -> None:
         """An exit takes precedence over an adjustment. One at market that has failed is requested again."""
-        rate = analysis.close.item(analysis.row)
+        rate = self.exits.prices.close(symbol, analysis)
         if not trade.exit_reason:
             if self._is_futures:
                 trade.funding_fees = float(self._bot.position(symbol).funding)
+            has_new_best = self.exits.update_extremes(symbol, trade, analysis, candles)
             order = self._adjustment(symbol, trade, rate)
-            if reason := self.exits.review(symbol, trade, analysis, candles):
+            if reason := self.exits.review(symbol, trade, analysis, has_new_best=has_new_best):
                 order = self._orders.new(symbol, trade, "exit", rate, reason)
                 order.amount = trade.amount
             if order is None:
@@ -146,7 +147,8 @@ class Trader:
         self._bot.log(f"{what} skipped: {refusal}{named}", self._symbols[trade.pair])
 
     def _enter(self, pair: str, analysis: Analysis) -> None:
-        symbol, rate, tag = self._symbols[pair], analysis.close.item(analysis.row), analysis.tag("enter_tag")
+        symbol, tag = self._symbols[pair], analysis.tag("enter_tag")
+        rate = self.exits.prices.close(symbol, analysis)
         trade = self._new_trade(pair, analysis.entries.item(analysis.row) < 0, tag, rate)
         if refusal := self._entry_refusal(trade):
             self._skip("entry", trade, refusal)

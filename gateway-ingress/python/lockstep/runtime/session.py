@@ -202,7 +202,9 @@ class Session:
                 names.append(name)
             legs.append(Leg(names, frame[at : at + _RULES]))
             at += _RULES
-        self.market = Market(self._spec.symbols, self._spec.timeframes, legs)
+        self.market = Market(
+            self._spec.symbols, self._spec.timeframes, legs, has_detail_bars=self._bot._has_detail_bars
+        )
         self._portfolio = Portfolio(count)
         self._bot.symbols = list(self.market.by_symbol)
         if self._is_constructed:
@@ -278,9 +280,9 @@ class Session:
     def _on_bars_closed(self, frame: list[int], at: int) -> int:
         self.now_ns = frame[at]
         if self._signals:
-            self._signals.columns.update()
-            for bar in self._closed[-1]:
-                self._signals.trade(self.market.shortest[bar.symbol])
+            self._signals.columns.update(keeps_current=self._bot._has_detail_bars)
+            for bar in self._closed[self.market.main_period]:
+                self._signals.trade(self.market.main[bar.symbol])
         for bars in self._closed:
             for bar in bars:
                 self._watchdog.calls += 1

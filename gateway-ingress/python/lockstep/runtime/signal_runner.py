@@ -61,7 +61,7 @@ class SignalRunner:
         return self._adapter.decisions if self._adapter else frozenset({*column_orders.NAMES, *self.columns.read})
 
     def chart(self, leg: int, period_ns: int) -> bytes:
-        buffer = self.columns.market.buffers[-1][leg]
+        buffer = self.columns.market.main_buffers[leg]
         if self._adapter:
             return chart.encode(self._adapter.lines(buffer.instrument.symbol), buffer, period_ns)
         values = buffer.signals.values
@@ -88,7 +88,7 @@ class SignalRunner:
         """Empty unless the engine can trade the columns alone."""
         if self._spec.callbacks - {"on_start"} != {"signals"}:
             return b""
-        buffers = self.columns.market.buffers[-1]
+        buffers = self.columns.market.main_buffers
         plan = order_plan.encode(buffers[leg], self._actions_of(buffers[leg]))
         self.is_check_due = bool(plan) and leg == len(buffers) - 1
         return plan

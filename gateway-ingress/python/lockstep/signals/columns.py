@@ -42,20 +42,20 @@ class SignalColumns:
             (period, leg), rows = all_bars.popitem()
             buffer = market.buffers[period][leg]
             self._all[buffer] = with_extras(candles_of(buffer, rows[:, 0], buffer.floats(rows)), buffer, extras)
-        for buffer in market.buffers[-1] if self._all else ():
-            if len(self._all[buffer]) >= max(1, market.timeframes[-1].warmup):
+        for buffer in market.main_buffers if self._all else ():
+            if len(self._all[buffer]) >= max(1, market.timeframes[market.main_period].warmup):
                 buffer.signals = self._calculate(buffer, self._all.__getitem__)
 
     def move_to(self, market: Market) -> None:
         """The instruments that stay keep their columns."""
-        for symbol in market.shortest.keys() & self.market.shortest.keys():
-            market.shortest[symbol].signals = self.market.shortest[symbol].signals
+        for symbol in market.main.keys() & self.market.main.keys():
+            market.main[symbol].signals = self.market.main[symbol].signals
         self.market = market
         self._attributes["symbols"] = list(market.by_symbol)
 
     def update(self, *, keeps_current: bool = False) -> None:
         """To be called when bars have closed, and at a start."""
-        for buffer in () if self._all else self.market.buffers[-1]:
+        for buffer in () if self._all else self.market.main_buffers:
             if keeps_current and buffer.close_ns in buffer.signals.close_ns[-1:]:
                 continue
             if buffer.size and self.market.is_warm(buffer.instrument.symbol):
@@ -70,7 +70,7 @@ class SignalColumns:
                 return None
             if timeframe.warmup:
                 warm_ns = max(warm_ns, opens[timeframe.warmup - 1] + timeframe.length_ns)
-        closes = self.market.buffers[-1][leg].signals.close_ns
+        closes = self.market.main_buffers[leg].signals.close_ns
         row = int(np.searchsorted(closes, warm_ns))
         return row if row < len(closes) else None
 
@@ -90,7 +90,7 @@ class SignalColumns:
         start = max(0, end - buffer.keep) if is_window else 0
         if not factor:
             return frame.iloc[start:end]
-        frame = frame.iloc[start : int(opens.searchsorted(time_ns + _MADE_UP_BARS * buffer.shortest.length_ns))]
+        frame = frame.iloc[start : int(opens.searchsorted(time_ns + _MADE_UP_BARS * buffer.main.length_ns))]
         factors = np.where(np.arange(len(frame)) < end - start, 1, factor)
         return frame.assign(**{field: frame[field].to_numpy() * factors for field in FIELDS})
 

@@ -43,7 +43,7 @@ class LookAheadCheck:
 
     def _run(self, probes: Iterable[Probe]) -> None:
         for probe in dict.fromkeys(probes):
-            buffer = self._columns.market.buffers[-1][probe.leg]
+            buffer = self._columns.market.main_buffers[probe.leg]
             try:
                 with silence():
                     self._check(buffer, probe)

@@ -35,7 +35,7 @@ class Probes:
     def __init__(self, columns: SignalColumns, decisions: Collection[str], trades: Sequence[tuple[int, int]]) -> None:
         self._rng = random.Random(0)
         self._columns = columns
-        self._buffers = buffers = columns.market.buffers[-1]
+        self._buffers = buffers = columns.market.main_buffers
         self._firsts = {
             leg: max(row, min(columns.cls._first_sampled_row, len(buffer.signals.close_ns) // 2))
             for leg, buffer in enumerate(buffers)

@@ -33,6 +33,22 @@ class Once(IStrategy):
             print(f"{trade.enter_tag} in {pids[0]}")
             return pids[0] != os.getpid()
 """
+BETWEEN_CLOSES = """
+from freqtrade.strategy import IStrategy
+
+class Between(IStrategy):
+    timeframe = "6s"
+    callback_timeframe = "2s"
+    stoploss = -0.2
+
+    def populate_entry_trend(self, frame, metadata):
+        print("analysed", int(frame.date.iloc[-1].timestamp()))
+        return frame.assign(enter_long=1)
+
+    def custom_exit(self, pair, current_time, current_rate, **kwargs):
+        last = self.dp.get_analyzed_dataframe(pair, self.timeframe)[0].iloc[-1]
+        print("called at age", (current_time - last.date).seconds, "with the close:", current_rate == last.close)
+"""
 CONFIG = '{"stake_amount": 100, "exchange": {"pair_whitelist": ["BTC/USDT"], "secret": "s3cr3t"}}'
 
 
@@ -63,3 +79,17 @@ def test_a_trade_survives_a_crash(demo, engine, monkeypatch):
     packages = map(zipfile.ZipFile, demo.directory.glob("node-0/bot-packages/*.zip"))
     content = b"".join(package.read(name) for package in packages for name in package.namelist())
     assert b"stake_amount" in content and b"s3cr3t" not in content
+
+
+@pytest.mark.slow
+@pytest.mark.long
+def test_callbacks_run_between_the_closes_without_a_new_analysis(engine):
+    Path("Between.py").write_text(BETWEEN_CLOSES)
+    Path("config.json").write_text(CONFIG)
+    bot = "--bot=Between.py", "--freqtrade-config=config.json"
+    output = engine.run("demo", "--headless", "--gateways=1", "--for=60s", "--data-dir=cell", *bot).stdout
+
+    analysed = re.findall(r"analysed (\d+)", output)
+    calls = set(re.findall(r"called at age (\d+) with the close: (\w+)", output))
+    assert len(analysed) == len(set(analysed)) > 1, output
+    assert calls - {("8", "True"), ("10", "True")} == {("6", "True"), ("8", "False"), ("10", "False")}, output

@@ -15,6 +15,7 @@ __all__ = ["IStrategy"]
 class IStrategy(Locking):
     # A configuration file can override each annotated attribute.
     timeframe: str = ""
+    callback_timeframe: str = ""
     startup_candle_count: int = 0
     max_open_trades: float = -1
     minimal_roi: dict[int, float] = {}

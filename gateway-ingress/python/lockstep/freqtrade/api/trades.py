@@ -214,8 +214,10 @@ class Book:
     current: ClassVar[Book]
     """That of this process's bot, for the static methods of `Trade` and `PairLocks`."""
 
-    def __init__(self, candle: timedelta) -> None:
+    def __init__(self, candle: timedelta, step: timedelta | None = None) -> None:
         self.candle = candle
+        self.step = step or candle
+        """The time between two rounds of callbacks."""
         self.now = EPOCH
         self.open: dict[str, Trade] = {}
         self.closed: deque[Trade] = deque(maxlen=MAX_CLOSED_TRADES)
