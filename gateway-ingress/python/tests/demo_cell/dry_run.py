@@ -29,11 +29,11 @@ def _free_ports() -> int:
 
 
 class DryRun:
-    def __init__(self, engine: Engine, bot: str, settings: str, *, members: int = 1) -> None:
+    def __init__(self, engine: Engine, bot: str, settings: str, *init_options: str, members: int = 1) -> None:
         self._launcher, self._base = str(engine.launcher), _free_ports()
         addresses = [f"127.0.0.1:{self._base + 10 * each}" for each in range(members)]
         options = f"--base-port={self._base} --exchange=binance:http://127.0.0.1:{self._base + 195}"
-        engine.run("init", f"--bot={bot}", "--param=capital=5000", "--wallet=10000", *options.split())
+        engine.run("init", f"--bot={bot}", "--param=capital=5000", "--wallet=10000", *options.split(), *init_options)
         for each in range(1, members):
             engine.run("principals", f"secrets/member-{each}", f"--names=member-{each}")
         with Path("lockstep.conf").open("a") as file:

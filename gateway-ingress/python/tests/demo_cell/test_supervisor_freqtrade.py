@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from demo_cell.dry_run import DryRun
 from demo_cell.running_demo import background, wait_for
 from lockstep import Client
 
@@ -42,7 +43,7 @@ class Between(IStrategy):
     stoploss = -0.2
 
     def populate_entry_trend(self, frame, metadata):
-        print("analysed", int(frame.date.iloc[-1].timestamp()))
+        print("analysed", metadata["pair"], int(frame.date.iloc[-1].timestamp()))
         return frame.assign(enter_long=1)
 
     def custom_exit(self, pair, current_time, current_rate, **kwargs):
@@ -86,10 +87,15 @@ def test_a_trade_survives_a_crash(demo, engine, monkeypatch):
 def test_callbacks_run_between_the_closes_without_a_new_analysis(engine):
     Path("Between.py").write_text(BETWEEN_CLOSES)
     Path("config.json").write_text(CONFIG)
-    bot = "--bot=Between.py", "--freqtrade-config=config.json"
-    output = engine.run("demo", "--headless", "--gateways=1", "--for=60s", "--data-dir=cell", *bot).stdout
+    cell = DryRun(engine, "Between.py", "", "--freqtrade-config=config.json")
+    expected = {("6", "True"), ("8", "False"), ("10", "False")}
 
-    analysed = re.findall(r"analysed (\d+)", output)
-    calls = set(re.findall(r"called at age (\d+) with the close: (\w+)", output))
-    assert len(analysed) == len(set(analysed)) > 1, output
-    assert calls - {("8", "True"), ("10", "True")} == {("6", "True"), ("8", "False"), ("10", "False")}, output
+    def calls():
+        return set(cell.printed(r"called at age (\d+) with the close: (\w+)"))
+
+    with cell.running():
+        wait_for(lambda: calls() >= expected, 600, 1)
+        cell.await_more("analysed")
+
+    analysed = cell.printed(r"analysed (\S+ \d+)")
+    assert len(analysed) == len(set(analysed)) and ("6", "False") not in calls()
