@@ -26,7 +26,7 @@ record Ownership(CellRecord cell, Division division) {
         final Holding operator = shard.holding(Holding.OPERATOR);
         final long longUnits = Math.max(0, operator.units);
         if (lost != null) {
-            onRecovered(lost, shard.holding(lost.holding.owner), units, view);
+            onRecovered(lost, shard.recoveredHolding(lost.holding.owner, view), units, view);
         } else if (order == null) {
             onOutsideTrade(shard, units, shard.isHedged || fill.fillOrigin() != FillOrigin.ORDER, view);
         } else {
@@ -96,6 +96,7 @@ record Ownership(CellRecord cell, Division division) {
 
     private void onOutsideTrade(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
         final Holding operator = shard.holding(Holding.OPERATOR);
+        shard.unreportedUnits -= Division.within(units, shard.unreportedUnits);
         if (shard.isSpot && units < 0) {
             final long ofSuspense = Division.within(units, -shard.suspenseUnits);
             final long rest = Math.min(0, units - ofSuspense + shard.unownedUnits());
@@ -132,6 +133,7 @@ record Ownership(CellRecord cell, Division division) {
         } else {
             Division.take(holding, division.closeSuspense(holding, units, view));
         }
+        holding.shard.suspenseUnits += holding.owner == lost.holding.owner ? 0 : units;
     }
 
     private void onPlain(Order order, long units, UserView view) {
@@ -160,6 +162,12 @@ record Ownership(CellRecord cell, Division division) {
         final long excess = lots - order.maxLots() - order.entryLots;
         if (excess > 0 && order.isOvertaken) {
             cell.verdicts.exempt(Exemption.OVERTAKEN);
+        } else if (excess > 0
+                && !holding.shard.isSpot
+                && order.isSentReduceOnly
+                && order.heldLots() == holding.shard.against(order.side)) {
+            cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
+            holding.shard.unreportedUnits -= order.side * excess * LOT;
         } else if (excess > 0) {
             cell.verdicts.fail(
                     order.role == Role.BACKSTOP ? Checker.BACKSTOPPED : Checker.EXITED,
@@ -228,6 +236,7 @@ record Ownership(CellRecord cell, Division division) {
                                     && (each.state().equals("NONE") || isFartherThanAll(each, from)))) {
                 cell.verdicts.fail(Checker.PROTECTED, to + " was assigned a position without its stop (rule 1)");
             }
+            to.isStopCancelled |= !hasStop && !to.wantsStop; // a resize of that position sets none
             from.spareLots += Math.abs(units) / LOT;
             List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             Division.take(from, -units);

@@ -25,6 +25,9 @@ final class ShardRecord {
     long fills;
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
+
+    /** What reduce-only exits have closed beyond the whole position. Only an outside trade that is reported later explains it. */
+    long unreportedUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
     long dustUnits;
 
@@ -63,6 +66,11 @@ final class ShardRecord {
                 owner != Holding.OPERATOR && !setup.tickStrategies().contains(owner)));
         holdings.sort(Comparator.comparingInt(each -> each.isOperator() ? -1 : each.owner));
         return holding(owner);
+    }
+
+    /** The suspense account stands in for a strategy that a restored log does not have on this shard (rule 1). */
+    Holding recoveredHolding(int owner, UserView view) {
+        return holding(view.trades(owner, id) ? owner : Holding.OPERATOR);
     }
 
     /** The position that a manual exit without an owner applies to (rule 2). */
