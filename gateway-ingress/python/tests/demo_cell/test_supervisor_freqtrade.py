@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from demo_cell.dry_run import DryRun
 from demo_cell.running_demo import background, wait_for
 from lockstep import Client
 
@@ -32,6 +33,22 @@ class Once(IStrategy):
         if len(pids) == 3:
             print(f"{trade.enter_tag} in {pids[0]}")
             return pids[0] != os.getpid()
+"""
+BETWEEN_CLOSES = """
+from freqtrade.strategy import IStrategy
+
+class Between(IStrategy):
+    timeframe = "6s"
+    callback_timeframe = "2s"
+    stoploss = -0.2
+
+    def populate_entry_trend(self, frame, metadata):
+        print("analysed", metadata["pair"], int(frame.date.iloc[-1].timestamp()))
+        return frame.assign(enter_long=1)
+
+    def custom_exit(self, pair, current_time, current_rate, **kwargs):
+        last = self.dp.get_analyzed_dataframe(pair, self.timeframe)[0].iloc[-1]
+        print("called at age", (current_time - last.date).seconds, "with the close:", current_rate == last.close)
 """
 CONFIG = '{"stake_amount": 100, "exchange": {"pair_whitelist": ["BTC/USDT"], "secret": "s3cr3t"}}'
 
@@ -63,3 +80,22 @@ def test_a_trade_survives_a_crash(demo, engine, monkeypatch):
     packages = map(zipfile.ZipFile, demo.directory.glob("node-0/bot-packages/*.zip"))
     content = b"".join(package.read(name) for package in packages for name in package.namelist())
     assert b"stake_amount" in content and b"s3cr3t" not in content
+
+
+@pytest.mark.slow
+@pytest.mark.long
+def test_callbacks_run_between_the_closes_without_a_new_analysis(engine):
+    Path("Between.py").write_text(BETWEEN_CLOSES)
+    Path("config.json").write_text(CONFIG)
+    cell = DryRun(engine, "Between.py", "", "--freqtrade-config=config.json")
+    expected = {("6", "True"), ("8", "False"), ("10", "False")}
+
+    def calls():
+        return set(cell.printed(r"called at age (\d+) with the close: (\w+)"))
+
+    with cell.running():
+        wait_for(lambda: calls() >= expected, 600, 1)
+        cell.await_more("analysed")
+
+    analysed = cell.printed(r"analysed (\S+ \d+)")
+    assert len(analysed) == len(set(analysed)) and ("6", "False") not in calls()
