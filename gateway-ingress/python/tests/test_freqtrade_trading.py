@@ -266,7 +266,7 @@ def test_the_manual(engine):
     for seed, coin in enumerate(["BTC", "ETH"]):
         rows = [[time.value // 10**6, *values] for time, *values in random_candles(seed).itertuples()]
         Path(f"user_data/data/binance/{coin}_USDT-1h.json").write_text(json.dumps(rows))
-    commands = re.findall(r"^    \./lockstep (b.*)", (ROOT / "ops/docs/start/freqtrade.md").read_text(), re.M)
+    commands = re.findall(r"^    lockstep (b.*)", (ROOT / "ops/docs/start/freqtrade.md").read_text(), re.M)
 
     checked, tested = (engine.run(*shlex.split(each)) for each in commands)
     options = {"source": "user_data/data", "freqtrade_config": "config.json", "progress": False}

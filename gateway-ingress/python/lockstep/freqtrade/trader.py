@@ -109,7 +109,7 @@ class Trader:
         if not self._adjusts or trade.open_order or not trade.amount:
             return None
         if not self._bot.position(symbol).entries:
-            self._report("level", "adjust_trade_position needs behaviour level 9: run ./lockstep command upgrade")
+            self._report("level", "adjust_trade_position needs behaviour level 9: run lockstep command upgrade")
             return None
         minimum, available = self._min_stake(trade, rate), strategy.wallets.get_available_stake_amount()
         profit = trade.calc_profit_ratio(rate) + trade.funding_fees * trade.leverage / trade.open_trade_value

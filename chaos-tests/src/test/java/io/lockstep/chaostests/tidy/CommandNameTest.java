@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +14,11 @@ final class CommandNameTest {
             + "|ops/(config|examples|runbooks|docs(?!/development))/.*"
             + "|(?!chaos-tests/(?!benchmarks/)).*/src/main/.*");
 
-    /** The development commands exist only in a clone. */
-    private static final Pattern RELATIVE_COMMAND =
-            Pattern.compile("(?<!\\.)\\./lockstep(\"| (?!(build|test|package|fuzz|simulate|chaos|check-\\w+)\\b))");
+    /** The development commands exist only in a clone, where the README also starts its first demo. */
+    private static final Pattern RELATIVE_COMMAND = Pattern.compile(
+            "(?<!\\.)\\./lockstep(\"| (?!(demo +#|build|test|package|fuzz|simulate|chaos|check-\\w+)(?!\\w)))");
 
     private static final Pattern JAVA_COMMENT = Pattern.compile("\\s*(/\\*|\\*|//).*");
-    private static final Set<String> EXEMPT =
-            Set.of("TradeRules.java", "trader.py", "backstops.md", "freqtrade.md", "reliability.md");
 
     @Test
     void shouldNameTheInstalledCommand() throws IOException {
@@ -30,7 +27,6 @@ final class CommandNameTest {
 
         assertThat(shipped).hasSizeGreaterThan(1_000);
         assertThat(shipped.stream()
-                        .filter(path -> !EXEMPT.contains(path.substring(path.lastIndexOf('/') + 1)))
                         .flatMap(path -> tree.lines(path).stream()
                                 .filter(RELATIVE_COMMAND.asPredicate())
                                 .filter(line -> !path.endsWith(".java")

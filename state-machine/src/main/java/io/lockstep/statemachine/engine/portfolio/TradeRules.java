@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** The rules for all trades of a portfolio: its pair list, a limit on open positions, a cooldown, and profit targets by age. */
 public final class TradeRules {
     public static final String UNAVAILABLE = "trade management needs behaviour level "
-            + Behaviour.TRADE_MANAGEMENT.level() + ": run ./lockstep command upgrade";
+            + Behaviour.TRADE_MANAGEMENT.level() + ": run lockstep command upgrade";
 
     public static final String CANNOT_ADJUST =
             "resizing a trade, its history and targets with a limit need behaviour level "
-                    + Behaviour.ADJUSTABLE_TRADES.level() + ": run ./lockstep command upgrade";
+                    + Behaviour.ADJUSTABLE_TRADES.level() + ": run lockstep command upgrade";
     public static final long NO_TARGET = Long.MAX_VALUE;
 
     private static final int MAX_TARGETS = 32;
