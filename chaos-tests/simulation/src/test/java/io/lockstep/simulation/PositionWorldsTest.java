@@ -49,7 +49,9 @@ final class PositionWorldsTest {
                 13_001_014,
                 14_000_834,
                 14_006_103,
-                14_009_078
+                14_009_078,
+                16_001_920,
+                16_003_055
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

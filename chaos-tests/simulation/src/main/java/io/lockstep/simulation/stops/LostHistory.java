@@ -92,6 +92,12 @@ final class LostHistory {
                         || (each.role == Order.Role.STOP
                                 && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)),
                 each -> each.leavesLots);
+        final boolean isTooSmall = holding.isPortfolio
+                && holding.shard.isBelowMinimum(side, holding.against(side), holding.shard.bidTicks);
+        if (stopLots < lots && isTooSmall && hasAlert(holding, view)) {
+            cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
+            return true;
+        }
         return stopLots >= lots;
     }
 }

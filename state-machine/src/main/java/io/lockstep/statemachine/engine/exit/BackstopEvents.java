@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -136,12 +137,14 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     @Override
     public void onUnknownOrder(Shard shard, ExecutionReport report) {
         final SyntheticOrder known = orders.find(report.orderId());
-        final boolean isAdopted = known != null
+        // The list of open orders can be older than the end of a backstop.
+        final boolean isKnown = known != null
                 && known.isBackstop()
-                && !known.isEnded()
+                && known.state() != OrderState.NOT_SENT
+                && known.state() != OrderState.REJECTED
                 && known.shard() == shard
                 && known.attempt().ownerId() == shard.account().ownerTag(report.ownerId());
-        if (isAdopted
+        if (isKnown
                 || report.priceTicks() <= 0
                 || report.quantityLots() <= 0
                 || report.orderId() <= 0

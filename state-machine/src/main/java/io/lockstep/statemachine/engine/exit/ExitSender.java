@@ -79,6 +79,7 @@ final class ExitSender {
             return;
         }
         final long wantedLots = fit(exit, closableLots);
+        room.cancelUnsentEntries(exit, wantedLots);
         final long lots = Room.availableLots(exit, wantedLots);
         final boolean needsAll = Room.rank(exit) == 0 || Holdings.openingLots(exit) > 0;
         final boolean awaitsClose =

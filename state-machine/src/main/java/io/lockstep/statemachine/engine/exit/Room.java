@@ -143,6 +143,19 @@ final class Room {
                 exit.shard(), Math.min(lots, Math.min(ownLots, unclaimedLots(exit, true) + yieldingLots(exit, true))));
     }
 
+    /** An entry against the position may wait half a minute for its retry, and must not hold up a stop meanwhile. */
+    void cancelUnsentEntries(SyntheticOrder exit, long lots) {
+        for (SyntheticOrder order = exit.shard().orders().first(); order != null; order = order.nextInShard()) {
+            if (order.awaitsRetry()
+                    && !order.role().reduces()
+                    && rank(exit) > 0
+                    && (competes(order, exit, false) || competes(order, exit, true))
+                    && availableLots(exit, lots) < lots) {
+                worker.cancel(order, RejectReason.REDUCE_ONLY);
+            }
+        }
+    }
+
     /** Shrinks or cancels the oldest resting orders until a quantity fits. Returns whether it fits already. */
     boolean clear(SyntheticOrder exit, long lots) {
         return exit.shard().exposure().workingLots(exit.side()) == 0

@@ -351,7 +351,7 @@ public final class SyntheticOrder {
     }
 
     /** Whether it pauses before another try, after an attempt that never reached the venue. */
-    boolean awaitsRetry() {
+    public boolean awaitsRetry() {
         return state == OrderState.WAITING && reservedLots > 0 && terms.algorithm != Algorithm.TWAP;
     }
 

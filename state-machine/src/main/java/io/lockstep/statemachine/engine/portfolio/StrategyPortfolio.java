@@ -141,8 +141,15 @@ public final class StrategyPortfolio {
         agenda.expect(0);
     }
 
-    /** Ends its ownership of its shards. */
-    public void uninstall() {
+    /** Leaves its shards. What was too small to be sold stays its own, as for a tick strategy. */
+    public void retire() {
+        for (PortfolioLeg leg : legs) {
+            rules.onRemoved(leg);
+        }
+        uninstall();
+    }
+
+    private void uninstall() {
         for (PortfolioLeg leg : legs) {
             leg.shard().owners().remove(strategyId);
         }

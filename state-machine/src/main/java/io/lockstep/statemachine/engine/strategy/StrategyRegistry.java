@@ -73,7 +73,7 @@ final class StrategyRegistry {
                 retired(known.strategyId(), known.name(), known.context().shard());
         final StrategyPortfolio portfolio = known.portfolio();
         if (portfolio != null) {
-            portfolio.uninstall();
+            portfolio.retire();
         }
         install(slot, known);
         return slot;
