@@ -51,7 +51,8 @@ final class PositionWorldsTest {
                 14_006_103,
                 14_009_078,
                 16_001_920,
-                16_003_055
+                16_003_055,
+                17_000_115
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

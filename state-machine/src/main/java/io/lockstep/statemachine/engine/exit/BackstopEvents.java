@@ -25,6 +25,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     private final LostFills lost;
     private final Links links;
     private final NewExits exits;
+    private final LimitExits limits;
 
     BackstopEvents(ExitPolicies.Parts parts, OwnerPlan plan, LostFills lost, Links links, NewExits exits) {
         this.parts = parts;
@@ -34,6 +35,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         this.lost = lost;
         this.links = links;
         this.exits = exits;
+        limits = new LimitExits(parts.state().scopes());
     }
 
     @Override
@@ -96,6 +98,11 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
 
     @Override
     public boolean reconsidersCancel(Shard shard) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.attempt().isDeferred() && limits.hasMissed(order)) {
+                return true;
+            }
+        }
         return shard.account().hasKillFile(shard.shardId());
     }
 
@@ -128,6 +135,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     public boolean isOutOfDate(SyntheticOrder deferred) {
         final Shard shard = deferred.shard();
         return shard.account().hasKillFile(shard.shardId())
+                || limits.hasMissed(deferred)
                 || (deferred.role().reduces()
                         && deferred.attempt().quantityLots()
                                 > Holdings.closableLots(deferred) + Holdings.openingLots(deferred));

@@ -30,6 +30,13 @@ final class LimitExits {
         return lots <= Claims.reduceOnlyLots(exit) && (!hasBackstop(exit) || !Claims.isShared(exit));
     }
 
+    /** Whether the market has left the price of a stop-limit, or of a portfolio's limit exit, that may not rest. */
+    boolean hasMissed(SyntheticOrder order) {
+        final boolean isExit = order.role().isExit()
+                || (order.terms().isImmediate() && order.shard().owners().isReducing(order));
+        return isExit && !TriggerList.isMarketable(order) && !mayRest(order, order.reservedLots());
+    }
+
     /** Whether its owner's stops need a backstop. */
     private boolean hasBackstop(SyntheticOrder exit) {
         final Shard shard = exit.shard();
