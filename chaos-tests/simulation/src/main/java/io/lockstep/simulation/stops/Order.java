@@ -259,6 +259,17 @@ final class Order {
         }
     }
 
+    /** A trailing stop may have begun at the price before its request, so its reported trigger can be nearer than the checker's. */
+    void noteReportedTrail() {
+        final long ticks = holding.shard.ticks(triggerBy, side);
+        isTriggered |= trailingPpm > 0
+                && parent == null
+                && holding.shard.isSynced
+                && ticks > 0
+                && terms.triggerTicks() > 0
+                && side * (ticks - terms.triggerTicks()) >= 0;
+    }
+
     void notePrice() {
         hasSeenTrigger |=
                 (role == Role.STOP ? side : -side) * (holding.shard.ticks(triggerBy, side) - triggerTicks) >= 0;

@@ -203,6 +203,7 @@ public final class StopChecker {
                 && event.state() == OrderState.WAITING
                 && event.reason() != RejectReason.NONE
                 && (order.hasSeenTrigger || order.trailingPpm > 0);
+        order.noteReportedTrail();
         Parts.divideIfNew(order);
         order.fixQuantityIfDue();
         order.notePrice();
