@@ -26,7 +26,7 @@ final class ShardRecord {
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
 
-    /** What reduce-only exits have closed beyond the whole position. Only an outside trade that is reported later explains it. */
+    /** The quantity that reduce-only exits closed beyond the whole position. A later report of an outside trade must explain it. */
     long unreportedUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
     long dustUnits;

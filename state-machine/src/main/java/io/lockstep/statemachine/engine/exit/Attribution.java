@@ -158,7 +158,7 @@ final class Attribution implements ExitPolicy.Trades {
         }
     }
 
-    /** What a strategy opens stays in the suspense account if the log has lost that strategy, because it is no other owner's exit. */
+    /** The entry of a strategy that the log has lost stays in the suspense account, and reduces no other owner's position. */
     private void attributeUnowned(Shard shard, ExecutionReport fill, Trade trade) {
         lost.markUnowned(shard, fill, trade);
         if (fill.ownerId() == ExecutionReport.UNKNOWN_OWNER || cannotOpen(shard, fill)) {
