@@ -270,6 +270,7 @@
         <validValue name="SINGLE_OPERATOR" description="1: the operator who requested a change may approve it.">25</validValue>
         <validValue name="RESUME_NEXT_DAY" description="1: a halt by a daily loss limit ends at midnight UTC.">26</validValue>
         <validValue name="MAX_LEVERAGE" description="The highest leverage that may be requested, or used for an entry.">27</validValue>
+        <validValue name="RESTING_ENTRIES" description="1: a target's limit entry rests at the venue even with backstops on.">28</validValue>
     </enum>
     <enum name="MarginMode" encodingType="uint8" description="What stands behind a derivative's position.">
         <validValue name="CROSS" description="All of the account's wallet of the settlement asset.">1</validValue>

@@ -162,7 +162,7 @@ def test_bots_scale_trades_through_kills_of_themselves_the_gateway_and_the_leade
     write_bot("ladder.py", LADDER)
     write_bot("Scale.py", SCALE)
     Path("config.json").write_text(json.dumps(SCALE_CONFIG))
-    cell = DryRun(engine, "ladder.py", SECOND_BOT % ("scale", "Scale.py"), members=3)
+    cell = DryRun(engine, "ladder.py", SECOND_BOT % ("scale", "Scale.py") + "cell.resting-entries = true", members=3)
 
     def trade_until_an_order_rests() -> None:
         cell.await_more("ladder: fill .* BUY", "scale: fill .* BUY", "; new: ")

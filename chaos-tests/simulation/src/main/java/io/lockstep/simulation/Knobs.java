@@ -74,6 +74,11 @@ record Knobs(
         return seed % 10 != 0 && Math.floorMod(seed, 4) >= 2;
     }
 
+    /** Whether limit entries rest at the venue in spite of those backstops. */
+    static boolean hasRestingEntries(long seed) {
+        return hasBackstops(seed) && Math.floorMod(seed / 4, 3) == 0;
+    }
+
     static Knobs of(long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int digit = (int) Math.abs(seed % 10);

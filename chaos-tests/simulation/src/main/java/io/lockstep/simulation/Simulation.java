@@ -160,7 +160,7 @@ final class Simulation implements ClusterObserver {
         }
         isRunning = true;
         if (positions != null) {
-            positions.start(random.split());
+            positions.start(random.split(), Knobs.hasRestingEntries(seed));
         }
         nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {

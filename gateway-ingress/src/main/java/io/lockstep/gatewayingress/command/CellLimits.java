@@ -22,6 +22,7 @@ final class CellLimits {
                 new Setting("backstop-owners", RiskLimit.BACKSTOP_OWNERS, CellLimits::backstopOwners),
                 new Setting("daily-loss", RiskLimit.DAILY_LOSS_UNITS, UnaryOperator.identity()),
                 new Setting("max-exposure", RiskLimit.GROSS_EXPOSURE_UNITS, UnaryOperator.identity()),
+                permission(config, "resting-entries", RiskLimit.RESTING_ENTRIES),
                 permission(config, "resume-next-day", RiskLimit.RESUME_NEXT_DAY),
                 permission(config, "single-operator", RiskLimit.SINGLE_OPERATOR))) {
             final String text = config.getString(each.name()).strip();

@@ -34,7 +34,7 @@ final class Targets {
             case BUDGET_LIFETIME_NS -> state.levels().has(Behaviour.FIRM_BUDGETS);
             case BACKSTOP_PPM -> state.levels().has(Behaviour.BACKSTOPS);
             case MAX_LEVERAGE -> state.levels().has(Behaviour.VENUE_EVENTS);
-            case BACKSTOP_OWNERS -> state.levels().has(Behaviour.OWNED_POSITIONS);
+            case BACKSTOP_OWNERS, RESTING_ENTRIES -> state.levels().has(Behaviour.OWNED_POSITIONS);
             case SINGLE_OPERATOR, RESUME_NEXT_DAY -> state.levels().has(Behaviour.SOLO_OPERATION);
             case CLOSE_ON_LOSS -> state.levels().has(Behaviour.PROTECTED_POSITIONS);
             default -> true;

@@ -9,6 +9,8 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.TradeHistory;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class AdjustmentWatch {
             if (slot != null && slot.portfolio() != null) {
                 for (PortfolioLeg leg : slot.portfolio().legs()) {
                     checkHistory(leg);
+                    checkNewEntry(leg, state.scopes());
                     checkOrders(leg, state.clock().nowNs());
                 }
             }
@@ -45,6 +48,21 @@ final class AdjustmentWatch {
         }
     }
 
+    private void checkNewEntry(PortfolioLeg leg, RiskScopes scopes) {
+        final SyntheticOrder limit = leg.firstLimitOrder();
+        if (limit != null
+                && !firstSeenNs.containsKey(limit.orderId())
+                && isRestingEntry(limit)
+                && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0
+                && !scopes.allows(RiskLimit.RESTING_ENTRIES)) {
+            report(leg, "lets the entry " + limit.orderId() + " rest where it could fill without a backstop");
+        }
+    }
+
+    private static boolean isRestingEntry(SyntheticOrder order) {
+        return !order.role().reduces() && !order.terms().isImmediate() && order.goal() != SyntheticOrder.Goal.CANCEL;
+    }
+
     private void checkOrders(PortfolioLeg leg, long nowNs) {
         final SyntheticOrder limit = leg.firstLimitOrder();
         if (limit == null) {
@@ -54,9 +72,7 @@ final class AdjustmentWatch {
         if (ageNs > SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos() && limit.goal() != SyntheticOrder.Goal.CANCEL) {
             report(leg, "keeps order " + limit.orderId() + " beyond its timeout");
         }
-        if (leg.shard().book().feedState() == FeedState.STALE
-                && limit.goal() != SyntheticOrder.Goal.CANCEL
-                && !limit.role().reduces()) {
+        if (leg.shard().book().feedState() == FeedState.STALE && isRestingEntry(limit)) {
             report(leg, "keeps the entry " + limit.orderId() + " without a feed");
         }
         for (SyntheticOrder order = leg.shard().orders().first(); order != null; order = order.nextInShard()) {

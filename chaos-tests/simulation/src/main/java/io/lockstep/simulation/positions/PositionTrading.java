@@ -1,5 +1,8 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.codecs.log.RiskLimit;
+import io.lockstep.codecs.log.RiskLimitSetEncoder;
+import io.lockstep.codecs.log.Scope;
 import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.LogEntry;
@@ -40,7 +43,15 @@ public final class PositionTrading {
         selections = new SelectionWatch(observer);
     }
 
-    public void start(SplittableRandom random) throws IOException {
+    public void start(SplittableRandom random, boolean hasRestingEntries) throws IOException {
+        if (hasRestingEntries) {
+            world.desk()
+                    .say(world.desk()
+                            .begin(new RiskLimitSetEncoder())
+                            .scopeKind(Scope.TOTAL)
+                            .limitKind(RiskLimit.RESTING_ENTRIES)
+                            .value(1));
+        }
         users.start(random);
     }
 

@@ -22,7 +22,7 @@ final class RandomLimits {
             case BACKSTOP_PPM -> random.nextLong(500, 10_000);
             case BACKSTOP_OWNERS -> random.nextInt(1, 4);
             case MAX_LEVERAGE -> random.nextInt(1, 50);
-            case CLOSE_ON_LOSS, SINGLE_OPERATOR, RESUME_NEXT_DAY -> random.nextInt(2);
+            case CLOSE_ON_LOSS, SINGLE_OPERATOR, RESUME_NEXT_DAY, RESTING_ENTRIES -> random.nextInt(2);
             case MAX_ORDER_LOTS, MAX_POSITION_LOTS -> random.nextLong(200, 2_000);
             case MAX_ORDER_NOTIONAL_UNITS, GROSS_EXPOSURE_UNITS, NET_EXPOSURE_UNITS, FUNDS_UNITS ->
                 random.nextLong(20, 1_000) * USDT;

@@ -22,6 +22,7 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
     private static final List<RiskLimit> LIMITS = Stream.of(RiskLimit.values())
             .filter(each -> each != RiskLimit.NULL_VAL && each != RiskLimit.SBE_UNKNOWN)
             .filter(each -> each != RiskLimit.MAX_LEVERAGE) // month worlds set it
+            .filter(each -> each != RiskLimit.RESTING_ENTRIES) // the seed sets it
             // A world always has an approver, and ends before midnight.
             .filter(each -> each != RiskLimit.SINGLE_OPERATOR && each != RiskLimit.RESUME_NEXT_DAY)
             .toList();

@@ -78,15 +78,32 @@ public final class PortfolioFunds {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             cash -= order.strategyId() == portfolio.strategyId() ? reservedUnits(order) : 0;
         }
+        for (PortfolioLeg leg : portfolio.legs()) {
+            cash -= waitingUnits(leg);
+        }
         return cash;
+    }
+
+    /** The value of a spot purchase that waits in the engine, for which the wallet reserves nothing yet. */
+    private static long waitingUnits(PortfolioLeg leg) {
+        final SyntheticOrder order = TargetLimitOrders.waiting(leg);
+        return order == null || order.side() != Side.BUY || !isSpot(leg.shard())
+                ? 0
+                : Math.max(0, leg.shard().instrument().notionalUnits(order.priceTicks(), order.leavesLots()));
     }
 
     /** The largest market purchase on a spot shard that the wallet and the allocation can pay for. */
     long affordableLots(Shard shard, SpotFunds funds) {
-        return affordableLots(
-                shard,
-                Money.sum(shard.accounts().walletUnits(), -funds.reservedUnits(shard, Side.BUY, true)),
-                capital.get() > 0 ? costsOfOpenPurchases() : 0);
+        long freeUnits = Money.sum(shard.accounts().walletUnits(), -funds.reservedUnits(shard, Side.BUY, true));
+        for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
+            if (leg.shard().account() == shard.account()) {
+                freeUnits = Money.sum(
+                        freeUnits,
+                        -Money.multiplyDivide(
+                                waitingUnits(leg), Money.PPM + leg.shard().takerFeePpm(), Money.PPM));
+            }
+        }
+        return affordableLots(shard, freeUnits, capital.get() > 0 ? costsOfOpenPurchases() : 0);
     }
 
     long affordableLots(Shard shard, long freeWalletUnits, long openCostsUnits) {

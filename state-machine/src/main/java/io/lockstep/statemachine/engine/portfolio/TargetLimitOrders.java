@@ -8,9 +8,11 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends, reprices and times out the order of a target with a {@link TargetLimit}. To the exits it is an ordinary limit order: they stay
@@ -48,20 +50,36 @@ final class TargetLimitOrders {
         return Long.signum(leg.target().value()) * leg.side() < 0;
     }
 
-    /** A resting spot sale would lock the coins that its backstop needs. It is held until it can trade, and then sent as IOC. */
+    /**
+     * An order that would defeat a backstop is held until it can trade, and then sent as IOC. A resting spot sale would lock the backstop's
+     * coins, and a resting entry could fill while no gateway runs to place one.
+     */
     private boolean waitsInEngine(PortfolioLeg leg, int side) {
-        return side < 0
-                && leg.shard().instrument().kind().isSpot()
-                && leg.reliesOnStop()
-                && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0;
+        final boolean defeatsBackstop =
+                side < 0 && leg.shard().instrument().kind().isSpot()
+                        ? leg.reliesOnStop()
+                        : side != -leg.side() && !scopes.allows(RiskLimit.RESTING_ENTRIES);
+        return defeatsBackstop && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0;
+    }
+
+    /** The target's order, if it waits in the engine. Like a resting order, it occupies a position slot and its cash. */
+    static @Nullable SyntheticOrder waiting(PortfolioLeg leg) {
+        final long orderId = leg.target().limit().orderId();
+        final SyntheticOrder order =
+                orderId == SyntheticOrder.NONE ? null : leg.portfolio().orders().findOpen(orderId);
+        return order != null && order.isHeld() ? order : null;
+    }
+
+    /** Whether the target's order waits in the engine, or is about to be sent again. */
+    static boolean isUnderWay(PortfolioLeg leg) {
+        return waiting(leg) != null
+                || (applies(leg) && leg.target().retryNs() != 0 && leg.target().failures() == 0);
     }
 
     /** Whether the market has reached the price of an order that waits in the engine. */
     static boolean isDue(PortfolioLeg leg) {
-        final long orderId = leg.target().limit().orderId();
-        final SyntheticOrder order =
-                orderId == SyntheticOrder.NONE ? null : leg.portfolio().orders().findOpen(orderId);
-        return order != null && order.isHeld() && TriggerList.isMarketable(order);
+        final SyntheticOrder order = waiting(leg);
+        return order != null && TriggerList.isMarketable(order);
     }
 
     void review(PortfolioLeg leg) {
@@ -75,6 +93,9 @@ final class TargetLimitOrders {
                     && !isBlocked(leg)
                     && !Rebalancer.isTemporary(risk.closed(leg.shard(), leg.strategyId()))) {
                 desk.release(order, order.leavesLots());
+                if (order.isEnded() && !hasMissed(order)) {
+                    proposer.reportRejection(order);
+                }
             }
             return;
         }

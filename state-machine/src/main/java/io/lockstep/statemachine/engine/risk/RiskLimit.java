@@ -36,7 +36,10 @@ public enum RiskLimit {
     BACKSTOP_OWNERS(false, "most owners with backstops on one derivative position; at least 1"),
     SINGLE_OPERATOR(false, "whole cell only; 1: a confirmation replaces four-eyes approval; 0: it does not"),
     RESUME_NEXT_DAY(false, "whole cell only; 1: every halt by a daily loss limit ends at midnight UTC; 0: it does not"),
-    MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry");
+    MAX_LEVERAGE(false, "highest leverage that may be requested at the venue, or used for an entry"),
+    RESTING_ENTRIES(
+            false,
+            "whole cell only; 1: a target's limit entry rests at the venue even with backstops on; 0: it waits in the engine");
 
     /** In place of a value: no limit. */
     public static final long NONE = -1;
@@ -70,7 +73,7 @@ public enum RiskLimit {
 
     /** Whether it is a switch of the whole cell that relaxes a rule. Unlike a limit, it is strictest while unset. */
     public boolean isPermission() {
-        return this == SINGLE_OPERATOR || this == RESUME_NEXT_DAY;
+        return this == SINGLE_OPERATOR || this == RESUME_NEXT_DAY || this == RESTING_ENTRIES;
     }
 
     /** Whether a value makes sense. */
