@@ -1,6 +1,5 @@
 """Loading a Freqtrade strategy, its configuration and its helpers, without the engine."""
 
-import ast
 import json
 import random
 import sys
@@ -20,7 +19,7 @@ from lockstep.freqtrade.api import helpers, qtpylib
 from lockstep.freqtrade.api.order import Order
 from lockstep.freqtrade.api.trades import MAX_CLOSED_TRADES, Book, PairLocks, Trade
 from lockstep.freqtrade.config import read_config, read_json
-from lockstep.freqtrade.source import Source, parse
+from lockstep.freqtrade.source import Source
 from lockstep.freqtrade.trader import Trader
 from lockstep.runtime import check
 from lockstep.runtime.checkpoint import Checkpoint
@@ -268,8 +267,8 @@ def test_the_class_or_the_configuration_can_raise_the_timeout() -> None:
     assert load_bot(*write(timeout=900)).timeout == 900
 
 
-def test_source_has_the_nodes_in_the_order_of_the_standard_walk():
-    file = Path(check.__file__).resolve()
-    source, without_location = Source(file), (ast.expr_context, ast.operator, ast.boolop, ast.unaryop, ast.cmpop)
+def test_source_locates_the_outermost_definition():
+    file = Path("nested.py")
+    file.write_text("class A:\n    def f(self):\n        stoploss = 1\n    stoploss = 2\n")
 
-    assert list(source.nodes) == [each for each in ast.walk(parse(file)) if not isinstance(each, without_location)]
+    assert Source(file).locate("stoploss").endswith("nested.py:4")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ast
 import re
 from typing import Any
 
@@ -117,13 +116,8 @@ def _pair_list(definition: Definition, strategy: IStrategy) -> PairList | None:
 
 def _depth(definition: Definition) -> int:
     """The most levels that a call of `dp.orderbook` requests."""
-    levels = [
-        [*node.args[1:], *(each.value for each in node.keywords if each.arg == "maximum")]
-        for node in definition.source.nodes
-        if isinstance(node, ast.Call) and getattr(node.func, "attr", "") == "orderbook"
-    ]
-    values = [getattr(each[0], "value", None) for each in levels if each]
-    most = max((each if isinstance(each, int) else _DEFAULT_DEPTH for each in values), default=0)
+    levels = [each.name for each in definition.source.mentions if each.kind == "depth"]
+    most = max((int(each or _DEFAULT_DEPTH) for each in levels), default=0)
     most = MAX_DEPTH if depth_ratio(definition.config) else most
     return min(most, MAX_DEPTH) if most > 1 else 0
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ast
 from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
@@ -16,7 +15,7 @@ from lockstep.freqtrade.config import SERVICES
 from lockstep.freqtrade.definition import OLD_NAMES, SETTINGS, Definition, can_inform
 from lockstep.freqtrade.imports import INDICATORS, NAMES
 from lockstep.freqtrade.orders import order_type
-from lockstep.freqtrade.source import defined_name
+from lockstep.mentions import ATTRIBUTES
 
 
 class Feature(NamedTuple):
@@ -234,31 +233,27 @@ def _candle_types(definition: Definition, strategy: IStrategy) -> Iterator[Featu
 
 def _called(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
     source = definition.source
-    assigned = {defined_name(each) for each in source.nodes if isinstance(each, ast.Attribute)}
+    assigned = {each.name for each in source.mentions if each.kind == "assigned attribute"}
+    scopes = {name for each in source.mentions for name in each.scopes}
+    unused = {name for name in scopes if _is_never_called(strategy, name)}
     members, imported = dict(_MEMBERS), {}
-    unused: set[ast.AST] = set()
-    for node in source.nodes:  # outer nodes come first
-        if isinstance(node, (ast.Import, ast.ImportFrom)):
-            for alias in node.names:
-                path = f"{getattr(node, 'module', '')}.{alias.name}".lstrip(".")
-                if path.startswith("freqtrade.") and path.endswith(("qtpylib", "indicators")):
-                    members[alias.asname or alias.name] = list(INDICATORS)
-                elif path.startswith("freqtrade."):
-                    imported[alias.asname or alias.name] = alias.name
-        elif isinstance(node, (ast.FunctionDef, ast.ClassDef)) and _is_never_called(strategy, node.name):
-            unused.update(ast.walk(node))
-        if node in unused:
+    for each in source.mentions:  # outer ones come first
+        if each.kind == "import" and each.origin.startswith("freqtrade."):
+            if each.origin.endswith(("qtpylib", "indicators")):
+                members[each.name] = list(INDICATORS)
+            else:
+                imported[each.name] = each.origin.rpartition(".")[2]
+        if not unused.isdisjoint(each.scopes):
             continue
-        if isinstance(node, ast.Attribute):
-            owner = str(getattr(node.value, "attr", None) or getattr(node.value, "id", ""))
-            name = f"{owner}.{node.attr}"
-            exists = name in _DIFFERENT or name in _QUERIES or node.attr in members.get(owner, ())
-            if not exists and (owner not in members or node.attr in assigned):
+        if each.kind in ATTRIBUTES:
+            name = f"{each.origin}.{each.name}"
+            exists = name in _DIFFERENT or name in _QUERIES or each.name in members.get(each.origin, ())
+            if not exists and (each.origin not in members or each.name in assigned):
                 continue
-        elif isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in imported:
-            name = imported[node.func.id]
+        elif each.kind == "call" and each.name in imported:
+            name = imported[each.name]
             exists = name in NAMES or name in INDICATORS
         else:
             continue
-        where = source.location(node)
+        where = source.location(each)
         yield _classified(where, name) if exists else Feature(where, name, "unsupported", _ABSENT, "all")

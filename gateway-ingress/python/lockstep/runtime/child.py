@@ -61,7 +61,7 @@ def main() -> None:
     where = sys.argv[1]
     try:
         extras = os.environ.get(EXTRAS_VARIABLE)
-        gc.disable()  # each collection would visit the syntax tree of a large strategy
+        gc.disable()  # imports create many objects, and little garbage
         spec = Spec(load_bot(*sys.argv[1:]), pickle.loads(Path(extras).read_bytes()) if extras else None)
         where = locate(spec.cls)
         if spec.has_columns:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ast
 import inspect
 import sys
 from pathlib import Path
@@ -10,8 +9,9 @@ from types import ModuleType
 from typing import TYPE_CHECKING, TypeVar
 
 from lockstep.bot import Bot
+from lockstep.compilation import compiled
 from lockstep.errors import DefinitionError, location
-from lockstep.freqtrade.source import Source, parse
+from lockstep.freqtrade.source import Source
 
 if TYPE_CHECKING:
     from lockstep.freqtrade.features import Feature
@@ -29,12 +29,7 @@ def load_module(path: str | Path) -> ModuleType:
     module.__file__ = str(file)
     sys.modules[module.__name__] = module
     sys.path[:] = dict.fromkeys([str(file.parent), *sys.path])
-    # Without cached bytecode, which misses an edit that keeps the file's size within the same second.
-    try:
-        code = compile(parse(file), str(file), "exec", dont_inherit=True)
-    except RecursionError:  # a tree cannot be as deep as a text
-        code = compile(file.read_bytes(), str(file), "exec", dont_inherit=True)
-    exec(code, module.__dict__)
+    exec(compiled(file).code, module.__dict__)
     return module
 
 
@@ -96,19 +91,10 @@ def locate(cls: type, attribute: str = "") -> str:
     owner = next((each for each in cls.__mro__ if attribute in vars(each) and each is not Bot), cls)
     try:
         file = inspect.getfile(owner)
-        tree = parse(Path(file))
+        mentions = compiled(Path(file)).mentions
     except (OSError, TypeError, SyntaxError):  # defined in a notebook
         return owner.__name__
-    for node in ast.walk(tree):
-        if isinstance(node, ast.ClassDef) and node.name == owner.__name__:
-            return location(file, next((each.lineno for each in node.body if _defines(each, attribute)), node.lineno))
-    return location(file, 1)
-
-
-def _defines(statement: ast.stmt, name: str) -> bool:
-    if isinstance(statement, (ast.FunctionDef, ast.AsyncFunctionDef)):
-        return statement.name == name
-    return any(
-        isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store) and node.id == name
-        for node in ast.walk(statement)
-    )
+    members = (each for each in mentions if each.scopes[-1:] == (owner.__name__,) and each.name == attribute)
+    lines = [each.line for each in members if each.kind in ("function", "variable")]
+    lines += [each.line for each in mentions if each.kind == "class" and each.name == owner.__name__]
+    return location(file, lines[0] if lines else 1)
