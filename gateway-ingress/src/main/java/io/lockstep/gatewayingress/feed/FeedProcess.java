@@ -120,13 +120,14 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 origin,
                 config.httpHost(),
                 statusServer.port());
-        final InstrumentWatcher<FeedFactory.Opened> watcher = new InstrumentWatcher<>(keys, cellFile, more -> {
-            if (FeedOrigin.of(config, more) != origin) {
-                throw new IOException(
-                        "source " + config.source() + " does not serve " + more + " from the same origin, " + origin);
-            }
-            return requireListed(FeedFactory.open(config, more, filter, this, bell), more);
-        });
+        final InstrumentWatcher<FeedFactory.Opened> watcher =
+                new InstrumentWatcher<>(keys, cellFile, FeedProcess::instrumentIds, more -> {
+                    if (FeedOrigin.of(config, more) != origin) {
+                        throw new IOException("source " + config.source() + " does not serve " + more
+                                + " from the same origin, " + origin);
+                    }
+                    return requireListed(FeedFactory.open(config, more, filter, this, bell), more);
+                });
         watched.addAll(groups);
         final var _ = watcherThread.scheduleWithFixedDelay(() -> watch(watcher, releasedIds), 1, 1, TimeUnit.SECONDS);
     }
@@ -139,9 +140,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
             final List<FeedFactory.Opened> affected = ids.equals(released) ? List.of() : List.copyOf(watched);
             released = ids;
             for (final FeedFactory.Opened group : affected) {
-                final List<Integer> members = group.instruments().stream()
-                        .map(FeedInstrument::instrumentId)
-                        .toList();
+                final List<Integer> members = instrumentIds(group);
                 if (watcher.isMostlyReleased(members)) {
                     request(new Change(group, watcher.reopen(members)));
                 }
@@ -150,6 +149,10 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
             LOG.warn("cannot unsubscribe from the pairs that were dropped: {}", e.getMessage());
         }
         Optional.ofNullable(watcher.check()).ifPresent(group -> request(new Change(null, group)));
+    }
+
+    private static List<Integer> instrumentIds(FeedFactory.Opened group) {
+        return group.instruments().stream().map(FeedInstrument::instrumentId).toList();
     }
 
     private void request(Change change) {

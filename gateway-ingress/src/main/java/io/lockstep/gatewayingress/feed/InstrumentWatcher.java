@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,7 @@ final class InstrumentWatcher<T> {
 
     private final Supplier<List<InstrumentKey>> cellFile;
     private final Opener<T> opener;
+    private final Function<T, List<Integer>> listedIds;
     private final Map<Integer, InstrumentKey> running = new HashMap<>();
     private List<InstrumentKey> lastRead;
     private Set<Integer> released = Set.of();
@@ -35,8 +37,16 @@ final class InstrumentWatcher<T> {
     private int checksUntilRetry;
     private int retryDelay = 1;
 
-    /** @param cellFile reads the current instruments, or throws if the file is invalid */
-    InstrumentWatcher(List<InstrumentKey> initial, Supplier<List<InstrumentKey>> cellFile, Opener<T> opener) {
+    /**
+     * @param cellFile reads the current instruments, or throws if the file is invalid
+     * @param listedIds the instruments that were opened. The venue may list the others later, so they are requested again
+     */
+    InstrumentWatcher(
+            List<InstrumentKey> initial,
+            Supplier<List<InstrumentKey>> cellFile,
+            Function<T, List<Integer>> listedIds,
+            Opener<T> opener) {
+        this.listedIds = listedIds;
         this.cellFile = cellFile;
         this.opener = opener;
         lastRead = initial;
@@ -86,7 +96,10 @@ final class InstrumentWatcher<T> {
             retryDelay = Math.min(RETRY_CHECKS, 2 * retryDelay);
             checksUntilRetry = retryDelay;
             final T opened = opener.open(added);
-            added.forEach(key -> running.put(key.instrumentId(), key));
+            final List<Integer> listed = listedIds.apply(opened);
+            added.stream()
+                    .filter(key -> listed.contains(key.instrumentId()))
+                    .forEach(key -> running.put(key.instrumentId(), key));
             lastError = "";
             return opened;
         } catch (IOException | RuntimeException e) {

@@ -15,8 +15,12 @@ final class InstrumentWatcherTest {
 
     private List<InstrumentKey> file = List.of(BTC);
     private int attempts;
-    private final InstrumentWatcher<List<InstrumentKey>> watcher =
-            new InstrumentWatcher<>(file, this::read, this::open);
+    private List<InstrumentKey> unlisted = List.of();
+    private final InstrumentWatcher<List<InstrumentKey>> watcher = new InstrumentWatcher<>(
+            file,
+            this::read,
+            keys -> keys.stream().map(InstrumentKey::instrumentId).toList(),
+            this::open);
 
     private List<InstrumentKey> read() {
         if (file.isEmpty()) {
@@ -30,7 +34,19 @@ final class InstrumentWatcherTest {
         if (keys.contains(TYPO)) {
             throw new IOException("not listed");
         }
-        return keys;
+        return keys.stream().filter(key -> !unlisted.contains(key)).toList();
+    }
+
+    @Test
+    void shouldAddAnInstrumentThatIsListedLaterThanOthers() {
+        final InstrumentKey ada = new InstrumentKey(2, Venue.BINANCE_SPOT, "ADAUSDT");
+        file = List.of(BTC, SOL, ada);
+        unlisted = List.of(ada);
+        assertThat(watcher.check()).containsExactly(SOL);
+
+        unlisted = List.of();
+        assertThat(watcher.check()).isNull();
+        assertThat(watcher.check()).containsExactly(ada);
     }
 
     @Test
