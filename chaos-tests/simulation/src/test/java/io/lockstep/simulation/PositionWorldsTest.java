@@ -52,7 +52,8 @@ final class PositionWorldsTest {
                 14_009_078,
                 16_001_920,
                 16_003_055,
-                17_000_115
+                17_000_115,
+                20_002_564
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

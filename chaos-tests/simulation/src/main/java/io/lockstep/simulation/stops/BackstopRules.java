@@ -6,6 +6,7 @@ import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.stops.Verdicts.Duty;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import java.util.EnumSet;
 import java.util.List;
@@ -116,8 +117,11 @@ record BackstopRules(CellRecord cell) {
                 .mapToLong(each ->
                         each.role == Role.BACKSTOP ? (each.holding == holding ? 0 : each.liveLots) : offeredLots(each))
                 .sum();
+        // Following the listed remainders can take the owners' sum above the coins that exist.
+        final long walletLots =
+                shard.isSpot && side < 0 ? shard.walletUnits / TradedWorld.UNITS_PER_LOT : Long.MAX_VALUE;
         return shard.inSteps(Math.min(
-                shard.against(side) - takenLots,
+                Math.min(shard.against(side), walletLots) - takenLots,
                 holding.against(side) - holding.sum(side, _ -> true, BackstopRules::offeredLots)));
     }
 

@@ -120,6 +120,20 @@ public final class PairSelection {
         return removedPnlUnits[0];
     }
 
+    /**
+     * Whether a leg must not be removed. That includes a position below the venue's minimum that has a stop. What a stop has left of a spot
+     * position may never be worth enough, so it does not keep its pair.
+     */
+    static boolean isInUse(PortfolioLeg leg) {
+        final boolean awaitsExit = leg.reliesOnStop()
+                || (leg.trade().hasRemainder()
+                        && !leg.shard().instrument().kind().isSpot());
+        return leg.side() != 0
+                || leg.holdsLimitOrders()
+                || leg.firstLimitOrder() != null
+                || (awaitsExit && leg.lots() != 0 && leg.shard().owners().areSeparate());
+    }
+
     void onRemoved(PortfolioLeg leg) {
         removedPnlUnits[0] += leg.position().realisedUnits();
         leg.shard().owners().get(leg.strategyId()).keepRemainder();

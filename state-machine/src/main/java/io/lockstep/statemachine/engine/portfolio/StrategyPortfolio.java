@@ -103,8 +103,7 @@ public final class StrategyPortfolio {
     /** Whether every leg of the previous version that still has a position or an open order is also a leg of this one. */
     public boolean canReplace(StrategyPortfolio previous) {
         for (PortfolioLeg old : previous.legs) {
-            if (indexOf(old.shard()) < 0
-                    && (old.side() != 0 || old.holdsLimitOrders() || old.firstLimitOrder() != null)) {
+            if (indexOf(old.shard()) < 0 && PairSelection.isInUse(old)) {
                 return false;
             }
         }
