@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,7 +76,7 @@ final class FileList {
     static List<Path> findMarkCandles(List<String> names) throws IOException {
         final List<Path> marks = new ArrayList<>();
         for (final String name : names) {
-            try (Stream<Path> files = Files.isDirectory(path(name)) ? Files.walk(path(name)) : find(name).stream()) {
+            try (Stream<Path> files = Files.isDirectory(path(name)) ? below(path(name)) : find(name).stream()) {
                 files.filter(file -> MARKS.matcher(file.toString()).find() && mayBeMarketData(file))
                         .sorted()
                         .forEach(marks::add);
@@ -96,7 +98,7 @@ final class FileList {
     }
 
     private static List<Path> inFolder(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = below(folder)) {
             final List<Path> found =
                     files.filter(FileList::mayBeMarketData).sorted().toList();
             if (found.isEmpty()) {
@@ -109,6 +111,26 @@ final class FileList {
                             .matcher(folder.relativize(file).toString())
                             .find());
         }
+    }
+
+    /** Follows links to folders, each once, and skips those that lead back into the tree or above it. */
+    private static Stream<Path> below(Path folder) throws IOException {
+        final List<Path> files = new ArrayList<>();
+        final List<Path> visited = new ArrayList<>();
+        final Queue<Path> roots = new ArrayDeque<>(List.of(folder));
+        while (!roots.isEmpty()) {
+            final Path root = roots.remove();
+            final Path real = root.toRealPath();
+            if (visited.stream().noneMatch(each -> real.startsWith(each) || each.startsWith(real))) {
+                visited.add(real);
+                try (Stream<Path> all = Files.walk(real)) {
+                    all.sorted()
+                            .forEach(each -> (Files.isSymbolicLink(each) && Files.isDirectory(each) ? roots : files)
+                                    .add(root.resolve(real.relativize(each))));
+                }
+            }
+        }
+        return files.stream();
     }
 
     /** The files that pass a test, or all if none does. */

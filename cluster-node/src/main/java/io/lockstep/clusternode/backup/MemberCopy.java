@@ -11,6 +11,7 @@ import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.segment.SegmentNames;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ public final class MemberCopy {
 
     private static void copy(Path from, Path to) throws IOException {
         final List<Path> files;
-        try (Stream<Path> all = Files.walk(from)) {
+        try (Stream<Path> all = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
             files = all.sorted(Comparator.naturalOrder()).toList();
         }
         for (Path file : files) {

@@ -64,6 +64,16 @@ final class MemberCopyTest {
     }
 
     @Test
+    void shouldCopyAFolderThatIsALink() throws IOException {
+        final Path from = member();
+        final Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        Files.writeString(elsewhere.resolve("a.jar"), "code");
+        Files.createSymbolicLink(from.resolve("strategies"), elsewhere);
+        MemberCopy.make(from, directory.resolve("node-1"));
+        assertThat(directory.resolve("node-1/strategies/a.jar")).hasContent("code");
+    }
+
+    @Test
     void shouldNotBeginWhereThereIsTooLittleRoom() throws IOException {
         final Path from = member();
         assertThatThrownBy(() -> MemberCopy.make(from, directory.resolve("node-1"), _ -> 2 * SEGMENT - 1))

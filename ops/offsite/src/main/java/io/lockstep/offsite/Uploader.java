@@ -12,6 +12,7 @@ import io.lockstep.codecs.segment.SegmentNames;
 import io.lockstep.process.log.CellPin;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -183,7 +184,7 @@ final class Uploader {
         }
         for (final Path top : DataSwap.content(directory)) {
             if (!LOCAL_ONLY.contains(String.valueOf(top.getFileName()))) {
-                try (Stream<Path> below = Files.walk(top)) {
+                try (Stream<Path> below = Files.walk(top, FileVisitOption.FOLLOW_LINKS)) {
                     for (final Path file : below.filter(Files::isRegularFile).toList()) {
                         final String name = directory.relativize(file).toString();
                         if (!name.equals(RAFT_LOG) && !name.endsWith(".new")) {
