@@ -67,6 +67,13 @@ public final class PerformanceText {
 
     /** Wraps long text between words. */
     public static void row(String name, String text, PrintWriter out) {
+        final String[] paragraphs = text.split("\n", -1);
+        for (int i = 0; i < paragraphs.length; i++) {
+            paragraph(i == 0 ? name : "", paragraphs[i], out);
+        }
+    }
+
+    private static void paragraph(String name, String text, PrintWriter out) {
         final StringBuilder line = new StringBuilder(String.format("%-" + NAME + "s", name));
         for (final String word : text.split(" ", -1)) {
             if (line.length() > NAME && line.length() + 1 + word.length() > WIDTH) {
