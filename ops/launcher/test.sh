@@ -79,19 +79,18 @@ run_regular_tests() {
         beside lint_java beside check_python test_packages io/lockstep
     else
         # Tests of whole cells take turns, because their members must not starve. The linters use the time in which they wait.
-        local status=0
-        beside lint_java test_components_and_cell || status=1
-        echo "Testing faults, compatibility and Python"
-        beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} && return "$status"
+        beside lint_java test_stages
     fi
 }
 
-test_components_and_cell() {
+test_stages() {
     local status=0
     echo "Testing the components and the simulation"
     beside test_simulation test_packages '!io/lockstep/'{simulation,cell,chaostests,benchmarks,compatibility} || status=1
     echo "Testing cells"
-    test_packages io/lockstep/cell && return "$status"
+    test_packages io/lockstep/cell || status=1
+    echo "Testing faults, compatibility and Python"
+    beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} && return "$status"
 }
 
 test_simulation() {
