@@ -44,6 +44,14 @@ final class SingleOperatorTest {
     }
 
     @Test
+    void shouldReportAPermissionWhoseLineWasDeleted(@TempDir Path folder) throws IOException {
+        final Path file = Files.writeString(folder.resolve("cell.conf"), "cell.single-operator = true");
+        assertThat(command(desk, 0, "--cell", file.toString(), "apply"))
+                .contains("cell.resume-next-day is not in the file, but stays on")
+                .doesNotContain("single-operator", "resting-entries");
+    }
+
+    @Test
     void shouldLoosenSeveralLimitsWithOneCommand(@TempDir Path folder) throws IOException {
         final Path file = Files.writeString(
                 folder.resolve("cell.conf"), "cell { daily-loss = 200, max-exposure = 9000, btc.max-orders = 77 }");

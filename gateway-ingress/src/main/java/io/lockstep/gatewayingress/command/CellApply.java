@@ -11,6 +11,8 @@ import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
+import io.lockstep.commands.cell.Target;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
@@ -100,6 +102,10 @@ public final class CellApply {
         final RemovedStrategies removed = new RemovedStrategies(before, cell);
         (prune ? removed.stop(commands) : removed.report()).forEach(line -> notes.add("\n" + line));
         applyShardsAndLimits();
+        if (before.level() >= Behaviour.SOLO_OPERATION.level()) {
+            CellLimits.unlistedPermissions(cell.limits(), commands.query(queries -> queries.limits(Target.EVERYTHING)))
+                    .forEach(line -> notes.add("\n" + line));
+        }
         afterShards.run();
         int strategies = 0;
         int started = 0;

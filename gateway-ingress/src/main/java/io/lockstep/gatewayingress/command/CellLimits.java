@@ -6,9 +6,11 @@ import io.lockstep.commands.SetLimit;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads the settings of {@code cell.conf} that are limits of the whole cell. */
 final class CellLimits {
@@ -31,6 +33,16 @@ final class CellLimits {
             }
         }
         return Collections.unmodifiableMap(limits);
+    }
+
+    /** Deleting the line of a permission does not revoke it, which is easy to miss. */
+    static List<String> unlistedPermissions(Map<String, SetLimit> ofFile, Map<RiskLimit, Long> ofCell) {
+        return Stream.of(RiskLimit.values())
+                .filter(limit -> limit.isPermission() && ofCell.getOrDefault(limit, 0L) == 1)
+                .map(limit -> limit.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .filter(name -> !ofFile.containsKey(name))
+                .map(name -> "cell." + name + " is not in the file, but stays on: set it to false to turn it off")
+                .toList();
     }
 
     private record Setting(String name, RiskLimit limit, UnaryOperator<String> parser) {}

@@ -31,7 +31,7 @@ final class AdjustmentWatch {
             if (slot != null && slot.portfolio() != null) {
                 for (PortfolioLeg leg : slot.portfolio().legs()) {
                     checkHistory(leg);
-                    checkNewEntry(leg, state.scopes());
+                    checkEntry(leg, state.scopes());
                     checkOrders(leg, state.clock().nowNs());
                 }
             }
@@ -48,10 +48,9 @@ final class AdjustmentWatch {
         }
     }
 
-    private void checkNewEntry(PortfolioLeg leg, RiskScopes scopes) {
+    private void checkEntry(PortfolioLeg leg, RiskScopes scopes) {
         final SyntheticOrder limit = leg.firstLimitOrder();
         if (limit != null
-                && !firstSeenNs.containsKey(limit.orderId())
                 && isRestingEntry(limit)
                 && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0
                 && !scopes.allows(RiskLimit.RESTING_ENTRIES)) {

@@ -66,6 +66,12 @@ final class EventRelay implements BotListener {
     @Override
     public void onOrder(PortfolioLeg leg, SyntheticOrder order, long key) {
         events.order(prepare(BotSpec.Callback.ORDER), leg, order, key);
+        if (order.isHeld() && !order.isEnded() && order.terms().isImmediate()) {
+            final int shardId = leg.shard().shardId();
+            output.accept("order " + order.orderId() + " waits in the engine for its price: " + order.side() + " "
+                    + names.quantity(shardId, order.leavesLots()) + " " + names.shard(shardId) + " at "
+                    + names.price(shardId, order.terms().priceTicks()));
+        }
     }
 
     @Override

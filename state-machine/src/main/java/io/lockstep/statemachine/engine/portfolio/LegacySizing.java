@@ -24,6 +24,6 @@ final class LegacySizing {
                             == shard.instrument().settleAssetId();
             free -= isSameWallet ? PortfolioFunds.reservedUnits(order) : 0;
         }
-        return leg.portfolio().funds().affordableLots(shard, free, 0);
+        return leg.portfolio().funds().affordableLots(shard, shard.book().askTicks(), free, 0);
     }
 }

@@ -92,30 +92,53 @@ public final class PortfolioFunds {
                 : Math.max(0, leg.shard().instrument().notionalUnits(order.priceTicks(), order.leavesLots()));
     }
 
-    /** The largest market purchase on a spot shard that the wallet and the allocation can pay for. */
-    long affordableLots(Shard shard, SpotFunds funds) {
-        long freeUnits = Money.sum(shard.accounts().walletUnits(), -funds.reservedUnits(shard, Side.BUY, true));
+    /** The largest spot purchase for a leg's target that the wallet and the allocation can pay for. */
+    long affordableLots(PortfolioLeg leg, SpotFunds funds) {
+        final Shard shard = leg.shard();
+        return affordableLots(
+                shard,
+                Math.max(shard.book().askTicks(), leg.target().limit().ticks()),
+                Money.sum(freeUnits(shard, funds), -costsOfWaitingPurchases(shard)),
+                capital.get() > 0 ? costsOfOpenPurchases() : 0);
+    }
+
+    /** Whether a spot purchase would spend what waiting ones need. The risk checks count only the orders that were sent. */
+    boolean takesWaitingCash(PortfolioLeg leg, long lots, SpotFunds funds) {
+        final Shard shard = leg.shard();
+        final long waitingUnits =
+                lots > 0 && isSpot(shard) && shard.accounts().isWalletKnown() ? costsOfWaitingPurchases(shard) : 0;
+        final long ticks = leg.target().limit().isSet()
+                ? leg.target().limit().ticks()
+                : shard.book().askTicks();
+        return waitingUnits > 0
+                && SpotFunds.neededUnits(shard, Side.BUY, ticks, lots, 0)
+                        > Money.sum(freeUnits(shard, funds), -waitingUnits);
+    }
+
+    private static long freeUnits(Shard shard, SpotFunds funds) {
+        return Money.sum(shard.accounts().walletUnits(), -funds.reservedUnits(shard, Side.BUY, true));
+    }
+
+    private long costsOfWaitingPurchases(Shard shard) {
+        long sum = 0;
         for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
             if (leg.shard().account() == shard.account()) {
-                freeUnits = Money.sum(
-                        freeUnits,
-                        -Money.multiplyDivide(
+                sum = Money.sum(
+                        sum,
+                        Money.multiplyDivide(
                                 waitingUnits(leg), Money.PPM + leg.shard().takerFeePpm(), Money.PPM));
             }
         }
-        return affordableLots(shard, freeUnits, capital.get() > 0 ? costsOfOpenPurchases() : 0);
+        return sum;
     }
 
-    long affordableLots(Shard shard, long freeWalletUnits, long openCostsUnits) {
+    long affordableLots(Shard shard, long ticks, long freeWalletUnits, long openCostsUnits) {
         long free = shard.accounts().isWalletKnown() ? freeWalletUnits : Long.MAX_VALUE / 4;
         if (capital.get() > 0) {
             free = Math.min(free, cashUnits() - openCostsUnits);
         }
         final long costPpm = Money.PPM + shard.takerFeePpm() + SpotFunds.HEADROOM_PPM;
-        return OrderSizes.lotsWorth(
-                shard,
-                Money.multiplyDivide(Math.max(0, free), Money.PPM, costPpm),
-                shard.book().askTicks());
+        return OrderSizes.lotsWorth(shard, Money.multiplyDivide(Math.max(0, free), Money.PPM, costPpm), ticks);
     }
 
     private long costsOfOpenPurchases() {

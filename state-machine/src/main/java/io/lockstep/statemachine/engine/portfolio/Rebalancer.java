@@ -298,7 +298,9 @@ public final class Rebalancer {
         } else if (target.retryNs() == 0) {
             final long affordable = affordableLots(leg, lots);
             final long part = OrderSizes.firstPart(shard, affordable, false);
-            if (OrderSizes.isTradable(shard, part)) {
+            if (leg.portfolio().funds().takesWaitingCash(leg, part, risk.spotFunds())) {
+                giveUp(leg, "target not traded: the cash is reserved for limit entries that wait");
+            } else if (OrderSizes.isTradable(shard, part)) {
                 send(leg, part, part == affordable, false);
             } else {
                 giveUp(leg, "target not traded: the free cash is below the venue's minimum order");
@@ -317,7 +319,7 @@ public final class Rebalancer {
         return Math.min(
                 lots,
                 has(leg, Behaviour.SHARED_WALLETS)
-                        ? leg.portfolio().funds().affordableLots(shard, risk.spotFunds())
+                        ? leg.portfolio().funds().affordableLots(leg, risk.spotFunds())
                         : LegacySizing.affordableLots(leg));
     }
 

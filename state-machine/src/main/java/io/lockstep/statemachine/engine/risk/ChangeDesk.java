@@ -308,7 +308,7 @@ public final class ChangeDesk {
         out.riskLimitChanged(scope, limit, oldValue, value);
         if (LossReview.isReviewed(limit)) {
             lossReview.ensureRunning();
-        } else if (limit == RiskLimit.BACKSTOP_PPM) {
+        } else if (limit == RiskLimit.BACKSTOP_PPM || limit == RiskLimit.RESTING_ENTRIES) {
             supervision.reviewBackstops();
         }
     }

@@ -91,7 +91,7 @@ public final class SpotFunds {
         return neededUnits(order.shard(), order.side(), ticks, order.reservedLots(), isAtMarket ? HEADROOM_PPM : 0);
     }
 
-    static long neededUnits(Shard shard, Side side, long ticks, long lots, long headroomPpm) {
+    public static long neededUnits(Shard shard, Side side, long ticks, long lots, long headroomPpm) {
         return side == Side.SELL
                 ? Money.multiply(lots, shard.instrument().unitsPerLot())
                 : withCosts(shard, shard.instrument().notionalUnits(ticks, lots), headroomPpm);

@@ -7,7 +7,9 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -126,7 +128,23 @@ public final class Supervision {
         }
     }
 
+    /** Backstops also decide whether the limit order of a target rests at the venue. */
     void reviewBackstops() {
         desk.backstopAgenda().addAll();
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null) {
+                reviewTargets(shard);
+            }
+        }
+    }
+
+    private static void reviewTargets(Shard shard) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            final PortfolioLeg leg = shard.owners().find(order.strategyId());
+            if (leg != null && leg.target().limit().isSet()) {
+                leg.markChanged();
+            }
+        }
     }
 }
