@@ -127,8 +127,9 @@ final class OwnerPlan extends BackstopPlan {
             return 0;
         }
         final Shard shard = order.shard();
-        if (order.attempt().state().isFinal() && shard.account().hasKillFile(shard.shardId())) {
-            return 0; // its retry cannot be sent
+        if (order.attempt().state().isFinal()
+                && (!order.role().reduces() || shard.account().hasKillFile(shard.shardId()))) {
+            return 0; // its retry may be long in coming, and displaces the backstop then
         }
         final boolean shares = !shard.instrument().kind().isSpot()
                 && (order.terms().isImmediate()
