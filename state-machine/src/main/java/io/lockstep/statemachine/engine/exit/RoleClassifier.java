@@ -69,10 +69,12 @@ final class RoleClassifier implements ExitPolicy.Classifier {
         return shard.owners().find(strategyId) != null;
     }
 
+    /** On spot, that is an exit which buys back coins that were sold from the wallet. */
     @Override
     public boolean isOffsetExit(SyntheticOrder order) {
         return order.role().reduces()
                 && order.purpose().extraLots() == 0
-                && !order.shard().instrument().kind().isSpot();
+                && (!order.shard().instrument().kind().isSpot()
+                        || (order.side() == Side.BUY && order.role().isExit()));
     }
 }
