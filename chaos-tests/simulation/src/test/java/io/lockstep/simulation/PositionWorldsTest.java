@@ -54,7 +54,8 @@ final class PositionWorldsTest {
                 16_003_055,
                 17_000_115,
                 20_002_564,
-                21_004_377
+                21_004_377,
+                21_004_848
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

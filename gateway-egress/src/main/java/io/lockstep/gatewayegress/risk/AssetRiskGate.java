@@ -135,7 +135,7 @@ public final class AssetRiskGate {
 
     private boolean onlyCloses(PlaceRequest request, VenueShard shard) {
         if (shard.isSpot()) {
-            return request.side() == Side.SELL;
+            return request.side() == Side.SELL || request.offsetExit();
         }
         return request.reduceOnly()
                 || request.offsetExit()

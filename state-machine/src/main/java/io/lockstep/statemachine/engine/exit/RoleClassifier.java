@@ -36,12 +36,18 @@ final class RoleClassifier implements ExitPolicy.Classifier {
             final Shard each = shard.accounts().walletShard(i);
             for (Owner owner = each.owners().operator(); owner != null; owner = owner.next()) {
                 if (sellerId == Owner.ANY ? each != shard && owner.id() != Owner.OPERATOR : owner.id() != sellerId) {
-                    units += Math.max(0, Claims.freeLots(each, owner.id(), Side.SELL))
-                            * each.instrument().unitsPerLot();
+                    units += unofferedUnits(each, owner.id());
                 }
             }
         }
         return units;
+    }
+
+    /** Includes the fraction of a lot that fees have left, because its loss can cost the position a whole one. */
+    private static long unofferedUnits(Shard shard, int ownerId) {
+        final long lotUnits = shard.instrument().unitsPerLot();
+        return Math.max(0, Claims.freeLots(shard, ownerId, Side.SELL)) * lotUnits
+                + Math.max(0, shard.owners().units(ownerId)) % lotUnits;
     }
 
     @Override
