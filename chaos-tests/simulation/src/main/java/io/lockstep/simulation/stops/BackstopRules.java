@@ -61,7 +61,7 @@ record BackstopRules(CellRecord cell) {
                 && holding.shard.holdings.stream().allMatch(each -> each == holding || each.units == 0);
     }
 
-    /** A backstop that fits its stops must stay while none of the shard's due orders can execute. A trailing stop can move it. */
+    /** A backstop that fits its stops must stay while none of the shard's due orders can execute. A trailing stop can move it, and an amendment enlarge it. */
     void onCancel(Order backstop) {
         final Holding holding = backstop.holding;
         final ShardRecord shard = holding.shard;
@@ -70,6 +70,9 @@ record BackstopRules(CellRecord cell) {
         if (stops.size() != 1
                 || !stops.getFirst().isTriggered
                 || backstop.liveLots != wantedLots(holding, stops)
+                || backstop.liveLots
+                        < shard.inSteps(Math.min(
+                                stops.getFirst().amendedLots - stops.getFirst().filledLots, coverableLots(holding)))
                 || backstop.liveLots > coverableLots(holding)
                 || Math.abs(backstop.sentTicks - ticks(stops.getFirst(), ppm)) > 1
                 || holding.sum(backstop.side, each -> each.role == Role.BACKSTOP, _ -> 1) > 1

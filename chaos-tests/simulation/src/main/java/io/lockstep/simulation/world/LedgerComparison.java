@@ -13,7 +13,6 @@ import io.lockstep.venue.exchange.order.PositionSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** The venue's books beside the engine's: wallets, positions and fees, where every order has ended. */
@@ -29,19 +28,20 @@ public final class LedgerComparison {
 
     /** @return what differs, each with both numbers */
     public static List<String> differences(EngineState engine, ModelledVenue venue) {
-        return differences(engine, venue, _ -> true);
+        return differences(engine, venue, false);
     }
 
     /** In a position world, unowned coins and fees part a spot position from the sum of its trades. OWNED checks it there. */
     public static List<String> differences(World world) {
-        return differences(
-                world.engine(), world.venue(), id -> !world.settings().hasPositions() || !TradedWorld.isSpot(id));
+        return differences(world.engine(), world.venue(), world.settings().hasPositions());
     }
 
-    private static List<String> differences(EngineState engine, ModelledVenue venue, IntPredicate shards) {
+    private static List<String> differences(EngineState engine, ModelledVenue venue, boolean hasPositions) {
         final LedgerComparison comparison = new LedgerComparison(engine, venue);
-        comparison.compareWallets();
-        IntStream.range(0, TradedWorld.SHARDS).filter(shards).forEach(comparison::compareShard);
+        comparison.compareWallets(hasPositions);
+        IntStream.range(0, TradedWorld.SHARDS)
+                .filter(id -> !hasPositions || !TradedWorld.isSpot(id))
+                .forEach(comparison::compareShard);
         return comparison.differences;
     }
 
@@ -58,7 +58,7 @@ public final class LedgerComparison {
         return venue.exchange().account(TradedWorld.apiKey(market(id)));
     }
 
-    private void compareWallets() {
+    private void compareWallets(boolean hasPositions) {
         for (int id = 0; id < TradedWorld.ACCOUNTS; id++) {
             final PaperAccount account = account(id);
             final Market market = Objects.requireNonNull(Market.of(market(id)));
@@ -72,10 +72,24 @@ public final class LedgerComparison {
                     compare(
                             market + " wallet of " + asset,
                             atVenue - roundingUnits(account, market),
-                            wallet + rounding);
+                            wallet
+                                    + rounding
+                                    + (hasPositions && market != Market.SPOT ? costDifferenceUnits(id, market) : 0));
                 }
             }
         }
+    }
+
+    /** An outside trade that is reported after a later close moves PnL between the wallet and the open position's cost, but not their sum. */
+    private long costDifferenceUnits(int accountId, Market market) {
+        return account(accountId).holdings(market).stream()
+                        .flatMap(holding -> holding.positions().stream())
+                        .mapToLong(Position::costUnits)
+                        .sum()
+                - IntStream.range(0, TradedWorld.SHARDS)
+                        .filter(id -> TradedWorld.account(id) == accountId)
+                        .mapToLong(id -> engine.shards().get(id).position().costUnits())
+                        .sum();
     }
 
     /** Wallets are compared before rounding on both sides, so the engine cannot hide an error by booking it as rounding. */
