@@ -222,14 +222,27 @@ def test_planted_faults_are_attributed(cell: Deployment) -> None:
     assert abs(realistic["parts"]["slippage"]) < abs(bot["parts"]["slippage"]) / 10
 
 
+def fees_of_turn() -> Decimal:
+    """From the venue's ledger."""
+    facts = map(json.loads, Path("data/venue/venue-ledger.jsonl").read_text().split("\n")[:-1])
+    symbols, fees = {}, Decimal()
+    for each in facts:
+        if each["fact"] == "order":
+            symbols[each["orderId"]] = each["symbol"]
+        elif each["fact"] == "fill" and symbols[each["orderId"]] == "ETHUSDT":
+            fees += Decimal(each["fee"])
+    return fees
+
+
 def test_shadows_outlast_a_halt_a_restart_and_a_restore(cell: Deployment) -> None:
     cell.start_shadow("jar", "turn", "turn-2.jar", "--offline")
     cell.run("backup", "--from=data/node-0", "--to=backup")
     cell.await_fills("live")
-    cell.user.signed_in("POST", "halts")
+    cell.user.signed_in("POST", "kills")
     wait_for(lambda: cell.shadow("jar")["live"].get("restriction") == "trading halted", 30)
     cell.await_fills("shadow")
     before = cell.shadow("jar")
+    earlier_fees = fees_of_turn() - Decimal(before["live"]["fees"])
 
     cell.run("process", "restart", "member-0")
     cell.await_event("cell down")
@@ -241,7 +254,10 @@ def test_shadows_outlast_a_halt_a_restart_and_a_restore(cell: Deployment) -> Non
     cell.await_event("The cell was restored")
     after = cell.shadow("jar")
     assert (after["state"], after["since"]) == ("RUNNING", before["since"])
-    assert after["live"]["fees"] == before["live"]["fees"], "the restored cell books the lost fills again"
+    # The restored cell books the lost fills again, which must count once. Its halt lets the strategy close.
+    wait_for(lambda: not cell.shadow("jar")["live"]["positions"])
+    cell.await_fills("shadow", "jar")
+    assert Decimal(cell.shadow("jar")["live"]["fees"]) == fees_of_turn() - earlier_fees
 
     cell.run("strategy", "deploy", "turn-2.jar", "--cell=lockstep.conf", "--offline")
     wait_for(lambda: cell.shadow("jar")["live"]["version"] == after["shadow"]["version"], 30)
