@@ -21,8 +21,12 @@ record Division(CellRecord cell) {
                         each == holding || each.isOperator() || side * each.units < 0 || each.enteringLots(side) > 0)
                 .sorted(Comparator.comparing(each -> each != holding))
                 .toList();
+        final Holding operator = holding.shard.holding(Holding.OPERATOR);
+        final long operatorUnits = operator.units;
         final long rest = takeAsListed(affected, units - own, view);
-        if (!holding.shard.isSpot) {
+        if (holding.shard.isSpot) {
+            holding.shard.suspenseUnits += within(operator.units - operatorUnits, -holding.shard.suspenseUnits);
+        } else {
             holding.add(rest);
         }
     }

@@ -127,6 +127,7 @@ final class Holding {
     /** A waiting stop's entry part shrinks by the position that it now protects (rule 5). */
     private void cover(Order stop) {
         final long lots = stop.isTriggered ? 0 : Math.clamp(against(stop.side) - stop.promisedLots, 0, stop.entryLots);
+        stop.isOvertaken |= lots > 0 && stop.liveLots > 0; // it was sent as an entry
         stop.entryLots -= lots;
         stop.promisedLots += lots;
     }
