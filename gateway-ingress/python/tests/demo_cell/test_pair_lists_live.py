@@ -158,29 +158,35 @@ def test_pairs_are_added_held_and_released(engine: Engine) -> None:
     assert printed(r"bar \d+ depth 3") and len(printed("rotation: running as strategy")) == 1
 
 
-def test_bots_scale_trades_through_kills_of_themselves_the_gateway_and_the_leader(engine: Engine) -> None:
+@pytest.mark.parametrize("rests", [False, True])
+def test_bots_scale_trades_through_kills_of_themselves_the_gateway_and_the_leader(engine: Engine, rests: bool) -> None:
     write_bot("ladder.py", LADDER)
     write_bot("Scale.py", SCALE)
     Path("config.json").write_text(json.dumps(SCALE_CONFIG))
-    cell = DryRun(engine, "ladder.py", SECOND_BOT % ("scale", "Scale.py") + "cell.resting-entries = true", members=3)
+    cell = DryRun(
+        engine, "ladder.py", SECOND_BOT % ("scale", "Scale.py") + rests * "cell.resting-entries = true", members=3
+    )
 
-    def trade_until_an_order_rests() -> None:
+    def trade_until_an_entry_is_open() -> None:
         cell.await_more("ladder: fill .* BUY", "scale: fill .* BUY", "; new: ")
         cell.await_more("ladder ends a trade", "scale ends a trade")
-        wait_for(lambda: Ledger().resting("LIMIT"), 120, 0.3)
+        if rests:
+            wait_for(lambda: Ledger().resting("LIMIT"), 120, 0.3)
+        else:
+            cell.await_more("waits in the engine for its price: BUY")
 
     with cell.running():
-        trade_until_an_order_rests()
+        trade_until_an_entry_is_open()
         for process in (r"(\d+) under", r"\d+ under (\d+)"):  # Python, and then its host
             for bot in ("ladder", "scale"):
                 os.kill(int(cell.printed(f"{bot} has the pid {process}")[-1]), signal.SIGKILL)
-            trade_until_an_order_rests()
+            trade_until_an_entry_is_open()
         cell.await_more("unsubscribed from")  # the next lease then meets a retired shard with recent fills
         cell.kill("gateway-1")
         leader = wait_for(lambda: cell.status().get("leader"))
-        trade_until_an_order_rests()
+        trade_until_an_entry_is_open()
         cell.kill(leader)
-        trade_until_an_order_rests()
+        trade_until_an_entry_is_open()
 
         Path("pause").touch()
         wait_for(lambda: len(Ledger().resting("STOP")) == 4 and Ledger().is_protected(), 600, 1)
@@ -188,6 +194,7 @@ def test_bots_scale_trades_through_kills_of_themselves_the_gateway_and_the_leade
 
     ledger, starts = Ledger(), cell.printed(r"has the pid (\d+)")
     assert not ledger.repeated and ledger.is_protected() and not ledger.resting("LIMIT")
+    assert rests == any(each["type"] == "LIMIT" and each["timeInForce"] != "IOC" for each in ledger.orders.values())
     assert ledger.largest_value < 250, "an entry or an adjustment was repeated under another id"
     assert set(cell.printed("scale ends a trade of (.*)")) == {"buy buy sell"}
     assert not cell.printed("outside the cell")
