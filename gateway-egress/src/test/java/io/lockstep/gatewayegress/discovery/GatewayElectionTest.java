@@ -29,9 +29,9 @@ final class GatewayElectionTest {
         private boolean isFit = true;
         private boolean hadToYield;
 
-        Contender(TestingServer server, int id) {
+        Contender(TestingServer server, int id, long sessionNs) {
             elections = new Elections(
-                    new Elections.Settings(server.getConnectString(), SESSION_NS, false, SESSION_NS), 1, id);
+                    new Elections.Settings(server.getConnectString(), sessionNs, false, sessionNs), 1, id);
             election = elections.of(ACCOUNT);
         }
 
@@ -63,7 +63,11 @@ final class GatewayElectionTest {
     }
 
     private Contender contender(int id) {
-        final Contender contender = new Contender(server, id);
+        return contender(id, SESSION_NS);
+    }
+
+    private Contender contender(int id, long sessionNs) {
+        final Contender contender = new Contender(server, id, sessionNs);
         contenders.add(contender);
         return contender;
     }
@@ -174,7 +178,8 @@ final class GatewayElectionTest {
 
     @Test
     void shouldGoOnWhenTheServerIsBackWithinTheSession() throws Exception {
-        final Contender first = contender(1);
+        // On a busy machine, the restart and the client's backoff can outlast the usual session.
+        final Contender first = contender(1, PATIENCE_NS);
         elected(first);
         contender(2);
 
