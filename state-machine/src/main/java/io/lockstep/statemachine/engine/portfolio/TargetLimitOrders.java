@@ -55,10 +55,9 @@ final class TargetLimitOrders {
      * coins, and a resting entry could fill while no gateway runs to place one.
      */
     private boolean waitsInEngine(PortfolioLeg leg, int side) {
+        final boolean isSpotSale = side < 0 && leg.shard().instrument().kind().isSpot();
         final boolean defeatsBackstop =
-                side < 0 && leg.shard().instrument().kind().isSpot()
-                        ? leg.reliesOnStop()
-                        : side != -leg.side() && !scopes.allows(RiskLimit.RESTING_ENTRIES);
+                isSpotSale ? leg.reliesOnStop() : (side != -leg.side() && !scopes.allows(RiskLimit.RESTING_ENTRIES));
         return defeatsBackstop && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0;
     }
 
