@@ -98,10 +98,6 @@ final class LostHistory {
             cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
             return true;
         }
-        if (stopLots < lots && !holding.shard.isSpot && holding.shard.against(side) == 0 && hasAlert(holding, view)) {
-            cell.verdicts.exempt(Exemption.BACKSTOP_OFFSET); // the venue ends a reduce-only order with the net position
-            return true;
-        }
         return stopLots >= lots;
     }
 }
