@@ -23,6 +23,7 @@ public final class PositionTrading {
     private final StopChecker stops;
     private final TradeWatch trades;
     private final AdjustmentWatch adjustments;
+    private final LimitEntryWatch limitEntries;
     private final DecisionWatch decisions;
     private final SignalWatch signals;
     private final FaultWatch faults;
@@ -37,6 +38,7 @@ public final class PositionTrading {
         stops = new StopChecker(Users.setup(world, isLevelFixed), observer);
         trades = new TradeWatch(observer);
         adjustments = new AdjustmentWatch(observer);
+        limitEntries = new LimitEntryWatch(observer, world.market()::instrument);
         decisions = new DecisionWatch(observer);
         signals = new SignalWatch(observer);
         faults = new FaultWatch(observer);
@@ -64,10 +66,12 @@ public final class PositionTrading {
 
     public void onOutput(DirectBuffer buffer, int offset, int length) {
         stops.onOutput(buffer, offset, length);
+        limitEntries.onOutput(buffer, offset, length);
     }
 
     public void onTimersRun(LogEntry entry, EngineState state) {
         stops.onTimersRun(entry, new ApiView(state));
+        limitEntries.onTimersRun(entry, new ApiView(state));
     }
 
     public void onApplied(LogEntry entry, EngineState state) {
@@ -76,6 +80,7 @@ public final class PositionTrading {
             stops.onQuarantine();
         }
         stops.onApplied(entry, new ApiView(state));
+        limitEntries.onApplied(entry, new ApiView(state));
         trades.onApplied(state);
         adjustments.onApplied(state);
         decisions.onApplied(entry, state);
