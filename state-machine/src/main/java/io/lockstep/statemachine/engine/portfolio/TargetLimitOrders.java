@@ -83,6 +83,9 @@ final class TargetLimitOrders {
 
     void review(PortfolioLeg leg) {
         final TargetLimit limit = leg.target().limit();
+        if (limit.dueNs() != 0 && limit.dueNs() < leg.portfolio().nowNs()) {
+            limit.expire(); // after an outage, an earlier timer can wake the leg before its timeout has run
+        }
         final SyntheticOrder order = limit.orderId() == SyntheticOrder.NONE ? null : orders.find(limit.orderId());
         if (order != null && !order.isEnded()) {
             if (order.goal() != SyntheticOrder.Goal.CANCEL && isOutdated(leg, order)) {
@@ -195,7 +198,14 @@ final class TargetLimitOrders {
         final Proposal proposal = proposer.begin(leg, lots)
                 .limit(priceTicks(leg, Long.signum(lots)))
                 .timeInForce(waits ? TimeInForce.IOC : TimeInForce.GTC)
-                .retryUnsentFor(waits ? 0 : Proposal.RETRY_UNSENT_NS);
+                .retryUnsentFor(
+                        waits
+                                ? 0
+                                : Math.clamp(
+                                        target.limit().timeoutNs()
+                                                - leg.portfolio().nowNs(),
+                                        0,
+                                        Proposal.RETRY_UNSENT_NS));
         // It can rest while the cell is down, and must not open a position after the backstop has closed this one.
         proposal.reduceOnly(isReduction && !leg.shard().instrument().kind().isSpot());
         target.limit().setOrder(proposal.orderId(), isLast);
