@@ -617,7 +617,7 @@
         <field name="environment" id="5" type="VenueEnvironment" sinceVersion="3" description="Repeated, so that a cell records it as soon as it is raised to level 6."/>
         <field name="supportsOwnerTags" id="8" type="uint8" sinceVersion="6" description="Repeated, so that a cell records it as soon as it is raised to level 9."/>
         <field name="comparedNs" id="9" type="TimeNs" sinceVersion="6" description="When the latest reported holdings were read. All earlier fills and bookings precede this message. 0 is unknown."/>
-        <field name="hasBookmark" id="10" type="uint8" sinceVersion="6" description="1 if the gateway has this lease's LeaseBookmark."/>
+        <field name="hasBookmark" id="10" type="uint8" sinceVersion="6" description="1 if the gateway has this lease's LeaseBookmark. During a recovery it is 0, to learn when that ends."/>
         <field name="isRefused" id="11" type="uint8" sinceVersion="6" description="1 if the venue does not accept the account's requests."/>
         <group name="killFiles" id="6" sinceVersion="5" description="The shards whose orders a kill file of the gateway blocks. May be omitted.">
             <field name="shardId" id="7" type="ShardId" description="65535 for the whole account."/>
@@ -637,7 +637,7 @@
         <field name="acknowledgedSequence" id="4" type="Sequence"/>
     </sbe:message>
 
-    <sbe:message name="ExecutionReport" id="44" description="What became of an attempt. ACCEPTED of attempt 0: an order lies on the venue's book that nobody works; a backstop has its side, trigger price and quantity.">
+    <sbe:message name="ExecutionReport" id="44" description="What became of an attempt. ACCEPTED of attempt 0: an order lies on the venue's book that nobody works; a backstop has its side, trigger price and quantity. EXPIRED of attempt 0: after a restore, an owner's last backstop has ended, with the quantity that it left open.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>
         <field name="attempt" id="3" type="Attempt"/>

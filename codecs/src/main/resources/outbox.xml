@@ -709,6 +709,7 @@
         <field name="comparedNs" id="4" type="TimeNs" description="The latest comparison."/>
         <field name="fillsNs" id="5" type="TimeNs" description="The same; 0 if a shard was added since."/>
         <field name="bookedNs" id="6" type="TimeNs" description="The venue's time of the latest funding payment or transfer."/>
+        <field name="isRecovering" id="8" type="uint8" description="1 while the cell recovers from a loss of log records."/>
         <group name="transfers" id="7" dimensionType="groupSizeEncoding" description="The latest transfers, oldest first.">
             <field name="transactionId" id="1" type="TransactionId"/>
             <field name="amountUnits" id="2" type="Units"/>

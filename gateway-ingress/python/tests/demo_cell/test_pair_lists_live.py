@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import signal
 from pathlib import Path
@@ -203,9 +204,9 @@ def test_bots_scale_trades_through_kills_of_themselves_the_gateway_and_the_leade
     assert not [each for each in status["restrictions"] if "HALTED" in each]
 
 
-@pytest.mark.parametrize("loses_selections", [False, True])
+@pytest.mark.parametrize(("loses_selections", "has_backstops"), [(False, True), (True, True), (True, False)])
 def test_restored_cell_protects_pairs_that_were_selected_after_the_backup(
-    engine: Engine, loses_selections: bool
+    engine: Engine, loses_selections: bool, has_backstops: bool
 ) -> None:
     Path("pause").touch()
     write_bot("ladder.py", LADDER.replace("SOL/.* XRP/.*; shuffle; first 1", "ADA/.*"))
@@ -213,9 +214,15 @@ def test_restored_cell_protects_pairs_that_were_selected_after_the_backup(
     symbols = [f"spot:{each}USDT" for each in ("BTC", "ADA", "SOL", "XRP")]
     cell = DryRun(engine, "ladder.py", f"deployment.compact = false\nvenue.symbols = {json.dumps(symbols)}")
 
+    if not has_backstops:
+        Path("lockstep.conf").write_text(re.sub(r"(?m)^cell\.backstop.*", "", Path("lockstep.conf").read_text()))
+
     def protected() -> set[str]:
-        positions = [each for each in cell.status()["positions"] if "stop" in each and each["owner"] == "ladder"]
-        return {each["shard"][:3] for each in positions if each["backstopState"] == "CONFIRMED"}
+        """Without backstops, a lost stop can only be reported."""
+        positions = [each for each in cell.status()["positions"] if each["owner"] == "ladder"]
+        if has_backstops:
+            positions = [each for each in positions if "stop" in each and each["backstopState"] == "CONFIRMED"]
+        return {each["shard"][:3] for each in positions}
 
     with cell.running():
         cell.await_more("ladder: fill")
@@ -236,7 +243,7 @@ def test_restored_cell_protects_pairs_that_were_selected_after_the_backup(
             engine.run("process", "start", process)
 
         wait_for(lambda: cell.printed("recovered the pairs") and protected() == {"ADA", "SOL", "XRP"}, 400, 5)
-        assert Ledger().held == before.held and Ledger().is_protected()
+        assert Ledger().held == before.held and Ledger().is_protected() == has_backstops
         engine.run("command", "--yes", "unkill")
         Path("pause").unlink()
         cell.await_more("fill .* SELL .* SOL", "fill .* SELL .* XRP", "the pair list selects")

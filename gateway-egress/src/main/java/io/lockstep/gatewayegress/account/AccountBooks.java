@@ -1,11 +1,13 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBooking;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.VenueTransfer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,6 +29,8 @@ final class AccountBooks implements HoldingsCheck.Books {
     private final TradeReader trades;
     private final BookingReader bookings;
     private final VenueSession session;
+    private final EndedBackstops ended;
+    private final Bookings booked;
     private final OutsideTrades outsideTrades = new OutsideTrades();
     private @Nullable MissedTransfers missed;
     private @Nullable HistoryMark mark;
@@ -34,11 +38,17 @@ final class AccountBooks implements HoldingsCheck.Books {
 
     /** @param shards the account's, live */
     AccountBooks(
-            VenueSession session, Collection<VenueShard> shards, TradeReader trades, Consumer<VenueBooking> booking) {
+            VenueSession session,
+            Collection<VenueShard> shards,
+            TradeReader trades,
+            EndedBackstops ended,
+            Bookings booked) {
+        this.booked = booked;
+        this.ended = ended;
         this.shards = shards;
         this.trades = trades;
         this.session = session;
-        bookings = new BookingReader(this::query, booking);
+        bookings = new BookingReader(this::query, booked::book);
     }
 
     private void query(long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
@@ -79,6 +89,10 @@ final class AccountBooks implements HoldingsCheck.Books {
         return relevant;
     }
 
+    MissedFills missedFills() {
+        return trades.missedFills();
+    }
+
     OutsideTrades outsideTrades() {
         return outsideTrades;
     }
@@ -94,6 +108,15 @@ final class AccountBooks implements HoldingsCheck.Books {
 
     void onMark(HistoryMark newMark) {
         mark = newMark;
+        ended.onMark(newMark);
+    }
+
+    boolean isRecovering() {
+        return mark != null && mark.isRecovering();
+    }
+
+    EndedBackstops endedBackstops() {
+        return ended;
     }
 
     boolean hasMark() {
@@ -134,6 +157,18 @@ final class AccountBooks implements HoldingsCheck.Books {
     /** To be called while orders are sent. */
     void poll(long nowNs) {
         bookings.poll(nowNs);
+    }
+
+    void onTrade(AttemptId id, VenueTrade trade) {
+        booked.trade(id, trade);
+        ended.onTrade(id, trade);
+    }
+
+    void onStreamed(VenueTransfer transfer, boolean hasLease) {
+        booked.book(transfer);
+        if (hasLease && missed != null) {
+            missed.onStreamed(transfer);
+        }
     }
 
     void onBooked(long nowNs) {

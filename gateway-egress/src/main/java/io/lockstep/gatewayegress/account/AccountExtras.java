@@ -23,6 +23,7 @@ final class AccountExtras implements LeaseExtras {
     private final AccountBooks books;
     private final MarginReporter margins;
     private final LeverageSetter leverage;
+    private final LostPositions lostPositions;
     private @Nullable AccountWatch watch;
 
     /** @param shards a live view */
@@ -42,6 +43,7 @@ final class AccountExtras implements LeaseExtras {
         this.books = books;
         this.margins = margins;
         leverage = new LeverageSetter(session, reports, margins);
+        lostPositions = new LostPositions(cell, session, shards.values());
     }
 
     AccountWatch watch(AccountGateway gateway, Refusals refusals, SpotFundsReporter funds) {
@@ -52,8 +54,9 @@ final class AccountExtras implements LeaseExtras {
                 gateway,
                 (ProtocolSession) session,
                 refusals,
-                new AccountSurvey(accountId, cell, session, shards.values()),
-                books.outsideTrades());
+                new AccountSurvey(accountId, cell, session, shards.values(), lostPositions),
+                books.outsideTrades(),
+                books.missedFills());
         return watch;
     }
 
@@ -70,7 +73,7 @@ final class AccountExtras implements LeaseExtras {
     public void describe(LeaseRenewEncoder renewal) {
         if (watch != null) {
             renewal.comparedNs(reports.comparedNs())
-                    .hasBookmark((short) (books.hasMark() ? 1 : 0))
+                    .hasBookmark((short) (books.hasMark() && !books.isRecovering() ? 1 : 0))
                     .isRefused((short) (watch.problem().isEmpty() ? 0 : 1));
         }
     }
@@ -80,7 +83,9 @@ final class AccountExtras implements LeaseExtras {
         if (header.templateId() == LeaseBookmarkDecoder.TEMPLATE_ID) {
             final var message = new LeaseBookmarkDecoder().wrapAndApplyHeader(buffer, offset, header);
             if (message.accountId() == accountId) {
-                books.onMark(HistoryMark.of(message));
+                final HistoryMark mark = HistoryMark.of(message);
+                books.onMark(mark);
+                lostPositions.onMark(nowNs, mark);
             }
             return message.accountId() == accountId;
         }

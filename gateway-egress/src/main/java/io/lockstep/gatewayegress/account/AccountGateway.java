@@ -100,8 +100,9 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
         sender = new Sender(session, journal, gate, statistics, orders);
         killSwitch = new KillSwitch(gate.killFiles(), session, shards, orders, id -> orders().doubt(id), this::send);
         deadMan = new DeadManSwitch(session, shards, settings.countdownNs());
-        books = new AccountBooks(session, shards.values(), tradeReader, bookings::book);
-        final UnmanagedOrders unmanaged = new UnmanagedOrders(orders, sender, settings.isHaltedByForeignOrders());
+        final EndedBackstops ended = new EndedBackstops(settings.cell(), session, reports);
+        books = new AccountBooks(session, shards.values(), tradeReader, ended, bookings);
+        final var unmanaged = new UnmanagedOrders(orders, sender, ended, settings.isHaltedByForeignOrders());
         openOrders = new OpenOrders(
                 session, shards.values(), tradeReader, orders, doubts, settings.openOrdersEveryNs(), unmanaged);
         margins = new MarginReporter(session, reports);
@@ -339,13 +340,12 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
 
     private void report(AttemptId id, VenueTrade trade) {
         orders.onTrade(id, trade);
-        bookings.trade(id, trade);
+        books.onTrade(id, trade);
     }
 
     @Override
     public void onTransfer(VenueTransfer transfer) {
-        bookings.book(transfer);
-        books.missed().filter(_ -> hasLease()).ifPresent(missed -> missed.onStreamed(transfer));
+        books.onStreamed(transfer, hasLease());
     }
 
     @Override

@@ -34,15 +34,18 @@ public final class AccountSurvey {
     private final int cell;
     private final VenueSession session;
     private final Collection<VenueShard> shards;
+    private final LostPositions lost;
     private volatile Result result = new Result(0, List.of());
     private volatile boolean isWanted;
     private boolean isQuerying;
     private int shardCount;
+    private int lostCount;
     private long requestedNs;
     private long dueNs;
 
     /** @param shards a live view */
-    AccountSurvey(int accountId, int cell, VenueSession session, Collection<VenueShard> shards) {
+    AccountSurvey(int accountId, int cell, VenueSession session, Collection<VenueShard> shards, LostPositions lost) {
+        this.lost = lost;
         this.accountId = accountId;
         this.cell = cell;
         this.session = session;
@@ -55,13 +58,20 @@ public final class AccountSurvey {
     }
 
     void poll(long nowNs, boolean isTrading) {
-        final boolean isDue = isWanted || nowNs >= dueNs || shards.size() != shardCount;
+        if (isTrading) {
+            lost.poll(nowNs);
+        }
+        final boolean isDue = isWanted
+                || nowNs >= dueNs
+                || shards.size() != shardCount
+                || lost.found().size() != lostCount;
         if (!isDue || !isTrading || isQuerying || nowNs - requestedNs < MIN_INTERVAL_NS || session.isHeldUp()) {
             return;
         }
         isWanted = false;
         isQuerying = true;
         shardCount = shards.size();
+        lostCount = lost.found().size();
         requestedNs = nowNs;
         final Consumer<VenueAnswer<List<Item>>> joined = VenueAnswer.joining(2, this::onItems);
         session.positions(
@@ -76,6 +86,14 @@ public final class AccountSurvey {
                 nowNs,
                 VenueAnswer.map(
                         all -> all.stream().flatMap(each -> item(each).stream()).toList(), joined));
+    }
+
+    private static Item item(VenueExposure.LostShard shard) {
+        return new Item(
+                Kind.OWN_ORDER,
+                VenueExposure.NO_SHARD,
+                "what this cell's shard " + shard.id() + " has traded on " + shard.symbol(),
+                shard);
     }
 
     private Item item(VenuePosition position) {
@@ -122,7 +140,11 @@ public final class AccountSurvey {
         if (answer instanceof VenueAnswer.Ok<List<Item>>(var items)) {
             final List<String> before = outsideTheCell();
             dueNs = requestedNs + INTERVAL_NS;
-            result = new Result(requestedNs, items.stream().distinct().toList());
+            result = new Result(
+                    requestedNs,
+                    Stream.concat(items.stream(), lost.found().stream().map(AccountSurvey::item))
+                            .distinct()
+                            .toList());
             outsideTheCell().stream()
                     .filter(text -> !before.contains(text))
                     .forEach(text -> LOG.warn("account {}: {}", accountId, text));

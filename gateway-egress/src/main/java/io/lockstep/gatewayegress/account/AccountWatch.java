@@ -22,6 +22,7 @@ public final class AccountWatch {
     private final Refusals refusals;
     private final AccountSurvey survey;
     private final OutsideTrades outsideTrades;
+    private final MissedFills missedFills;
     private AccountReview.@Nullable Rights rights;
     private String failure = "";
     private int failures;
@@ -36,7 +37,9 @@ public final class AccountWatch {
             ProtocolSession session,
             Refusals refusals,
             AccountSurvey survey,
-            OutsideTrades outsideTrades) {
+            OutsideTrades outsideTrades,
+            MissedFills missedFills) {
+        this.missedFills = missedFills;
         this.gateway = gateway;
         this.session = session;
         this.refusals = refusals;
@@ -59,6 +62,11 @@ public final class AccountWatch {
             } else {
                 session.balances(nowNs, this::onProbe);
             }
+        }
+        if (!gateway.isTrading()) {
+            missedFills.reset(nowNs);
+        } else if (missedFills.isStreamSilent(nowNs)) {
+            session.disconnect(nowNs, "the account's stream delivers no fills");
         }
         survey.poll(nowNs, gateway.isTrading());
     }

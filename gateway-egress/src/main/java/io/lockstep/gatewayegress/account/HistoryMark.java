@@ -8,13 +8,20 @@ import java.util.List;
 
 /** The engine's record of how far the log has an account's history. The message {@code LeaseBookmark} describes the times. */
 record HistoryMark(
-        long epoch, long sinceNs, long comparedNs, long fillsNs, long bookedNs, List<VenueTransfer> transfers) {
+        long epoch,
+        long sinceNs,
+        long comparedNs,
+        long fillsNs,
+        long bookedNs,
+        boolean isRecovering,
+        List<VenueTransfer> transfers) {
     static HistoryMark of(LeaseBookmarkDecoder m) {
         final List<VenueTransfer> transfers = new ArrayList<>();
         m.transfers()
                 .forEach(each -> transfers.add(
                         new VenueTransfer(each.asset(), each.transactionId(), each.amountUnits(), each.venueTimeNs())));
-        return new HistoryMark(m.epoch(), m.sinceNs(), m.comparedNs(), m.fillsNs(), m.bookedNs(), transfers);
+        return new HistoryMark(
+                m.epoch(), m.sinceNs(), m.comparedNs(), m.fillsNs(), m.bookedNs(), m.isRecovering() != 0, transfers);
     }
 
     /** From when on {@link #transfers} is complete. */

@@ -23,6 +23,9 @@ final class OpenOrders {
     interface Listener {
         /** @param id of whose order it is; order id 0 where it is none of ours */
         void onUnworked(AttemptId id, VenueShard shard, VenueOrder order);
+
+        /** A periodic comparison has listed these orders. */
+        void onListed(long nowNs, VenueShard shard, List<VenueOrder> open);
     }
 
     /** What a look showed; it is looked at again. */
@@ -117,6 +120,7 @@ final class OpenOrders {
         session.openOrdersAndStops(nowNs, shard, answer -> {
             if (ofRound == round && answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var open)) {
                 onLook(nowNs, shard, look, before, open);
+                listener.onListed(nowNs, shard, open);
             }
         });
     }

@@ -89,16 +89,28 @@ final class ReportWriter {
     /** Reports an open order that the engine does not manage, a backstop with its terms. Returns false without a lease. */
     boolean unmanaged(AttemptId id, VenueShard shard, VenueOrder order) {
         final VenueOrder.Stop stop = order.stop();
-        final VenueTrade terms = stop == null || !id.isStop() ? NO_TRADE : terms(shard, stop);
+        final VenueTrade terms = stop == null || !id.isStop() ? NO_TRADE : terms(shard, stop, 0);
         final AttemptId unknown = new AttemptId(id.shardId(), id.orderId(), 0, id.ownerId());
         add(under -> write(under, unknown, ExecutionKind.ACCEPTED, order.venueOrderId(), 0, terms));
         return hasLease;
     }
 
-    private static VenueTrade terms(VenueShard shard, VenueOrder.Stop stop) {
+    /** Reports the quantity that a backstop has left without protection. Returns false if there is none. */
+    boolean endedBackstop(AttemptId id, VenueShard shard, VenueOrder.Stop stop, long closedLots) {
+        final VenueTrade terms = terms(shard, stop, closedLots);
+        final AttemptId unknown = new AttemptId(id.shardId(), id.orderId(), 0, id.ownerId());
+        if (terms.quantityLots() > 0) {
+            add(under -> write(under, unknown, ExecutionKind.EXPIRED, 0, 0, terms));
+        }
+        return terms.quantityLots() > 0;
+    }
+
+    private static VenueTrade terms(VenueShard shard, VenueOrder.Stop stop, long closedLots) {
         final long ticks = Decimals.parse(stop.triggerPrice(), shard.priceExponent());
         final long lots = Decimals.parse(stop.quantity(), shard.quantityExponent());
-        return ticks > 0 && lots > 0 ? new VenueTrade("", 0, 0, stop.side(), ticks, lots, 0, "", true, 0) : NO_TRADE;
+        return ticks > 0 && lots > closedLots
+                ? new VenueTrade("", 0, 0, stop.side(), ticks, lots - closedLots, 0, "", true, 0)
+                : NO_TRADE;
     }
 
     void trade(AttemptId id, VenueTrade trade) {

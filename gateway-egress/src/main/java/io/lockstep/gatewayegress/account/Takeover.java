@@ -192,6 +192,13 @@ final class Takeover {
     private void onOpenOrders(VenueShard shard, int ofRound, VenueAnswer<List<VenueOrder>> answer) {
         if (endStep(ofRound) && answer instanceof VenueAnswer.Ok<List<VenueOrder>>(var open)) {
             openOrders.compare(nowNs, shard, open);
+            openSteps++;
+            books.endedBackstops().read(nowNs, shard, open, () -> onShardRead(shard, ofRound), () -> endStep(ofRound));
+        }
+    }
+
+    private void onShardRead(VenueShard shard, int ofRound) {
+        if (endStep(ofRound)) {
             shardsLeft.remove(shard.shardId());
             if (shardsLeft.isEmpty()) {
                 readBookings(ofRound);

@@ -42,6 +42,7 @@ final class TradeReader {
     private final Sink sink;
     private final TriggeredStops stops;
     private final Consumer<AttemptId> seen;
+    private final MissedFills missed = new MissedFills();
     private final Map<Integer, TradeCursor> cursors = new HashMap<>();
 
     /** Shards of which the engine knows few trades, and none of ours was read yet: their list begins before the cell. */
@@ -139,6 +140,7 @@ final class TradeReader {
     /** Returns the attempt for which to report a streamed fill. Null if it may be that of a triggered stop: a read then reports it. */
     @Nullable
     AttemptId onStreamed(VenueShard shard, VenueTrade trade) {
+        missed.reset(trade.venueTimeNs());
         if (!isLeased(shard)) {
             return null;
         }
@@ -164,6 +166,10 @@ final class TradeReader {
     /** The session also streams the shards of {@link OrphanedOrders}. The first takeover reads those events again. */
     private boolean isLeased(VenueShard shard) {
         return cursors.containsKey(shard.shardId());
+    }
+
+    MissedFills missedFills() {
+        return missed;
     }
 
     TriggeredStops stops() {
@@ -308,6 +314,7 @@ final class TradeReader {
             }
             if (!isOfBefore(owner.id, trade)) {
                 sink.onTrade(owner.id, trade.madeBy(owner.origin));
+                missed.onQueried(read.nowNs, owner.id, trade.venueTimeNs());
             }
             read.cursor.onReported(trade);
         }

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueOrder;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,12 +13,20 @@ final class UnmanagedOrders implements OpenOrders.Listener {
 
     private final KnownOrders orders;
     private final Sender sender;
+    private final EndedBackstops ended;
     private final boolean isHaltedByForeignOrders;
 
-    UnmanagedOrders(KnownOrders orders, Sender sender, boolean isHaltedByForeignOrders) {
+    UnmanagedOrders(KnownOrders orders, Sender sender, EndedBackstops ended, boolean isHaltedByForeignOrders) {
+        this.ended = ended;
         this.orders = orders;
         this.sender = sender;
         this.isHaltedByForeignOrders = isHaltedByForeignOrders;
+    }
+
+    /** A restored log can get a lost shard back after the takeover. */
+    @Override
+    public void onListed(long nowNs, VenueShard shard, List<VenueOrder> open) {
+        ended.read(nowNs, shard, open, () -> {}, () -> {});
     }
 
     @Override

@@ -14,6 +14,16 @@ public interface AccountQueries {
         then.accept(new VenueAnswer.Ok<>(Map.of()));
     }
 
+    /** One page of a symbol's most recent orders. The symbol need not have a shard. */
+    default void latestOrders(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        then.accept(new VenueAnswer.Ok<>(List.of()));
+    }
+
+    /** A symbol's most recent stops, with their terms. The list may include other orders. */
+    default void latestStops(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        latestOrders(nowNs, symbol, then);
+    }
+
     /** The open conditional orders that {@link #openOrders} does not list, because the venue keeps them separately. */
     default void openStops(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
         then.accept(new VenueAnswer.Ok<>(List.of()));

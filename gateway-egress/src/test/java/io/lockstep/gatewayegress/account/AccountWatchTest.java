@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AccountWatchTest {
     @TempDir
     private Path directory;
+
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_SPOT", "OKX_SPOT", "BYBIT_SPOT", "BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
+    void shouldReconnectAStreamThatDeliversNoFills(Venue market) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            rig.lease();
+            rig.faults.rate(Fault.SILENT_STREAM, 1_000_000);
+            rig.run(2);
+            rig.faults.rate(Fault.SILENT_STREAM, 0);
+            rig.place(0, COIN_LOTS, 0);
+            rig.await(15, () -> rig.reports.contains("FILL 1"));
+            rig.place(0, COIN_LOTS, 0);
+            rig.await(20, () -> !rig.gateway.isTrading());
+            assertThat(rig.reports).contains("FILL 2");
+
+            rig.await(15, rig.gateway::isTrading);
+            rig.place(0, COIN_LOTS, 0);
+            rig.await(1, () -> rig.reports.contains("FILL 3"));
+        }
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"BINANCE_SPOT", "OKX_SPOT", "BYBIT_SPOT", "BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})

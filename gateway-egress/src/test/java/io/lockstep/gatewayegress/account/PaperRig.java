@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.BalanceReportDecoder;
+import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.GateClosedDecoder;
@@ -51,6 +52,7 @@ import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.faults.FaultPlan;
 import io.lockstep.venue.server.VenueHandlers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,6 +78,7 @@ final class PaperRig implements AutoCloseable {
 
     final PaperVenue venue;
     final VenueHandlers handlers;
+    final FaultPlan faults;
     final List<VenueShard> shards = new ArrayList<>();
 
     /** Execution reports as "KIND ORDER", and wallets as "ASSET UNITS". */
@@ -83,6 +86,9 @@ final class PaperRig implements AutoCloseable {
 
     /** "ASSET UNITS" by id, deduplicated as in the engine. */
     final Map<Long, String> transfers = new LinkedHashMap<>();
+
+    /** As "COINS at TICKS". */
+    final List<String> endedBackstops = new ArrayList<>();
 
     long nowNs = 1_800_000_000 * SECOND_NS;
     long roundTripNs;
@@ -120,6 +126,7 @@ final class PaperRig implements AutoCloseable {
     private final Set<VenueTransfer> booked = new LinkedHashSet<>();
     private long sinceNs;
     private long comparedNs;
+    private boolean isRecovering;
 
     PaperRig(Path directory, Venue market, int symbols, String... settings) throws IOException {
         this.market = market;
@@ -140,6 +147,7 @@ final class PaperRig implements AutoCloseable {
                 new Latency(new Latency.Bounds(0, 0, 0, 0), 1),
                 Map.of("USDT", 1_000_000 * COIN_LOTS));
         venue.checkFunds();
+        faults = config.server().faults();
         handlers = new VenueHandlers(venue, config.server(), mailbox);
         config.frontEnds().forEach(each -> handlers.add(each.open(venue, config.server(), () -> {})));
         for (int id = 0; id < symbols; id++) {
@@ -286,6 +294,14 @@ final class PaperRig implements AutoCloseable {
         start();
     }
 
+    void restore(long backupNs, List<VenueShard> leased) {
+        restart();
+        keepsBookmark = true;
+        isRecovering = true;
+        comparedNs = backupNs;
+        lease(leased, List.of());
+    }
+
     void disconnect() {
         session.onClosed(nowNs, VenueWire.Channel.ORDERS);
     }
@@ -323,6 +339,9 @@ final class PaperRig implements AutoCloseable {
             final var report = new ExecutionReportDecoder().wrapAndApplyHeader(buffer, offset, header);
             reports.add(report.kind() + " " + report.orderId());
             feeUnits += report.feeUnits();
+            if (report.kind() == ExecutionKind.EXPIRED && report.attempt() == 0) {
+                endedBackstops.add(report.quantityLots() / COIN_LOTS + " at " + report.priceTicks());
+            }
         } else if (header.templateId() == GateClosedDecoder.TEMPLATE_ID) {
             reports.add("GATE_CLOSED");
         } else if (header.templateId() == BalanceReportDecoder.TEMPLATE_ID) {
@@ -359,6 +378,7 @@ final class PaperRig implements AutoCloseable {
                 .epoch(epoch + 1)
                 .sinceNs(sinceNs)
                 .comparedNs(comparedNs)
+                .isRecovering((short) (isRecovering ? 1 : 0))
                 .transfersCount(booked.size());
         booked.forEach(each -> group.next()
                 .transactionId(each.transactionId())

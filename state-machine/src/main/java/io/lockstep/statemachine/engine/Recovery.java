@@ -131,7 +131,7 @@ final class Recovery {
         final RecoveryState.Findings findings = state.findings(account.accountId());
         if (findings != null && report.kind() == ExecutionKind.FILL) {
             findings.fills++;
-        } else if (findings != null && report.attempt() == 0) {
+        } else if (findings != null && report.attempt() == 0 && report.kind() == ExecutionKind.ACCEPTED) {
             findings.unknownOpenOrders++;
         }
     }

@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.venue.MarginStatus;
 
 /** The outputs about an account at its venue. Arguments are valid during the call only. */
 public interface VenueOutputs {
-    void leaseBookmark(Account account, Assets assets);
+    void leaseBookmark(Account account, Assets assets, boolean isRecovering);
 
     void leaseLeverage(Shard shard, MarginMode mode);
 

@@ -23,7 +23,7 @@ abstract class VenueEncoder extends ExternalEncoder implements VenueOutputs {
     }
 
     @Override
-    public void leaseBookmark(Account account, Assets assets) {
+    public void leaseBookmark(Account account, Assets assets, boolean isRecovering) {
         final Bookmark mark = account.bookmark();
         final var transfers = bookmarks
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -33,6 +33,7 @@ abstract class VenueEncoder extends ExternalEncoder implements VenueOutputs {
                 .comparedNs(mark.comparedNs())
                 .fillsNs(mark.fillsNs())
                 .bookedNs(mark.bookedNs())
+                .isRecovering(SnapshotRows.flag(isRecovering))
                 .transfersCount(mark.transferCount());
         for (int i = 0; i < mark.transferCount(); i++) {
             final int asset = bookmarks.limit() + LeaseBookmarkEncoder.TransfersEncoder.assetEncodingOffset();

@@ -64,7 +64,8 @@ public record VenueText(Names names) {
                 yield LogLine.other(
                         "LeaseBookmark",
                         "account " + m.accountId() + " is read until " + Instant.ofEpochSecond(0, m.comparedNs())
-                                + ", with " + m.transfers().count() + " recent transfers");
+                                + ", with " + m.transfers().count() + " recent transfers"
+                                + (m.isRecovering() == 0 ? "" : ", in a recovery"));
             }
             case LeaseLeverageDecoder.TEMPLATE_ID -> {
                 final var m = new LeaseLeverageDecoder().wrapAndApplyHeader(buffer, offset, header);

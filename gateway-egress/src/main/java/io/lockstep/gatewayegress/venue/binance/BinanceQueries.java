@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
+import io.lockstep.gatewayegress.venue.PastOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a session asks over REST: path, weight, parameters, and how the answer is read. */
 final class BinanceQueries implements AccountQueries {
-    private static final int ORDERS_AT_ONCE = 1_000;
     private static final int TRADES_AT_ONCE = 1_000;
     private static final Map<String, String> TEST_ORDER =
             new TreeMap<>(Map.of("symbol", "BTCUSDT", "side", "BUY", "type", "MARKET", "quantity", "0.001"));
@@ -44,6 +44,7 @@ final class BinanceQueries implements AccountQueries {
     private final FieldWatch fields;
     private final VenueWire wire;
     private final OutsideSpotTrades outside;
+    private final OrderHistoryQueries history;
 
     BinanceQueries(
             BinanceSession session,
@@ -62,6 +63,7 @@ final class BinanceQueries implements AccountQueries {
         this.requests = requests;
         this.fields = fields;
         this.wire = wire;
+        history = new OrderHistoryQueries(this, dialect);
     }
 
     @Override
@@ -97,18 +99,23 @@ final class BinanceQueries implements AccountQueries {
     }
 
     @Override
+    public void orders(long nowNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueOrder>>> then) {
+        history.ordersFrom(nowNs, shard.symbol(), fromId, then);
+    }
+
+    @Override
     public void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
-        final Map<String, String> params = new LinkedHashMap<>(Map.of("symbol", shard.symbol()));
-        params.put("limit", Integer.toString(ORDERS_AT_ONCE));
-        rest(
-                nowNs,
-                dialect.restPath() + "/allAlgoOrders",
-                5,
-                params,
-                BinanceFields.ALGO_ORDER,
-                then,
-                documents ->
-                        ConditionalOrder.namesByOrder(BinanceLists.read(documents, json -> AlgoOrders.read(json, ""))));
+        history.triggeredStops(nowNs, shard.symbol(), VenueAnswer.map(ConditionalOrder::namesByOrder, then));
+    }
+
+    @Override
+    public void latestOrders(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        history.latestOrders(nowNs, symbol, then);
+    }
+
+    @Override
+    public void latestStops(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        history.latestStops(nowNs, symbol, then);
     }
 
     @Override
@@ -163,22 +170,6 @@ final class BinanceQueries implements AccountQueries {
                 BinanceFields.ALGO_ORDER,
                 then,
                 documents -> AlgoOrders.read(FlatJson.only(documents), ""));
-    }
-
-    @Override
-    public void orders(long nowNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        final Map<String, String> params = new LinkedHashMap<>();
-        params.put("symbol", shard.symbol());
-        params.put("orderId", Long.toString(fromId));
-        params.put("limit", Integer.toString(ORDERS_AT_ONCE));
-        rest(
-                nowNs,
-                dialect.restPath() + "/allOrders",
-                dialect == BinanceDialect.SPOT ? 20 : 5,
-                params,
-                BinanceFields.ORDER,
-                then,
-                documents -> BinanceLists.read(documents, document -> BinanceDialect.order(document, "")));
     }
 
     @Override

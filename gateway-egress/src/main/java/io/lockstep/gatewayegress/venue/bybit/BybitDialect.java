@@ -47,7 +47,11 @@ enum BybitDialect {
 
     /** The query parameters that select a shard's symbol. */
     String about(VenueShard shard) {
-        return "category=" + category + "&" + RequestText.query(Map.of("symbol", shard.symbol()));
+        return about(shard.symbol());
+    }
+
+    String about(String symbol) {
+        return "category=" + category + "&" + RequestText.query(Map.of("symbol", symbol));
     }
 
     /** The JSON members that identify an attempt. */

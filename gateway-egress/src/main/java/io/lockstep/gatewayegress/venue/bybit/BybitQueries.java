@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
+import io.lockstep.gatewayegress.venue.PastOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -134,6 +135,22 @@ final class BybitQueries implements AccountQueries {
     @Override
     public void orders(long nowNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueOrder>>> then) {
         then.accept(notByNumber());
+    }
+
+    @Override
+    public void latestOrders(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        history(dialect.about(symbol), then);
+    }
+
+    @Override
+    public void latestStops(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        history(dialect.about(symbol) + "&orderFilter=StopOrder", then);
+    }
+
+    private void history(String query, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        final FlatJson.Element<PastOrder> row =
+                (json, p) -> new PastOrder(BybitDialect.openOrder(json, p), json.number(p + "createdTime"));
+        session.get("order/history", query + "&limit=50", body -> body.list("result.list", row), then);
     }
 
     @Override

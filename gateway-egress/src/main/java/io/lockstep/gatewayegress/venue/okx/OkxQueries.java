@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.MarginChange;
+import io.lockstep.gatewayegress.venue.PastOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
@@ -151,18 +152,36 @@ final class OkxQueries implements AccountQueries {
 
     @Override
     public void stopHistory(long nowNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
-        final Map<String, String> params = params("instType", dialect.name());
-        params.put("instId", shard.symbol());
-        params.put("ordType", dialect == OkxDialect.SPOT ? "trigger" : "conditional");
-        params.put("state", "effective");
-        rest.get(
+        endedStops(
                 nowNs,
-                TRADE + "orders-algo-history",
-                1,
-                params,
-                null,
-                then,
-                body -> ConditionalOrder.namesByOrder(body.list("data", OkxStops::read)));
+                shard.symbol(),
+                "effective",
+                OkxStops::read,
+                VenueAnswer.map(ConditionalOrder::namesByOrder, then));
+    }
+
+    @Override
+    public void latestStops(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        final Consumer<VenueAnswer<List<PastOrder>>> joined = VenueAnswer.joining(OkxStops.END_STATES.size(), then);
+        OkxStops.END_STATES.forEach(state -> endedStops(nowNs, symbol, state, OkxStops::past, joined));
+    }
+
+    private <T> void endedStops(
+            long nowNs, String symbol, String state, FlatJson.Element<T> row, Consumer<VenueAnswer<List<T>>> then) {
+        final Map<String, String> params = params("instType", dialect.name());
+        params.put("instId", symbol);
+        params.put("ordType", dialect == OkxDialect.SPOT ? "trigger" : "conditional");
+        params.put("state", state);
+        rest.get(nowNs, TRADE + "orders-algo-history", 1, params, null, then, body -> body.list("data", row));
+    }
+
+    @Override
+    public void latestOrders(long nowNs, String symbol, Consumer<VenueAnswer<List<PastOrder>>> then) {
+        final Map<String, String> params = params("instType", dialect.name());
+        params.put("instId", symbol);
+        final FlatJson.Element<PastOrder> row =
+                (json, p) -> new PastOrder(OkxDialect.order(json, p), json.number(p + "cTime"));
+        rest.get(nowNs, TRADE + "orders-history", 2, params, OkxFields.ORDER, then, body -> body.list("data", row));
     }
 
     /** Those that ended within the last seven days. */

@@ -4,6 +4,7 @@ import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ListedOrder;
+import io.lockstep.gatewayegress.venue.PastOrder;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.ConditionalOrder;
@@ -19,6 +20,9 @@ import java.util.function.Consumer;
 final class OkxStops {
     /** The types of stops, grouped as OKX can list them. */
     static final List<String> TYPES = List.of("conditional,oco", "trigger", "move_order_stop");
+
+    /** The history lists one state at a time. */
+    static final List<String> END_STATES = List.of("effective", "canceled", "order_failed");
 
     private static final String TRADE = "/api/v5/trade/";
 
@@ -68,10 +72,16 @@ final class OkxStops {
     }
 
     static ListedOrder pending(FlatJson json, String p) throws IOException {
+        return new ListedOrder(json.text(p + "instId"), withTerms(open(json, p), json, p));
+    }
+
+    static PastOrder past(FlatJson json, String p) throws IOException {
+        return new PastOrder(withTerms(read(json, p).stop(), json, p), json.number(p + "cTime"));
+    }
+
+    private static VenueOrder withTerms(VenueOrder stop, FlatJson json, String p) {
         final String trigger = json.optional(p + "ordType").equals("trigger") ? "triggerPx" : "slTriggerPx";
-        return new ListedOrder(
-                json.text(p + "instId"),
-                open(json, p).withStop(json.optional(p + "side"), json.optional(p + "sz"), json.optional(p + trigger)));
+        return stop.withStop(json.optional(p + "side"), json.optional(p + "sz"), json.optional(p + trigger));
     }
 
     /** An algo order that OKX has accepted, or lists as pending. */

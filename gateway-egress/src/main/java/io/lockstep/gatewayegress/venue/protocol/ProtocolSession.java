@@ -1,27 +1,16 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import io.lockstep.codecs.wire.WireKind;
-import io.lockstep.gatewayegress.outbox.VenueShard;
-import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.AccountReview;
-import io.lockstep.gatewayegress.venue.ListedOrder;
-import io.lockstep.gatewayegress.venue.MarginChange;
 import io.lockstep.gatewayegress.venue.SessionFigures;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
-import io.lockstep.gatewayegress.venue.VenueBalance;
-import io.lockstep.gatewayegress.venue.VenueBooking;
-import io.lockstep.gatewayegress.venue.VenueMargin;
 import io.lockstep.gatewayegress.venue.VenueOrder;
-import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.gatewayegress.venue.VenueTrade;
-import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.Channel;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * What the sessions of all venues share: the life of the connection, the venue's clock and limits, the requests that wait
  * for an answer, and the journal of everything said. A venue's own session writes its requests and reads what comes.
  */
-public abstract class ProtocolSession implements VenueSession, VenueWire.Listener {
+public abstract class ProtocolSession extends LoggedQueries implements VenueSession, VenueWire.Listener {
     private static final String BANNED = Rejections.explain(Rejections.FORBIDDEN, "");
 
     protected final JournalledWire wire;
@@ -47,7 +36,6 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
     private final AddressLimits address;
     private final WireSecrets secrets;
     private final TimeQuestions timeQuestions;
-    private final QueryFailures failures;
     private long nowNs;
 
     @SuppressWarnings("this-escape") // the wire tells nothing before it is told to open something
@@ -58,6 +46,7 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
             VenueWire.Opener wires,
             WireJournal journal,
             Listener listener) {
+        super(new QueryFailures(settings.venue()));
         this.protocol = protocol;
         this.key = key;
         address = settings.address();
@@ -69,7 +58,6 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         budget = protocol.budget(settings.areLimitsDocumented(), settings.address());
         line = new RequestLine(budget, clock, protocol.pace().budgetNs());
         pending = new PendingRequests(settings.answerTimeoutNs(), anomalies);
-        failures = new QueryFailures(settings.venue());
         secondLook = new SecondLook(listener);
         life = new SessionLife(protocol, clock, budget, wire, new Owner(listener));
         timeQuestions = new TimeQuestions(protocol.timeQuestion(), clock, budget, fields, wire, anomalies);
@@ -107,17 +95,11 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         }
     }
 
-    /** What can be asked over REST. */
-    protected abstract AccountQueries queries();
-
     /** What can be asked about how the account is set. */
     public abstract AccountReview review();
 
     /** @throws IOException where it is not what the venue sends */
     protected abstract void onDocuments(long atNs, Channel channel, List<FlatJson> documents) throws IOException;
-
-    /** Whether the venue refuses something because it does not list the symbol, or no longer. */
-    protected abstract boolean isUnlisted(int code);
 
     /** Of a symbol that is not listed any more the venue knows no order. */
     protected final Consumer<VenueAnswer<VenueOrder>> orUnknown(Consumer<VenueAnswer<VenueOrder>> then) {
@@ -127,15 +109,8 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
                         : answer);
     }
 
-    /** ... and there is nothing to be listed: that must not keep the account's other symbols from being traded. */
-    private <T> Consumer<VenueAnswer<List<T>>> orNone(Consumer<VenueAnswer<List<T>>> then) {
-        return answer -> then.accept(
-                answer instanceof VenueAnswer.Refused<List<T>>(var code, var _) && isUnlisted(code)
-                        ? new VenueAnswer.Ok<>(List.of())
-                        : answer);
-    }
-
     /** What happens from here on happens now. */
+    @Override
     protected final void at(long newNowNs) {
         nowNs = newNowNs;
         wire.at(newNowNs);
@@ -298,92 +273,5 @@ public abstract class ProtocolSession implements VenueSession, VenueWire.Listene
         if (!timeQuestions.onRest(atNs, requestId, answer)) {
             pending.onRest(requestId, answer.status(), answer.body());
         }
-    }
-
-    // What the gateway asks over REST
-
-    @Override
-    public final void openOrders(long atNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        queries().openOrders(atNs, shard, orNone(failures.logging(atNs, "open orders", then)));
-    }
-
-    @Override
-    public final void openStops(long atNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        queries().openStops(atNs, shard, orNone(failures.logging(atNs, "conditional orders", then)));
-    }
-
-    @Override
-    public final void stopHistory(long atNs, VenueShard shard, Consumer<VenueAnswer<Map<Long, String>>> then) {
-        queries().stopHistory(atNs, shard, failures.logging(atNs, "triggered stops", then));
-    }
-
-    @Override
-    public final void trades(long atNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueTrade>>> then) {
-        queries().trades(atNs, shard, fromId, orNone(failures.logging(atNs, "trades", then)));
-    }
-
-    @Override
-    public final void orders(long atNs, VenueShard shard, long fromId, Consumer<VenueAnswer<List<VenueOrder>>> then) {
-        queries().orders(atNs, shard, fromId, orNone(failures.logging(atNs, "order history", then)));
-    }
-
-    @Override
-    public final void bookings(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-        queries().bookings(atNs, fromNs, failures.logging(atNs, "funding and transfers", then));
-    }
-
-    @Override
-    public final void balances(long atNs, Consumer<VenueAnswer<List<VenueBalance>>> then) {
-        queries().balances(atNs, failures.logging(atNs, "balances", then));
-    }
-
-    @Override
-    public final void positions(long atNs, Consumer<VenueAnswer<List<VenuePosition>>> then) {
-        queries().positions(atNs, failures.logging(atNs, "positions", then));
-    }
-
-    @Override
-    public final void isHedging(long atNs, Consumer<VenueAnswer<Boolean>> then) {
-        queries().isHedging(atNs, then);
-    }
-
-    @Override
-    public final int tradesAtOnce() {
-        return queries().tradesAtOnce();
-    }
-
-    @Override
-    public final void margin(long atNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
-        at(atNs);
-        queries().margin(atNs, shard, then);
-    }
-
-    @Override
-    public final void accountOrders(long atNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
-        queries().accountOrders(atNs, failures.logging(atNs, "open orders of all symbols", then));
-    }
-
-    @Override
-    public final void accountTrades(
-            long atNs,
-            List<VenueShard> shards,
-            long fromNs,
-            Consumer<VenueAnswer<Map<Integer, List<VenueTrade>>>> then) {
-        queries().accountTrades(atNs, shards, fromNs, then);
-    }
-
-    @Override
-    public final void transferHistory(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
-        queries().transferHistory(atNs, fromNs, failures.logging(atNs, "transfer history", then));
-    }
-
-    @Override
-    public void statement(long atNs, long fromNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
-        queries().statement(atNs, fromNs, failures.logging(atNs, "account statement", then));
-    }
-
-    @Override
-    public void setMargin(long atNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-        queries().setMargin(atNs, shard, change, then);
     }
 }

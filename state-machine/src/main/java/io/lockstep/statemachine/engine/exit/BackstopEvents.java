@@ -144,6 +144,27 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     /** Adopts a lost backstop, and restores the stop that it followed. The gateway has reported the shard's fills before. */
     @Override
     public void onUnknownOrder(Shard shard, ExecutionReport report) {
+        if (isLost(shard, report)) {
+            final int holderId = restoreStops(shard, report);
+            if (orders.release(report.orderId())) {
+                parts.backstops().adopt(shard, holderId, report);
+            }
+            parts.desk().backstopAgenda().add(shard);
+        }
+    }
+
+    @Override
+    public boolean onEndedBackstop(Shard shard, ExecutionReport report) {
+        final boolean isLost = isLost(shard, report);
+        final boolean isNamed = lost.ownerId(shard, report) != ExecutionReport.UNKNOWN_OWNER;
+        // That of an unknown owner whose position is gone must not pass to the other owners.
+        if (isLost && (isNamed || shard.owners().unowned().exists())) {
+            restoreStops(shard, report);
+        }
+        return isLost;
+    }
+
+    private boolean isLost(Shard shard, ExecutionReport report) {
         final SyntheticOrder known = orders.find(report.orderId());
         // The list of open orders can be older than the end of a backstop.
         final boolean isKnown = known != null
@@ -152,13 +173,15 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
                 && known.state() != OrderState.REJECTED
                 && known.shard() == shard
                 && known.attempt().ownerId() == shard.account().ownerTag(report.ownerId());
-        if (isKnown
-                || report.priceTicks() <= 0
-                || report.quantityLots() <= 0
-                || report.orderId() <= 0
-                || report.orderId() >= orders.firstSafeId()) {
-            return;
-        }
+        return !isKnown
+                && report.priceTicks() > 0
+                && report.quantityLots() > 0
+                && report.orderId() > 0
+                && report.orderId() < orders.firstSafeId();
+    }
+
+    /** Returns the owner that the backstop belongs to. */
+    private int restoreStops(Shard shard, ExecutionReport report) {
         final int namedId = lost.ownerId(shard, report);
         final int ownerId = namedId == ExecutionReport.UNKNOWN_OWNER || namedId == Owner.ANY ? Owner.OPERATOR : namedId;
         // A backstop without a known owner belongs to the suspense account. If that is too small, every holder gets the
@@ -172,10 +195,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
                 restoreStop(shard, owner.id(), report);
             }
         }
-        if (orders.release(report.orderId())) {
-            parts.backstops().adopt(shard, holderId, report);
-        }
-        parts.desk().backstopAgenda().add(shard);
+        return holderId;
     }
 
     /** Nearer stops stay as they are. */

@@ -75,6 +75,11 @@ public final class Executions implements Leases.Listener {
             }
             return RejectReason.NONE;
         }
+        if (report.attempt() == 0
+                && report.kind() == ExecutionKind.EXPIRED
+                && desk.policy().backstops().onEndedBackstop(shard, report)) {
+            return RejectReason.NONE;
+        }
         if (order == null || report.attempt() == 0 || isOfLostOrder(order, report)) {
             return RejectReason.UNKNOWN_ORDER;
         }

@@ -175,6 +175,11 @@ public record ExitPolicy(
         /** The gateway has found an order that the log does not have. */
         void onUnknownOrder(Shard shard, ExecutionReport report);
 
+        /** The gateway has found an owner's last backstop in the venue's history. Returns whether the log has lost it. */
+        default boolean onEndedBackstop(Shard shard, ExecutionReport report) {
+            return false;
+        }
+
         /** Whether an attempt that waits for a backstop's cancellation must be withdrawn. */
         boolean isOutOfDate(SyntheticOrder deferred);
     }

@@ -54,7 +54,9 @@ public final class VenueDesk {
 
     public void sendBookmark(Account account) {
         if (account.bookmark().exists()) {
-            out.leaseBookmark(account, state.assets());
+            final boolean isRecovering =
+                    state.scopes().total().isRecovering() || state.recovery().awaitsComparison(account.accountId());
+            out.leaseBookmark(account, state.assets(), isRecovering);
         }
     }
 

@@ -80,7 +80,7 @@ final class SelectionUpdate {
      * Gives a strategy the shards that a restored log may have lost, under their former ids. The gateway then books their fills, and the
      * engine adopts their backstops. They are not selected, so the next selection drops those without a trade.
      *
-     * @param exposure names the shards with an open order, even if the file is lost too
+     * @param exposure names the shards with an open order or a position, even if the file is lost too
      * @return whether the strategy has got a shard
      */
     boolean recover(AppliedPairList list, List<VenueExposure.Account> exposure) throws IOException {
