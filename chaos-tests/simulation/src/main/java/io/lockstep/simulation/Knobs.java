@@ -79,6 +79,10 @@ record Knobs(
         return hasBackstops(seed) && Math.floorMod(seed / 4, 3) == 0;
     }
 
+    private static boolean hasNearLimits(long seed) {
+        return Math.floorMod(seed, 25) == 22;
+    }
+
     static Knobs of(long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int digit = (int) Math.abs(seed % 10);
@@ -134,7 +138,7 @@ record Knobs(
                 isCalm ? Set.of() : venueFaults,
                 isCalm ? List.of() : faults,
                 Broken.NOTHING,
-                script,
+                hasNearLimits(seed) ? Action.withNearLimits(script, random) : script,
                 false);
     }
 

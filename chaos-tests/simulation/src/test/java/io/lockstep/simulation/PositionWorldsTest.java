@@ -55,7 +55,9 @@ final class PositionWorldsTest {
                 17_000_115,
                 20_002_564,
                 21_004_377,
-                21_004_848
+                21_004_848,
+                23_000_008,
+                23_000_834
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -22,7 +22,7 @@ final class RecoveryWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {14, 16, 26, 36, 12_000_296})
+    @ValueSource(longs = {14, 16, 26, 36, 12_000_296, 22_000_076, 22_000_976, 22_001_024})
     void shouldRecoverOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed).atExchangeOf(seed)), RecoverySimulation.CHECKERS, null)
                         .violations())

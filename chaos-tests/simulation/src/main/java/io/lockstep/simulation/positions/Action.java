@@ -3,6 +3,7 @@ package io.lockstep.simulation.positions;
 import io.lockstep.simulation.world.TradedWorld;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,9 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         LIQUIDATION(1),
         GAP(8),
         PAIR_LIST(2),
-        FAILOVER_AT_CANCEL(1);
+        FAILOVER_AT_CANCEL(1),
+        /** Only {@link #withNearLimits} adds it. */
+        BOT_NEAR_LIMIT(0);
 
         private final int weight;
 
@@ -70,7 +73,8 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         final int percent = random.nextInt(30, 100);
         final List<Kind> kinds = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            if (!excluded.contains(kind)
+            if (kind.weight > 0
+                    && !excluded.contains(kind)
                     && (ALWAYS.contains(kind) || random.nextInt(RARE.contains(kind) ? 200 : 100) < percent)) {
                 kinds.addAll(Collections.nCopies(kind.weight, kind));
             }
@@ -93,5 +97,16 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
                     random.nextInt()));
         }
         return script;
+    }
+
+    /** Adds many limit entries that the market is likely to reach. Those of an ordinary script mostly fill at once or time out. */
+    public static List<Action> withNearLimits(List<Action> script, SplittableRandom random) {
+        final List<Action> all = new ArrayList<>(script);
+        for (long atMs = 0; atMs < script.getLast().atMs; atMs += random.nextLong(1_200)) {
+            final int shardId = random.nextBoolean() ? script.getFirst().shardId : random.nextInt(TradedWorld.SHARDS);
+            all.add(new Action(atMs, Kind.BOT_NEAR_LIMIT, shardId, random.nextInt()));
+        }
+        all.sort(Comparator.comparingLong(Action::atMs));
+        return all;
     }
 }

@@ -32,15 +32,19 @@ final class RandomBot {
         client.poll();
     }
 
-    /** Returns a description. */
-    String act(int shardId, SplittableRandom random) {
+    /**
+     * Returns a description.
+     *
+     * @param isNearLimit whether the target gets a limit that the market is likely to reach
+     */
+    String act(int shardId, boolean isNearLimit, SplittableRandom random) {
         final BotStrategy bot = BotStrategy.of(world.engine().strategies().find(Traders.BOT));
         if (bot == null) {
             return "the bot is undefined";
         }
         final BotLease lease = bot.lease();
         if (lease.isOnline()) {
-            return decide(lease, shardId, random);
+            return decide(lease, shardId, isNearLimit, random);
         }
         client.say(client.begin(new BotClaimEncoder())
                 .strategyId(Traders.BOT)
@@ -49,7 +53,7 @@ final class RandomBot {
         return "the bot claims its lease";
     }
 
-    private String decide(BotLease lease, int shardId, SplittableRandom random) {
+    private String decide(BotLease lease, int shardId, boolean isNearLimit, SplittableRandom random) {
         final long nowNs = world.time().nowNs();
         position = rarely(random) ? position : nowNs;
         final BotDecisionEncoder decision = client.begin(new BotDecisionEncoder())
@@ -67,7 +71,8 @@ final class RandomBot {
         final long stopTicks = ticks - side * random.nextLong(ticks / 1_000, ticks / 100);
         final boolean canAdjust = world.engine().levels().has(Behaviour.ADJUSTABLE_TRADES);
         final boolean resizes = canAdjust && random.nextInt(4) == 0;
-        final boolean hasLimit = canAdjust && random.nextInt(3) == 0;
+        final boolean hasLimit = canAdjust && (isNearLimit || random.nextInt(3) == 0);
+        final long rangeTicks = ticks / (isNearLimit ? 12_000 : 500);
         final var intents = decision.intentsCount((resizes ? 1 : 2) + (hasLimit ? 1 : 0));
         intents.next()
                 .kind(resizes ? IntentKind.RESIZE : IntentKind.TARGET_LOTS)
@@ -79,7 +84,7 @@ final class RandomBot {
             intents.next()
                     .kind(random.nextBoolean() ? IntentKind.LIMIT_OR_MARKET : IntentKind.LIMIT_OR_CANCEL)
                     .shardId(shardId)
-                    .value(ticks + random.nextLong(-ticks / 500, ticks / 500))
+                    .value(ticks + random.nextLong(-rangeTicks, rangeTicks))
                     .priceTicks(0)
                     .key(random.nextLong(1, SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos()));
         }

@@ -118,7 +118,8 @@ public final class Users {
             case START_PORTFOLIO -> control(oneOf(Traders.PORTFOLIOS, random), "START");
             case CONTROL_STRATEGY -> control(random.nextInt(Traders.COUNT), oneOf(CONTROLS, random));
             case QUARANTINE -> quarantine(random.nextInt(Traders.COUNT));
-            case BOT_DECISION -> observer.onAction(bot.act(shardId, random));
+            case BOT_DECISION -> observer.onAction(bot.act(shardId, false, random));
+            case BOT_NEAR_LIMIT -> observer.onAction(bot.act(shardId, true, random));
             case SIGNAL -> observer.onAction(hook.send(shardId, random));
             case CREATE_KILL_FILE -> setKillFiles(true);
             case DELETE_KILL_FILE -> setKillFiles(false);

@@ -126,7 +126,7 @@ public final class RecoverySimulation implements ClusterObserver {
     private void restore(int entries) throws IOException {
         loss.restore(entries, random.nextBoolean());
         onAction("restore of the first " + log.size() + " entries");
-        stops = stops.restored(recovered, this::replay, world.venue().openStops());
+        stops = stops.restored(recovered, this::replay);
         // Triggers backstops while the cell is down.
         world.market().jump(random.nextInt(TradedWorld.SHARDS), random.nextLong(-20_000, 20_000));
         for (int ticks = 0; ticks < 60 * SECOND / world.settings().tickNs() && loss.isUnreported(); ticks++) {

@@ -70,9 +70,7 @@ record BackstopRules(CellRecord cell) {
         if (stops.size() != 1
                 || !stops.getFirst().isTriggered
                 || backstop.liveLots != wantedLots(holding, stops)
-                || backstop.liveLots
-                        < shard.inSteps(Math.min(
-                                stops.getFirst().amendedLots - stops.getFirst().filledLots, coverableLots(holding)))
+                || canGrow(backstop, stops.getFirst(), ppm)
                 || backstop.liveLots > coverableLots(holding)
                 || Math.abs(backstop.sentTicks - ticks(stops.getFirst(), ppm)) > 1
                 || holding.sum(backstop.side, each -> each.role == Role.BACKSTOP, _ -> 1) > 1
@@ -90,6 +88,11 @@ record BackstopRules(CellRecord cell) {
             cell.verdicts.fail(
                     Checker.BACKSTOPPED, backstop + " is cancelled for a limit that the market has passed (rule 9)");
         }
+    }
+
+    private static boolean canGrow(Order backstop, Order stop, long ppm) {
+        final long amendedLots = Math.min(stop.amendedLots - stop.filledLots, coverableLots(stop.holding));
+        return backstop.liveLots < stop.holding.shard.inSteps(amendedLots) && !isPassed(stop, ppm);
     }
 
     private static List<Order> stops(Holding holding) {
@@ -121,8 +124,9 @@ record BackstopRules(CellRecord cell) {
                         each.role == Role.BACKSTOP ? (each.holding == holding ? 0 : each.liveLots) : offeredLots(each))
                 .sum();
         // Following the listed remainders can take the owners' sum above the coins that exist.
-        final long walletLots =
-                shard.isSpot && side < 0 ? shard.walletUnits / TradedWorld.UNITS_PER_LOT : Long.MAX_VALUE;
+        final long coinUnits =
+                Math.max(shard.walletUnits, shard.netUnits() - shard.dustUnits - TradedWorld.UNITS_PER_LOT);
+        final long walletLots = shard.isSpot && side < 0 ? coinUnits / TradedWorld.UNITS_PER_LOT : Long.MAX_VALUE;
         return shard.inSteps(Math.min(
                 Math.min(shard.against(side), walletLots) - takenLots,
                 holding.against(side) - holding.sum(side, _ -> true, BackstopRules::offeredLots)));

@@ -32,6 +32,9 @@ final class Holding {
     boolean hadStop;
     /** Whether an operator has left a portfolio's position without a stop, which then may also be missing for the entry in progress. */
     boolean isStopCancelled;
+
+    /** Whether it was assigned without a stop. A resize of that position sets none. */
+    boolean isAssignedWithoutStop;
     /** What a command or a loss limit has ordered to be closed. */
     long toCloseLots;
 
@@ -135,6 +138,7 @@ final class Holding {
     /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */
     private void onFlat(int side, boolean wasDust) {
         wantsStop = false;
+        isAssignedWithoutStop &= enteringLots(side) > 0;
         requestedStopTicks = 0;
         hadStop = false;
         toCloseLots = 0;

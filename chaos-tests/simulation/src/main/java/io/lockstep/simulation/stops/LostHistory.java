@@ -3,6 +3,7 @@ package io.lockstep.simulation.stops;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,15 +18,13 @@ final class LostHistory {
     private record Trade(int shardId, long tradeId) {}
 
     private final Set<Trade> booked = new HashSet<>();
-    private final Set<Long> filledIds = new HashSet<>();
     private final Set<Trade> unbooked = new HashSet<>();
     /** The orders with an attempt that this log lacks, as the lost history last knew them. */
     private final Map<Long, Order> orders = new HashMap<>();
     /** The confirmed backstops whose protection has not been seen since the restore. */
     private final List<Order> backstops = new ArrayList<>();
 
-    /** @param atVenue the ids of the open backstops. The log may not have shown yet that a person has cancelled one */
-    void onRestore(CellRecord before, CellRecord restored, List<Long> atVenue) {
+    void onRestore(CellRecord before, CellRecord restored) {
         unbooked.addAll(before.lost.unbooked);
         unbooked.addAll(before.lost.booked);
         unbooked.removeAll(booked);
@@ -38,7 +37,6 @@ final class LostHistory {
         before.shards.stream()
                 .flatMap(ShardRecord::orders)
                 .filter(order -> order.role == Order.Role.BACKSTOP && order.isAccepted && !order.isCancelling)
-                .filter(order -> atVenue.contains(order.id))
                 .forEach(backstops::add);
     }
 
@@ -52,7 +50,6 @@ final class LostHistory {
     Order onFill(FillAppliedDecoder fill) {
         final Trade trade = new Trade(fill.shardId(), fill.tradeId());
         booked.add(trade);
-        filledIds.add(fill.orderId());
         unbooked.remove(trade);
         return orders.get(fill.orderId());
     }
@@ -63,9 +60,6 @@ final class LostHistory {
 
     void review(CellRecord cell, UserView view) {
         backstops.removeIf(backstop -> !hasUnbookedFills(backstop.holding.shard) && isKept(backstop, cell, view));
-        if (backstops.removeIf(backstop -> filledIds.contains(backstop.id) && hasAlert(backstop.holding, view))) {
-            cell.verdicts.exempt(Exemption.LOST_BACKSTOP_FIRED);
-        }
     }
 
     private static boolean hasAlert(Holding holding, UserView view) {
@@ -93,7 +87,10 @@ final class LostHistory {
                                 && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)),
                 each -> each.leavesLots);
         final boolean isTooSmall = holding.isPortfolio
-                && holding.shard.isBelowMinimum(side, holding.against(side), holding.shard.bidTicks);
+                && holding.shard.isBelowMinimum(side, holding.against(side), holding.shard.bidTicks)
+                && holding.shard.bidTicks > 0
+                && TradedWorld.valueUnits(holding.shard.bidTicks, holding.shard.inSteps(holding.against(side)))
+                        < TradedWorld.MIN_NOTIONAL_UNITS;
         if (stopLots < lots && isTooSmall && hasAlert(holding, view)) {
             cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
             return true;

@@ -82,6 +82,7 @@ record Ownership(CellRecord cell, Division division) {
     void flatten(ShardRecord shard, UserView view) {
         shard.poolRemainders();
         shard.holdings.forEach(holding -> Division.take(holding, -holding.units));
+        shard.suspenseUnits = 0;
         if (!view.positions(shard.id).isEmpty()) {
             cell.verdicts.fail(
                     Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)");
@@ -96,7 +97,8 @@ record Ownership(CellRecord cell, Division division) {
 
     private void onOutsideTrade(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
         final Holding operator = shard.holding(Holding.OPERATOR);
-        shard.unreportedUnits -= Division.within(units, shard.unreportedUnits);
+        shard.unreportedBoughtUnits -= Division.within(units, shard.unreportedBoughtUnits);
+        shard.unreportedSoldUnits -= Division.within(-units, shard.unreportedSoldUnits);
         if (shard.isSpot && units < 0) {
             final long ofSuspense = Division.within(units, -shard.suspenseUnits);
             final long rest = Math.min(0, units - ofSuspense + shard.unownedUnits());
@@ -150,7 +152,8 @@ record Ownership(CellRecord cell, Division division) {
                 holding.shard.isSpot && units < 0 && holding.isOperator() && order.terms.isReduceOnly() ? 0 : rest);
         final long added = holding.against(-order.side) - before;
         order.hasAdded |= added > 0;
-        holding.wantsStop |= holding.isPortfolio && added > 0 && !holding.isStopCancelled;
+        holding.wantsStop |=
+                holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isAssignedWithoutStop;
         for (Order child : order.children) {
             child.promisedLots += Math.min(added, Math.abs(units) / LOT);
             child.entryLots = child.partner == null && !order.hasAdded ? order.filledLots + Math.abs(units) / LOT : 0;
@@ -167,7 +170,8 @@ record Ownership(CellRecord cell, Division division) {
                 && order.isSentReduceOnly
                 && order.heldLots() == holding.shard.against(order.side)) {
             cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
-            holding.shard.unreportedUnits -= order.side * excess * LOT;
+            holding.shard.unreportedBoughtUnits += order.side < 0 ? excess * LOT : 0;
+            holding.shard.unreportedSoldUnits += order.side > 0 ? excess * LOT : 0;
         } else if (excess > 0) {
             cell.verdicts.fail(
                     order.role == Role.BACKSTOP ? Checker.BACKSTOPPED : Checker.EXITED,
@@ -236,7 +240,7 @@ record Ownership(CellRecord cell, Division division) {
                                     && (each.state().equals("NONE") || isFartherThanAll(each, from)))) {
                 cell.verdicts.fail(Checker.PROTECTED, to + " was assigned a position without its stop (rule 1)");
             }
-            to.isStopCancelled |= !hasStop && !to.wantsStop; // a resize of that position sets none
+            to.isAssignedWithoutStop |= !hasStop && !to.wantsStop;
             from.spareLots += Math.abs(units) / LOT;
             List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             Division.take(from, -units);

@@ -27,7 +27,9 @@ final class ShardRecord {
     long suspenseUnits;
 
     /** The quantity that reduce-only exits closed beyond the whole position. A later report of an outside trade must explain it. */
-    long unreportedUnits;
+    long unreportedBoughtUnits;
+
+    long unreportedSoldUnits;
     /** The remainders of less than a step whose owner the rules leave open. */
     long dustUnits;
 

@@ -229,6 +229,7 @@ public final class StopChecker {
                 order.holding.wantsStop = true;
                 order.holding.hadStop = true;
                 order.holding.isStopCancelled = false;
+                order.holding.isAssignedWithoutStop = false;
             }
         }
     }
@@ -297,14 +298,13 @@ public final class StopChecker {
      * The checker for a restored log.
      *
      * @param replay passes that log to it
-     * @param venueStops see {@link #unsettled}
      */
-    public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay, Set<String> venueStops) {
+    public StopChecker restored(ClusterObserver observer, Consumer<StopChecker> replay) {
         final StopChecker next = new StopChecker(cell.setup, observer);
         next.cell.lost.inherit(cell.lost);
         next.cell.verdicts.setEnforcing(false);
         replay.accept(next);
-        next.cell.lost.onRestore(cell, next.cell, orderIds(venueStops));
+        next.cell.lost.onRestore(cell, next.cell);
         return next;
     }
 
@@ -326,7 +326,7 @@ public final class StopChecker {
     /** To be called when the venue has reported all trades. */
     public void finish() {
         cell.shards.stream()
-                .filter(shard -> shard.unreportedUnits != 0)
+                .filter(shard -> shard.unreportedBoughtUnits + shard.unreportedSoldUnits > 0)
                 .forEach(shard -> cell.verdicts.fail(
                         Checker.BACKSTOPPED,
                         "an exit on shard " + shard.id + " has traded beyond its position (rule 4)"));

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -38,7 +39,7 @@ public final class LedgerComparison {
 
     private static List<String> differences(EngineState engine, ModelledVenue venue, boolean hasPositions) {
         final LedgerComparison comparison = new LedgerComparison(engine, venue);
-        comparison.compareWallets(hasPositions);
+        comparison.compareWallets();
         IntStream.range(0, TradedWorld.SHARDS)
                 .filter(id -> !hasPositions || !TradedWorld.isSpot(id))
                 .forEach(comparison::compareShard);
@@ -58,7 +59,7 @@ public final class LedgerComparison {
         return venue.exchange().account(TradedWorld.apiKey(market(id)));
     }
 
-    private void compareWallets(boolean hasPositions) {
+    private void compareWallets() {
         for (int id = 0; id < TradedWorld.ACCOUNTS; id++) {
             final PaperAccount account = account(id);
             final Market market = Objects.requireNonNull(Market.of(market(id)));
@@ -74,10 +75,18 @@ public final class LedgerComparison {
                             atVenue - roundingUnits(account, market),
                             wallet
                                     + rounding
-                                    + (hasPositions && market != Market.SPOT ? costDifferenceUnits(id, market) : 0));
+                                    + (market != Market.SPOT && hasOutsideOrder(account, market)
+                                            ? costDifferenceUnits(id, market)
+                                            : 0));
                 }
             }
         }
+    }
+
+    private static boolean hasOutsideOrder(PaperAccount account, Market market) {
+        return account.holdings(market).stream()
+                .flatMap(holding -> holding.all().stream())
+                .anyMatch(order -> ClientOrderId.find(order.clientOrderId()) == null);
     }
 
     /** An outside trade that is reported after a later close moves PnL between the wallet and the open position's cost, but not their sum. */
@@ -118,6 +127,9 @@ public final class LedgerComparison {
                         ? holding.positionLots()
                         : holding.position(side).lots(),
                 shard.position().lots());
+        if (shard.position().units() == 0) {
+            compare(name + " cost of a flat position", 0, shard.position().costUnits());
+        }
         compare(
                 name + " fees",
                 holding.trades().stream()
