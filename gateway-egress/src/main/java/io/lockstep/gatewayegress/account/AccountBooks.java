@@ -71,6 +71,7 @@ final class AccountBooks implements HoldingsCheck.Books {
 
     private List<VenueBooking> relevant(long nowNs, List<VenueBooking> all, long sinceNs) {
         final Set<String> symbols = shards.stream().map(VenueShard::symbol).collect(Collectors.toSet());
+        outsideTrades.onShards(symbols);
         final List<String> wallets = Holdings.assets(shards);
         final List<VenueBooking> relevant = new ArrayList<>();
         for (final VenueBooking booking : all) {
@@ -79,7 +80,7 @@ final class AccountBooks implements HoldingsCheck.Books {
             } else if (trade.venueTimeNs() > sinceNs
                     && !trade.symbol().isEmpty()
                     && !symbols.contains(trade.symbol())) {
-                outsideTrades.onFound(nowNs, trade.symbol());
+                outsideTrades.onFound(nowNs, trade.symbol(), isRecovering());
                 if (wallets.contains(trade.asset())) {
                     relevant.add(trade);
                 }

@@ -31,6 +31,7 @@ final class OpenOrders {
     /** What a look showed; it is looked at again. */
     private static final class Look {
         private long nextNs;
+        private boolean wasInTakeover;
         private Set<AttemptId> gone = Set.of();
         private Set<Long> unworked = Set.of();
         private final Set<Long> toldForeign = new HashSet<>();
@@ -90,7 +91,7 @@ final class OpenOrders {
         int turn = 0;
         for (final VenueShard shard : List.copyOf(shards)) {
             final Look look = look(shard);
-            if (look.nextNs == 0) {
+            if (look.nextNs == 0 && look.wasInTakeover) {
                 // A takeover has just queried it. Shards take turns, so that signing their queries does not stall
                 // orders.
                 look.nextNs = nowNs + everyNs - everyNs / shards.size() * turn++;
@@ -153,6 +154,7 @@ final class OpenOrders {
 
     /** At a takeover nothing is on its way: what differs, differs. */
     void compare(long nowNs, VenueShard shard, List<VenueOrder> open) {
+        look(shard).wasInTakeover = true;
         final Set<AttemptId> gone = onBook(shard);
         gone.removeAll(named(shard, open));
         gone.forEach(id -> doubts.add(id, nowNs));

@@ -1,7 +1,9 @@
 package io.lockstep.gatewayegress.account;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -15,11 +17,22 @@ final class OutsideTrades {
 
     private final Map<String, Long> foundNs = new LinkedHashMap<>();
 
-    void onFound(long nowNs, String symbol) {
+    private final Set<String> maybeOwn = new HashSet<>();
+
+    /** @param isRecovering whether the log may have lost the symbol's shard */
+    void onFound(long nowNs, String symbol, boolean isRecovering) {
         expire(nowNs);
         if (foundNs.put(symbol, nowNs) == null) {
+            if (isRecovering) {
+                maybeOwn.add(symbol);
+            }
             LOG.warn(text(symbol));
         }
+    }
+
+    /** A warning ends when its lost shard has returned. */
+    void onShards(Set<String> symbols) {
+        foundNs.keySet().removeIf(symbol -> maybeOwn.contains(symbol) && symbols.contains(symbol));
     }
 
     Stream<String> warnings(long nowNs) {
@@ -27,14 +40,18 @@ final class OutsideTrades {
         return Stream.concat(
                         foundNs.keySet().stream().limit(MAX_NAMED),
                         foundNs.size() > MAX_NAMED ? Stream.of("further symbols") : Stream.empty())
-                .map(OutsideTrades::text);
+                .map(this::text);
     }
 
     private void expire(long nowNs) {
         foundNs.values().removeIf(timeNs -> nowNs - timeNs > WARNING_NS);
+        maybeOwn.retainAll(foundNs.keySet());
     }
 
-    private static String text(String symbol) {
+    private String text(String symbol) {
+        if (maybeOwn.contains(symbol) || (!foundNs.containsKey(symbol) && maybeOwn.size() == foundNs.size())) {
+            return "the account has traded " + symbol + " outside the cell, or on a shard that the log has lost";
+        }
         return "the account has traded " + symbol + " outside the cell; if that was not you, delete its API keys";
     }
 }

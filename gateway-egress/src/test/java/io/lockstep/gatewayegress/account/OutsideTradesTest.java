@@ -85,7 +85,7 @@ final class OutsideTradesTest {
     @Test
     void shouldEndAWarningAfterAnHour() {
         final OutsideTrades trades = new OutsideTrades();
-        trades.onFound(0, "XABUSDT");
+        trades.onFound(0, "XABUSDT", false);
         assertThat(trades.warnings(3_600 * PaperRig.SECOND_NS)).hasSize(1);
         assertThat(trades.warnings(3_601 * PaperRig.SECOND_NS)).isEmpty();
     }

@@ -48,7 +48,7 @@ final class RestoredAccountTest {
             assertThat(rig.endedBackstops).containsExactlyInAnyOrder("4 at 91100", "3 at 92000");
 
             rig.gateway.onShard(rig.shards.get(5));
-            rig.run(70);
+            rig.run(15);
             assertThat(rig.endedBackstops).hasSize(3).endsWith("4 at 95000");
         }
     }
@@ -69,9 +69,12 @@ final class RestoredAccountTest {
                     .containsExactly(
                             new VenueExposure.LostShard(1, rig.shards.get(1).symbol()));
 
+            assertThat(rig.watch.warnings()).noneMatch(each -> each.contains("API keys"));
+
             rig.gateway.onShard(rig.shards.get(1));
             rig.run(12);
             assertThat(lostShards(rig)).isEmpty();
+            assertThat(rig.watch.warnings()).noneMatch(each -> each.contains("XAB"));
         }
     }
 
