@@ -52,6 +52,14 @@ public record PortfolioLegs(Commands commands) {
                 shard.instrumentId(), Venue.valueOf(known.venue().name()), known.symbol());
     }
 
+    /** Whether the log has another instrument under this id, even without a shard. */
+    public boolean isIdTaken(CellConfig.Instrument wanted) throws IOException {
+        return commands.query(cell -> cell.findInstrument(wanted.id()))
+                .filter(known -> !known.symbol().equals(wanted.symbol())
+                        || !known.venue().name().equals(wanted.venue().name()))
+                .isPresent();
+    }
+
     /** Returns the ids of the shards. */
     public List<Integer> define(int id, String name, String kind, List<Directory.Shard> shards) throws IOException {
         final List<Integer> ids = shards.stream().map(Directory.Shard::id).toList();

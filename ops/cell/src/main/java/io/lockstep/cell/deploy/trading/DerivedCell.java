@@ -50,7 +50,9 @@ public final class DerivedCell {
                 ConfigFiles.load("cell", file, List.of()).getList("instruments").origin();
         if (!String.valueOf(origin.filename()).endsWith(FILE)) {
             throw new IllegalArgumentException("with trading.exchange, cell.instruments must come from the included "
-                    + FILE + ", but it is set in " + origin.description() + ". Remove one of the two");
+                    + FILE + ", but it is set in " + origin.description()
+                    + ". A cell that has run with its own instruments"
+                    + " must keep them: remove the section trading, or create a new cell with lockstep init --bot");
         }
         final List<CellConfig.Instrument> previous = CellConfig.instruments(file);
         // A pair that a pair list has selected keeps its id when a strategy lists it.

@@ -142,7 +142,9 @@ final class SelectionUpdate {
         }
         final List<Integer> before = portfolios.shardIds(portfolios.require(list.strategy()));
         final List<Integer> selected = new ArrayList<>();
-        selection.pairs().forEach(pair -> subscribe(pair, rule, selected));
+        for (final Ticker pair : selection.pairs()) {
+            subscribe(pair, rule, selected);
+        }
         file.write(added.values());
         selected.removeAll(defineShards(
                 list,
@@ -166,7 +168,7 @@ final class SelectionUpdate {
     }
 
     /** A pair that returns gets its former id, and with it its former shard. */
-    private void subscribe(Ticker pair, PairRule rule, List<Integer> ids) {
+    private void subscribe(Ticker pair, PairRule rule, List<Integer> ids) throws IOException {
         final CellConfig.Instrument wanted;
         try {
             wanted = new Pair(pair.base(), pair.quote(), rule.isPerpetual()).at(exchange, nextId);
@@ -174,16 +176,23 @@ final class SelectionUpdate {
             output.accept(pair.name() + " is skipped: " + e.getMessage());
             return;
         }
-        final int id = instruments()
-                .filter(each -> isSameSymbol(each, wanted))
-                .findFirst()
-                .orElse(wanted)
-                .id();
+        final var known =
+                instruments().filter(each -> isSameSymbol(each, wanted)).findFirst();
+        final int id = known.isPresent() ? known.get().id() : freeId(wanted);
         nextId = Math.max(nextId, id + 1);
         if (!isFixed(id)) {
             add(new CellConfig.Instrument(id, wanted.venue(), wanted.symbol()));
         }
         ids.add(id);
+    }
+
+    /** The log keeps the instruments of dropped pairs, which a lost file no longer lists. */
+    private int freeId(CellConfig.Instrument wanted) throws IOException {
+        int id = wanted.id();
+        while (portfolios.isIdTaken(new CellConfig.Instrument(id, wanted.venue(), wanted.symbol()))) {
+            id++;
+        }
+        return id;
     }
 
     static CellConfig.Instrument instrument(Entry entry) {
