@@ -22,7 +22,22 @@ final class RecoveryWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {14, 16, 26, 36, 12_000_296, 22_000_076, 22_000_976, 22_001_024})
+    @ValueSource(
+            longs = {
+                14,
+                16,
+                26,
+                36,
+                12_000_296,
+                22_000_076,
+                22_000_976,
+                22_001_024,
+                24_001_996,
+                24_002_036,
+                24_003_284,
+                24_004_116,
+                24_004_136
+            })
     void shouldRecoverOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed).atExchangeOf(seed)), RecoverySimulation.CHECKERS, null)
                         .violations())

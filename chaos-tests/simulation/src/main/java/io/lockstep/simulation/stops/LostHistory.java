@@ -19,6 +19,7 @@ final class LostHistory {
 
     private final Set<Trade> booked = new HashSet<>();
     private final Set<Trade> unbooked = new HashSet<>();
+    private final Map<Long, Long> newlyFilledLots = new HashMap<>();
     /** The orders with an attempt that this log lacks, as the lost history last knew them. */
     private final Map<Long, Order> orders = new HashMap<>();
     /** The confirmed backstops whose protection has not been seen since the restore. */
@@ -50,7 +51,9 @@ final class LostHistory {
     Order onFill(FillAppliedDecoder fill) {
         final Trade trade = new Trade(fill.shardId(), fill.tradeId());
         booked.add(trade);
-        unbooked.remove(trade);
+        if (!unbooked.remove(trade) && !backstops.isEmpty()) {
+            newlyFilledLots.merge(fill.orderId(), fill.quantityLots(), Long::sum);
+        }
         return orders.get(fill.orderId());
     }
 
@@ -74,11 +77,12 @@ final class LostHistory {
                 .toList();
     }
 
-    private static boolean isKept(Order backstop, CellRecord cell, UserView view) {
+    private boolean isKept(Order backstop, CellRecord cell, UserView view) {
         final int side = backstop.side;
         final Holding holding =
                 cell.shards.get(backstop.holding.shard.id).recoveredHolding(backstop.holding.owner, view);
-        final long closedLots = Math.max(0, backstop.holding.against(side) - holding.against(side));
+        final long closedLots = Math.max(
+                newlyFilledLots.getOrDefault(backstop.id, 0L), backstop.holding.against(side) - holding.against(side));
         final long lots = holding.shard.inSteps(Math.min(backstop.liveLots - closedLots, holding.against(side)));
         final long stopLots = holding.sum(
                 side,

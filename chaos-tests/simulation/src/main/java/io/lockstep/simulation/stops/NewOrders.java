@@ -86,6 +86,9 @@ record NewOrders(CellRecord cell) {
         }
         final Optional<Order> before = ended.stream()
                 .filter(each -> each.successor == null)
+                .filter(each -> each.walletLots == 0
+                        || terms.extraLots() > 0
+                        || view.order(each.id).extraLots() == 0)
                 .filter(each -> each.holding == holding
                         && each.side == side
                         && each.role == role

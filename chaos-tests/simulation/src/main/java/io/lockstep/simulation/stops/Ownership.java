@@ -25,6 +25,7 @@ record Ownership(CellRecord cell, Division division) {
         final Order order = lost != null ? lost : cell.orders.get(fill.orderId());
         final Holding operator = shard.holding(Holding.OPERATOR);
         final long longUnits = Math.max(0, operator.units);
+        shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units); // it is a part of that position
         if (lost != null) {
             onRecovered(lost, shard.recoveredHolding(lost.holding.owner, view), units, view);
         } else if (order == null) {
@@ -82,7 +83,7 @@ record Ownership(CellRecord cell, Division division) {
     void flatten(ShardRecord shard, UserView view) {
         shard.poolRemainders();
         shard.holdings.forEach(holding -> Division.take(holding, -holding.units));
-        shard.suspenseUnits = 0;
+
         if (!view.positions(shard.id).isEmpty()) {
             cell.verdicts.fail(
                     Checker.CLOSED, "shard " + shard.id + " was closed, but its owners keep positions (rule 2)");
@@ -121,6 +122,10 @@ record Ownership(CellRecord cell, Division division) {
         if (lost.isExit()) {
             holding.spareLots += Math.abs(units) / LOT;
             final Order kept = cell.orders.get(lost.id);
+            if (kept != null) {
+                final long openedLots = Math.abs(units - Division.within(units, -holding.units)) / LOT;
+                kept.entryLots = Math.max(0, kept.entryLots - openedLots);
+            }
             if (kept != null && lost.wasForWallet) {
                 Stream.concat(Stream.of(kept), Stream.ofNullable(kept.partner))
                         .forEach(each -> each.dueWalletLots = Math.clamp(
@@ -131,7 +136,11 @@ record Ownership(CellRecord cell, Division division) {
             Division.take(holding, division.reduce(holding.shard, units, view));
         } else if (lost.wasForWallet || (lost.wasReducing && Division.within(units, -holding.units) != units)) {
             cell.verdicts.exempt(Exemption.RECOVERED_EXCESS);
+            final long suspenseUnits = holding.shard.suspenseUnits;
             division.bookExcess(holding, lost.wasForWallet ? 0 : Division.within(units, -holding.units), units, view);
+            if (holding.isOperator() && !cell.orders.containsKey(lost.id)) {
+                holding.shard.suspenseUnits = suspenseUnits; // the operator's sale takes the operator's own coins first
+            }
         } else {
             Division.take(holding, division.closeSuspense(holding, units, view));
         }
