@@ -217,7 +217,10 @@ class Bot:
             self._lockstep.intents.limit_target(symbol, limit)
 
     def reprice(self, symbol: str, price: Number) -> None:
-        """Moves the order of a target's `Limit`, if it is still open. Its timeout stays."""
+        """Moves the order of a target's `Limit`, if it is still open. Its timeout stays.
+
+        The price "bid" or "ask" is the best one when the decision reaches the engine.
+        """
         self._lockstep.intents.reprice(symbol, price)
 
     def set_leverage(self, symbol: str, leverage: int, *, isolated: bool) -> None:

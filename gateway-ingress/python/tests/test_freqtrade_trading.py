@@ -309,3 +309,24 @@ def test_callbacks_between_the_closes_get_the_shorter_candles(engine):
         "OUT": [entry, (7, -10, 97)],
         "WAITS": [(7, 12.5, 80)],
     }
+
+
+def test_a_limit_order_is_priced_from_the_quote_after_the_analysis(engine):
+    body = """
+    def bot_start(self):
+        from types import SimpleNamespace
+        from lockstep import Bot
+        Bot.quote = lambda *_: SimpleNamespace(bid=98, ask=99)  # as if the market had risen since
+
+    def populate_entry_trend(self, frame, metadata):
+        return frame.assign(enter_long=frame.index == 0)
+
+    def custom_entry_price(self, pair, proposed_rate, **kwargs):
+        return 98.5 if pair == "OWN/USDT" else proposed_rate
+"""
+    closes = {"BOOK": [100, 99.9], "OWN": [100, 99.9]}
+    exchange = {"pair_whitelist": [f"{coin}/USDT" for coin in closes]}
+
+    fills, _ = backtest(body, closes, exchange=exchange, limit_orders=True, entry_pricing={"price_side": "other"})
+
+    assert {coin: each[0][2] for coin, each in fills.items()} == {"BOOK": 100}

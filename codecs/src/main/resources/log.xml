@@ -76,7 +76,7 @@
             <validValue name="RESIZE" description="value: the open trade's new position in lots">19</validValue>
             <validValue name="LIMIT_OR_CANCEL" description="value: ticks; key: the timeout in ns; follows a target, PARTIAL_EXIT or RESIZE">20</validValue>
             <validValue name="LIMIT_OR_MARKET" description="The same, but the rest is traded at market after the timeout.">21</validValue>
-            <validValue name="REPRICE" description="value: the new ticks of the target's limit">22</validValue>
+            <validValue name="REPRICE" description="value: the new ticks of the target's limit, or -1 for the best bid, or -2 for the best ask">22</validValue>
         </enum>
         <enum name="DecisionEnd" encodingType="uint8" description="What follows one message of a bot's decision.">
             <validValue name="MORE" description="The decision continues in the next message. Nothing takes effect yet.">1</validValue>

@@ -195,7 +195,8 @@ class Intents:
 
     def reprice(self, symbol: str, price: Number) -> None:
         instrument = self._instrument(symbol)
-        self._manage(instrument.leg, protocol.REPRICE, max(1, instrument.ticks(price, "nearest")))
+        ticks = protocol.BEST_PRICES.get(price) or max(1, instrument.ticks(price, "nearest"))
+        self._manage(instrument.leg, protocol.REPRICE, ticks)
 
     def tag(self, symbol: str, tag: str | None) -> None:
         if tag is not None and tag != "":

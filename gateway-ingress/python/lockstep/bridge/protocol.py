@@ -24,6 +24,7 @@ LEVERAGE, EXIT_TAG, SKIP_BARS = range(12, 15)
 # The kinds of MANAGE, in the order of TradeRequest.
 CLEAR_RULES, MAX_POSITIONS, COOLDOWN, PROFIT_TARGET, PAUSE_ENTRIES, TRAILING_ACTIVATION, PARTIAL_EXIT, TAG = range(8)
 SET_LEVERAGE, RESIZE, LIMIT_OR_CANCEL, LIMIT_OR_MARKET, REPRICE = range(8, 13)
+BEST_PRICES: dict[object, int] = {"bid": -1, "ask": -2}
 TAG_WORDS = 8
 # Ends a step of a read-ahead request, and of its response.
 STEP = 0

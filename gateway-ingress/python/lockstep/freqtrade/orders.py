@@ -59,11 +59,17 @@ class Orders:
             order.price = self._bounded(custom, proposed)
         return order
 
+    def _book_side(self, kind: str, side: str) -> str:
+        same, other = ("bid", "ask") if side == "buy" else ("ask", "bid")
+        price_side = str(self._strategy.config[f"{kind}_pricing"]["price_side"])
+        return {"same": same, "other": other}.get(price_side, price_side)
+
+    def _best_price(self, symbol: str, book_side: str) -> float:
+        return float(getattr(self._bot.quote(symbol), book_side) or 0)
+
     def _proposed_rate(self, symbol: str, kind: str, side: str) -> float:
-        pricing, quote = self._strategy.config[f"{kind}_pricing"], self._bot.quote(symbol)
-        same, other = (quote.bid, quote.ask) if side == "buy" else (quote.ask, quote.bid)
-        sides = {"same": same, "other": other, "bid": quote.bid, "ask": quote.ask}
-        rate = float(sides[pricing["price_side"]] or 0)
+        pricing = self._strategy.config[f"{kind}_pricing"]
+        rate = self._best_price(symbol, self._book_side(kind, side))
         last = float(self._bot.price(symbol) or rate)
         if not pricing["use_order_book"] and (last < rate) == (side == "buy"):
             rate += (last - rate) * pricing["price_last_balance"]
@@ -86,6 +92,9 @@ class Orders:
         else:
             tag = order.ft_order_tag and order.ft_order_tag.encode()[:_MAX_TAG_BYTES].decode(errors="ignore")
             self._bot.target_position(symbol, size, because=because, tag=tag, limit=limit)
+        book_side = self._book_side(kind, order.side)
+        if limit and order.price == self._best_price(symbol, book_side):
+            self._bot.reprice(symbol, book_side)  # the market has moved during the analysis
 
     def _timeout(self, kind: str) -> timedelta:
         settings = self._strategy.unfilledtimeout
@@ -111,6 +120,7 @@ class Orders:
         elif not is_limit or not self._bot.position(symbol).limit_price:
             is_open = True
         else:
+            order.price = float(self._bot.position(symbol).limit_price or order.price)
             situation = {"pair": trade.pair, "trade": trade, "order": order}
             is_due = age >= self._timeout(kind).total_seconds()
             is_due = is_due or self._callbacks.call(self._timeout_callback(kind), False, **situation)

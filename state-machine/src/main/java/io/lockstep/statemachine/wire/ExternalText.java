@@ -18,6 +18,7 @@ import io.lockstep.codecs.outbox.LeaseBudgetDecoder;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +110,12 @@ final class ExternalText {
             case LIMIT_OR_CANCEL, LIMIT_OR_MARKET ->
                 "limit " + names.price(shard, value) + " for " + seconds(m.key(i))
                         + (m.kind(i) == IntentKind.LIMIT_OR_MARKET ? " then market" : "") + on;
-            case REPRICE -> "reprice to " + names.price(shard, value) + on;
+            case REPRICE ->
+                "reprice to "
+                        + (value == TradeRequest.BEST_BID
+                                ? "the best bid"
+                                : value == TradeRequest.BEST_ASK ? "the best ask" : names.price(shard, value))
+                        + on;
             case TAG -> "tag \"" + tag(m, i) + "\"" + on;
         };
     }

@@ -7,6 +7,7 @@ import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.simulation.world.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of {@link RandomBot} that may be in force. A resize or a late decision may be ignored, so it replaces none. */
@@ -30,7 +31,8 @@ final class BotTargets {
 
     private final List<Target> targets = new ArrayList<>();
 
-    void onDecision(BotDecisionDecoder decision, boolean isRunning, long nowNs) {
+    /** @param bestTicks returns the quote for a shard and the value of a REPRICE; 0 without one */
+    void onDecision(BotDecisionDecoder decision, boolean isRunning, long nowNs, LongBinaryOperator bestTicks) {
         final boolean isBinding = isRunning && nowNs - decision.eventTimeNs() < VirtualTime.SECOND;
         for (BotDecisionDecoder.IntentsDecoder intent : decision.intents()) {
             final int shardId = intent.shardId();
@@ -46,9 +48,19 @@ final class BotTargets {
                     final boolean thenMarket = intent.kind() == IntentKind.LIMIT_OR_MARKET;
                     targets.add(new Target(shardId, lots, intent.value(), nowNs + intent.key(), thenMarket));
                 }
+                case REPRICE -> reprice(shardId, bestTicks.applyAsLong(shardId, intent.value()));
                 default -> {}
             }
         }
+    }
+
+    /** The former prices stay permitted, because the decision may be ignored, or the book may be empty. */
+    private void reprice(int shardId, long ticks) {
+        targets.addAll(targets.stream()
+                .filter(each -> each.shardId == shardId && each.limitTicks > 0 && ticks > 0)
+                .map(each -> new Target(shardId, each.lots, ticks, each.timeoutNs, each.thenMarket))
+                .distinct()
+                .toList());
     }
 
     /** Returns null if any request permits this entry, and otherwise its conflict with the latest. */

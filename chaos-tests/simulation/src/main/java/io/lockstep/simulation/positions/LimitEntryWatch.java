@@ -26,6 +26,7 @@ import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.LogEntry;
 import io.lockstep.simulation.world.SimulatedStrategies;
 import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,10 +128,15 @@ final class LimitEntryWatch {
             // A decision has applied if its response is the first with its log position.
             final long position = decode(output, new BotLeaseInfoDecoder()).position();
             if (template(input) == BotDecisionDecoder.TEMPLATE_ID && position != botPosition) {
-                targets.onDecision(decode(input, new BotDecisionDecoder()), isBotRunning, nowNs);
+                targets.onDecision(decode(input, new BotDecisionDecoder()), isBotRunning, nowNs, this::bestTicks);
             }
             botPosition = position;
         }
+    }
+
+    private long bestTicks(long shardId, long side) {
+        final Quote quote = quotes.getOrDefault(instrumentOfShard.applyAsInt((int) shardId), new Quote(0, 0, 0));
+        return side == TradeRequest.BEST_BID ? quote.bidTicks : quote.askTicks;
     }
 
     private void applyOutputs(long nowNs, UserView view) {

@@ -12,6 +12,7 @@ import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.bot.BotLease;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
+import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import java.util.SplittableRandom;
 
 /** A bot whose decisions are sometimes late, repeated, or sent under its previous lease. Each message has a unique checkpoint. */
@@ -73,7 +74,8 @@ final class RandomBot {
         final boolean resizes = canAdjust && random.nextInt(4) == 0;
         final boolean hasLimit = canAdjust && (isNearLimit || random.nextInt(3) == 0);
         final long rangeTicks = ticks / (isNearLimit ? 12_000 : 500);
-        final var intents = decision.intentsCount((resizes ? 1 : 2) + (hasLimit ? 1 : 0));
+        final boolean reprices = hasLimit && isNearLimit && random.nextInt(3) == 0;
+        final var intents = decision.intentsCount((resizes ? 1 : 2) + (hasLimit ? 1 : 0) + (reprices ? 1 : 0));
         intents.next()
                 .kind(resizes ? IntentKind.RESIZE : IntentKind.TARGET_LOTS)
                 .shardId(shardId)
@@ -87,6 +89,14 @@ final class RandomBot {
                     .value(ticks + random.nextLong(-rangeTicks, rangeTicks))
                     .priceTicks(0)
                     .key(random.nextLong(1, SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos()));
+        }
+        if (reprices) {
+            intents.next()
+                    .kind(IntentKind.REPRICE)
+                    .shardId(shardId)
+                    .value(random.nextBoolean() ? TradeRequest.BEST_BID : TradeRequest.BEST_ASK)
+                    .priceTicks(0)
+                    .key(0);
         }
         if (!resizes) {
             intents.next()

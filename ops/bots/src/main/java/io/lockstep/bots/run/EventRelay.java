@@ -4,6 +4,7 @@ import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotSpec;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.bot.BotListener;
+import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
@@ -71,6 +72,11 @@ final class EventRelay implements BotListener {
             output.accept("order " + order.orderId() + " waits in the engine for its price: " + order.side() + " "
                     + names.quantity(shardId, order.leavesLots()) + " " + names.shard(shardId) + " at "
                     + names.price(shardId, order.terms().priceTicks()));
+        } else if (order.isEnded()
+                && order.attempt().number() == 0
+                && order.terms().type() == OrderType.LIMIT) {
+            output.accept("order " + order.orderId() + " on "
+                    + names.shard(leg.shard().shardId()) + " has ended without being sent");
         }
     }
 

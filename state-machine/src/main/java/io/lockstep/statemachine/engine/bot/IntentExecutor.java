@@ -77,7 +77,7 @@ final class IntentExecutor {
      */
     boolean execute(boolean isStale) {
         for (int i = 0; i < decision.size(); i++) {
-            isDropped[i] = isStale && decision.kind(i).trades() && !isReduction(i);
+            isDropped[i] = isStale && decision.kind(i).trades() && !isReduction(i) && !repricesNewTarget(i);
         }
         for (int i = 0; i < decision.size(); i++) {
             isProtecting[i] = isStale && addsProtection(i);
@@ -96,6 +96,10 @@ final class IntentExecutor {
                 }
                 hasDropped = true;
                 bot.reject(leg, decision.key(i), "STALE_SIGNAL", "signal not traded: it is older than maxSignalAgeNs");
+            } else if (repricesNewTarget(i)) {
+                if (!dropsSignalOn(decision.shardId(i))) {
+                    execute(i, leg);
+                }
             } else if (!isStale
                     || kind == IntentKind.CANCEL_ALL
                     || kind.trades()
@@ -106,6 +110,16 @@ final class IntentExecutor {
             }
         }
         return hasDropped;
+    }
+
+    /** Such an intent is a part of its target, and no signal of its own. */
+    private boolean repricesNewTarget(int intent) {
+        for (int i = 0; i < intent && decision.kind(intent) == IntentKind.REPRICE; i++) {
+            if (decision.kind(i).isTarget() && decision.shardId(i) == decision.shardId(intent)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isLateTarget(int intent) {

@@ -84,7 +84,7 @@ final class TargetLimitOrders {
     void review(PortfolioLeg leg) {
         final TargetLimit limit = leg.target().limit();
         if (limit.dueNs() != 0 && limit.dueNs() < leg.portfolio().nowNs()) {
-            limit.expire(); // after an outage, an earlier timer can wake the leg before its timeout has run
+            LegTimers.expireLimit(leg); // after an outage, an earlier timer can wake the leg first
         }
         final SyntheticOrder order = limit.orderId() == SyntheticOrder.NONE ? null : orders.find(limit.orderId());
         if (order != null && !order.isEnded()) {

@@ -22,6 +22,12 @@ public enum TradeRequest {
 
     public static final long MAX_DURATION_NS = 3_660 * 86_400_000_000_000L;
     public static final long MAX_RETURN_PPM = 1_000 * Money.PPM;
+
+    /** In place of the price of {@link #REPRICE}. A bot's own quotes are as old as the event that it decides. */
+    public static final long BEST_BID = -1;
+
+    public static final long BEST_ASK = -2;
+
     private static final long MAX_TICKS = 1_000_000_000_000_000_000L;
 
     /** Whether it belongs to an entry, and is dropped with it. */
@@ -44,7 +50,7 @@ public enum TradeRequest {
             case LEVERAGE -> isWithin(value, 1, LeverageRequest.MAX_LEVERAGE) && isWithin(key, 0, 1);
             case TAG -> isWithin(key, 0, OpenTrade.TAG_WORDS - 1);
             case LIMIT_OR_CANCEL, LIMIT_OR_MARKET -> isWithin(value, 1, MAX_TICKS) && isWithin(key, 1, MAX_DURATION_NS);
-            case REPRICE -> isWithin(value, 1, MAX_TICKS);
+            case REPRICE -> isWithin(value, 1, MAX_TICKS) || value == BEST_BID || value == BEST_ASK;
         };
     }
 
@@ -76,8 +82,14 @@ public enum TradeRequest {
             case TAG -> leg.trade().setNextTag((int) key, value);
             case RESIZE -> leg.trade().requestResize(value);
             case LIMIT_OR_CANCEL, LIMIT_OR_MARKET -> leg.trade().requestLimit(value, key, this == LIMIT_OR_MARKET);
-            case REPRICE -> leg.target().limit().reprice(value);
+            case REPRICE -> leg.target().limit().reprice(ticks(leg, value));
         }
         leg.markChanged();
+    }
+
+    /** Without a quote, the price stays. */
+    private static long ticks(PortfolioLeg leg, long price) {
+        final long ticks = price > 0 ? price : OrderSizes.touchTicks(leg.shard(), price == BEST_ASK ? 1 : -1);
+        return ticks > 0 ? ticks : leg.target().limit().ticks();
     }
 }
