@@ -315,8 +315,8 @@ def test_a_limit_order_is_priced_from_the_quote_after_the_analysis(engine):
     body = """
     def bot_start(self):
         from types import SimpleNamespace
-        from lockstep import Bot
-        Bot.quote = lambda *_: SimpleNamespace(bid=98, ask=99)  # as if the market had risen since
+        import sys
+        sys.modules["lockstep"].Bot.quote = lambda *_: SimpleNamespace(bid=98, ask=99)  # the market has risen
 
     def populate_entry_trend(self, frame, metadata):
         return frame.assign(enter_long=frame.index == 0)
