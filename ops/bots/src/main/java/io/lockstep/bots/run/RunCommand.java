@@ -113,6 +113,12 @@ public final class RunCommand implements Callable<Integer> {
             description = "The settings that differ from ops/config/history.conf.")
     private @Nullable Path historyConfig;
 
+    @Option(
+            names = "--history-server",
+            paramLabel = "NAME:URL",
+            description = "Download the warm-up from this server, in place of the exchange.")
+    private String historyServer = "";
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec command;
@@ -157,7 +163,8 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException(e.getMessage() + hint, e);
         }
         final HistorySettings history = HistorySettings.load(
-                historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()));
+                        historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()))
+                .at(historyServer);
         return new BotSession.Options(
                 OperatorConfig.load(settingsFile, values.operatorSettings()).forBot(bot),
                 operator.getString("strategies"),

@@ -125,6 +125,9 @@ final class BotLauncher {
         final List<String> command = new ArrayList<>(jvm.command());
         command.addAll(List.of("run", "./" + manifest.entry(), "--name=" + bot.name(), "--keep-stopped"));
         manifest.params().forEach((name, value) -> command.add("--param=" + name + "=" + value));
+        if (config.exchange().contains(":")) {
+            command.add("--history-server=" + config.exchange());
+        }
         if (config.isOffline()) {
             command.add("--offline");
         }
