@@ -57,7 +57,8 @@ final class PositionWorldsTest {
                 21_004_377,
                 21_004_848,
                 23_000_008,
-                23_000_834
+                23_000_834,
+                25_000_102
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
