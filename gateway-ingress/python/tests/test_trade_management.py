@@ -78,3 +78,19 @@ def test_the_manuals_ladder_scales_in_behind_a_limit_entry(engine, tmp_path):
     fills = lockstep.backtest("ladder.py", {"BTCUSDT.usdm": frame}).fills
 
     assert list(zip(fills.quantity, fills.price, strict=True)) == [(10, 99.8), (10, 98.1), (20, 96.1), (40, 99.01)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("timeout", ["10m", "90m"])
+def test_an_entry_that_times_out_within_a_candle_ends_at_market(engine, timeout):
+    class Patient(Bot):
+        timeframe = "1h"
+
+        def on_bar(self, bar):
+            if bar.time.hour == 1:
+                self.target_position(bar.symbol, 2, limit=Limit(99, timeout, then_market=True))
+
+    hours = pd.date_range("2024-01-01", periods=8, freq="1h", tz="UTC")
+    frame = pd.DataFrame({"open": 100, "high": 100.01, "low": 99.99, "close": 100, "volume": 1000.001}, hours)
+
+    assert lockstep.backtest(Patient, {"BTCUSDT": frame}).fills.quantity.tolist() == [2]

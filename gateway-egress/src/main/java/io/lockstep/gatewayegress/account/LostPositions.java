@@ -50,7 +50,7 @@ final class LostPositions {
     }
 
     void onMark(long nowNs, HistoryMark mark) {
-        if (mark.isRecovering() && (!isRecovering || mark.comparedNs() - MARGIN_NS < sinceNs)) {
+        if (mark.isRecovering() && (!isRecovering || nowNs > untilNs || mark.comparedNs() - MARGIN_NS < sinceNs)) {
             sinceNs = mark.comparedNs() - MARGIN_NS;
             isListed = false;
         }

@@ -26,7 +26,7 @@ final class OutsideTrades {
             if (isRecovering) {
                 maybeOwn.add(symbol);
             }
-            LOG.warn(text(symbol));
+            LOG.warn(text(symbol, isRecovering));
         }
     }
 
@@ -38,9 +38,10 @@ final class OutsideTrades {
     Stream<String> warnings(long nowNs) {
         expire(nowNs);
         return Stream.concat(
-                        foundNs.keySet().stream().limit(MAX_NAMED),
-                        foundNs.size() > MAX_NAMED ? Stream.of("further symbols") : Stream.empty())
-                .map(this::text);
+                foundNs.keySet().stream().limit(MAX_NAMED).map(symbol -> text(symbol, maybeOwn.contains(symbol))),
+                foundNs.size() > MAX_NAMED
+                        ? Stream.of(text("further symbols", maybeOwn.equals(foundNs.keySet())))
+                        : Stream.empty());
     }
 
     private void expire(long nowNs) {
@@ -48,8 +49,8 @@ final class OutsideTrades {
         maybeOwn.retainAll(foundNs.keySet());
     }
 
-    private String text(String symbol) {
-        if (maybeOwn.contains(symbol) || (!foundNs.containsKey(symbol) && maybeOwn.size() == foundNs.size())) {
+    private static String text(String symbol, boolean mayBeOwn) {
+        if (mayBeOwn) {
             return "the account has traded " + symbol + " outside the cell, or on a shard that the log has lost";
         }
         return "the account has traded " + symbol + " outside the cell; if that was not you, delete its API keys";

@@ -195,17 +195,11 @@ final class TargetLimitOrders {
         }
         final Target target = leg.target();
         final boolean waits = waitsInEngine(leg, Long.signum(lots));
+        final long remainingNs = target.limit().timeoutNs() - leg.portfolio().nowNs();
         final Proposal proposal = proposer.begin(leg, lots)
                 .limit(priceTicks(leg, Long.signum(lots)))
                 .timeInForce(waits ? TimeInForce.IOC : TimeInForce.GTC)
-                .retryUnsentFor(
-                        waits
-                                ? 0
-                                : Math.clamp(
-                                        target.limit().timeoutNs()
-                                                - leg.portfolio().nowNs(),
-                                        0,
-                                        Proposal.RETRY_UNSENT_NS));
+                .retryUnsentFor(waits ? 0 : Math.clamp(remainingNs, 0, Proposal.RETRY_UNSENT_NS));
         // It can rest while the cell is down, and must not open a position after the backstop has closed this one.
         proposal.reduceOnly(isReduction && !leg.shard().instrument().kind().isSpot());
         target.limit().setOrder(proposal.orderId(), isLast);
