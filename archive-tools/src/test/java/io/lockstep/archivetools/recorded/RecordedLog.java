@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A small log, written by a real member of a cluster of one that has stopped: two shards, an order of which a fill came
@@ -86,6 +87,7 @@ public final class RecordedLog {
             final Future<T> result = other.submit(beside);
             for (int i = QUOTES + 2; !result.isDone(); i++) {
                 feed.send(quote(feed, FIRST_SHARD, i));
+                LockSupport.parkNanos(1_000_000); // at full speed, the log can grow faster than a reader reads it
             }
             return result.get();
         } catch (InterruptedException | ExecutionException e) {

@@ -43,9 +43,9 @@ final class RandomCommandsTest implements ClusterObserver {
             world.start();
             final SplittableRandom random = new SplittableRandom(1);
             final List<Action.Kind> kinds = new ArrayList<>(List.of(Action.Kind.values()));
-            kinds.addAll(Collections.nCopies(15, Action.Kind.LIMIT));
+            kinds.addAll(Collections.nCopies(45, Action.Kind.LIMIT));
             kinds.addAll(Collections.nCopies(10, Action.Kind.ADMINISTRATION));
-            final List<Action> script = IntStream.range(0, 2_000)
+            final List<Action> script = IntStream.range(0, 3_000)
                     .mapToObj(i -> new Action(
                             10L * i, kinds.get(i % kinds.size()), random.nextInt(TradedWorld.SHARDS), random.nextInt()))
                     .toList();
