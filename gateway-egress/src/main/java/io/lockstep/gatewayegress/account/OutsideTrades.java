@@ -49,8 +49,8 @@ final class OutsideTrades {
         maybeOwn.retainAll(foundNs.keySet());
     }
 
-    private static String text(String symbol, boolean mayBeOwn) {
-        if (mayBeOwn) {
+    private static String text(String symbol, boolean mayBeLost) {
+        if (mayBeLost) {
             return "the account has traded " + symbol + " outside the cell, or on a shard that the log has lost";
         }
         return "the account has traded " + symbol + " outside the cell; if that was not you, delete its API keys";
