@@ -637,7 +637,7 @@
         <field name="acknowledgedSequence" id="4" type="Sequence"/>
     </sbe:message>
 
-    <sbe:message name="ExecutionReport" id="44" description="What became of an attempt. ACCEPTED of attempt 0: an order lies on the venue's book that nobody works; a backstop has its side, trigger price and quantity. EXPIRED of attempt 0: after a restore, an owner's last backstop has ended, with the quantity that it left open.">
+    <sbe:message name="ExecutionReport" id="44" description="The outcome of an attempt. ACCEPTED of attempt 0: the venue has an open order that the engine does not manage; a backstop has its side, trigger price and quantity. EXPIRED of attempt 0: after a restore, an owner's last backstop has ended, with the quantity that it left open.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>
         <field name="attempt" id="3" type="Attempt"/>

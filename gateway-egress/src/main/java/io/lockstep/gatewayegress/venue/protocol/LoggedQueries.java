@@ -25,7 +25,7 @@ public abstract class LoggedQueries implements AccountQueries {
         this.failures = failures;
     }
 
-    /** What can be asked over REST. */
+    /** The venue's REST queries. */
     protected abstract AccountQueries queries();
 
     /** Whether the venue refuses something because it does not list the symbol, or no longer. */
