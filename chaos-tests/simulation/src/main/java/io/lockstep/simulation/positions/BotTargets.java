@@ -31,12 +31,6 @@ final class BotTargets {
 
     private final List<Target> targets = new ArrayList<>();
 
-    BotTargets copy() {
-        final BotTargets copy = new BotTargets();
-        copy.targets.addAll(targets);
-        return copy;
-    }
-
     /** @param bestTicks returns the quote for a shard and the value of a REPRICE; 0 without one */
     void onDecision(BotDecisionDecoder decision, boolean isRunning, long nowNs, LongBinaryOperator bestTicks) {
         final boolean isBinding = isRunning && nowNs - decision.eventTimeNs() < VirtualTime.SECOND;

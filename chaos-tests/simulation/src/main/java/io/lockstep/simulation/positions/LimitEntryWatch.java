@@ -55,9 +55,6 @@ final class LimitEntryWatch {
         int releasedAttempt;
         int attempt;
         boolean isLimit;
-
-        /** A later decision does not recall a released attempt. */
-        BotTargets targetsAtRelease = new BotTargets();
     }
 
     private final ClusterObserver observer;
@@ -203,8 +200,7 @@ final class LimitEntryWatch {
                     .filter(each -> each.owner() == Traders.BOT)
                     .mapToLong(UserView.Position::lots)
                     .sum();
-            final BotTargets inForce = place.attempt() == entry.releasedAttempt ? entry.targetsAtRelease : targets;
-            final String violation = inForce.violation(place, side, heldLots, nowNs);
+            final String violation = targets.violation(place, side, heldLots, nowNs);
             if (violation != null && side * heldLots >= 0) {
                 report(entry, violation);
             }
@@ -218,7 +214,6 @@ final class LimitEntryWatch {
             return;
         }
         entry.releasedAttempt = event.attempt();
-        entry.targetsAtRelease = targets.copy();
         if (!entry.isLimit || !mustWait(event.shardId(), entry.owner)) {
             return;
         }

@@ -2,9 +2,6 @@ package io.lockstep.statemachine.engine.portfolio;
 
 /** The times at which a leg needs the rebalancer without any other change. Each is 0 while it is not set. */
 final class LegTimers {
-    /** An entry whose timeout passed this long ago, in an outage, follows a stale signal. */
-    private static final long MAX_LATE_ENTRY_NS = 60_000_000_000L;
-
     private LegTimers() {}
 
     /** {@link Long#MAX_VALUE} is never. */
@@ -22,7 +19,7 @@ final class LegTimers {
             leg.markChanged();
         }
         if (orNever(leg.target().limit().dueNs()) <= dueNs) {
-            expireLimit(leg);
+            leg.target().limit().expire();
             leg.markChanged();
         }
         if (orNever(leg.trade().dueNs()) <= dueNs) {
@@ -32,17 +29,6 @@ final class LegTimers {
         if (orNever(leg.exits().retryNs()) <= dueNs) {
             leg.exits().setRetryNs(0);
             leg.markChanged();
-        }
-    }
-
-    static void expireLimit(PortfolioLeg leg) {
-        final TargetLimit limit = leg.target().limit();
-        final boolean mayReduce = Rebalancer.reductionLots(leg) != 0
-                || (leg.side() != 0 && leg.target().kind() == Target.Kind.WEIGHT);
-        if (!mayReduce && leg.portfolio().nowNs() - limit.timeoutNs() > MAX_LATE_ENTRY_NS) {
-            limit.cancel();
-        } else {
-            limit.expire();
         }
     }
 

@@ -133,6 +133,7 @@ public final class Rebalancer {
         final SyntheticOrder order = target.orderId() == SyntheticOrder.NONE ? null : orders.find(target.orderId());
         if (order != null && !order.isEnded()) {
             if ((order.state() == OrderState.WAITING && !target.owns(order.orderId()))
+                    || TargetLimitOrders.replaces(leg, order)
                     || (leg.wouldOvershoot(order) && risk.exitRules().apply())) {
                 desk.cancel(order); // it has not reached the venue, and is out of date
             }

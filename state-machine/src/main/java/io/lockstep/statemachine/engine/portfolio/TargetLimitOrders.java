@@ -46,6 +46,11 @@ final class TargetLimitOrders {
         return leg.target().limit().isSet() && !leg.target().isClosingOut() && !isReversing(leg);
     }
 
+    /** Whether an earlier target's market entry still waits for a backstop's cancellation, and can give way to this limit. */
+    static boolean replaces(PortfolioLeg leg, SyntheticOrder order) {
+        return applies(leg) && order.attempt().isDeferred() && order.side().sign() * leg.lots() >= 0;
+    }
+
     private static boolean isReversing(PortfolioLeg leg) {
         return Long.signum(leg.target().value()) * leg.side() < 0;
     }
@@ -84,7 +89,7 @@ final class TargetLimitOrders {
     void review(PortfolioLeg leg) {
         final TargetLimit limit = leg.target().limit();
         if (limit.dueNs() != 0 && limit.dueNs() < leg.portfolio().nowNs()) {
-            LegTimers.expireLimit(leg); // after an outage, an earlier timer can wake the leg first
+            limit.expire(); // after an outage, an earlier timer can wake the leg first
         }
         final SyntheticOrder order = limit.orderId() == SyntheticOrder.NONE ? null : orders.find(limit.orderId());
         if (order != null && !order.isEnded()) {
