@@ -58,7 +58,9 @@ final class PositionWorldsTest {
                 21_004_848,
                 23_000_008,
                 23_000_834,
-                25_000_102
+                25_000_102,
+                27_000_079,
+                27_000_319
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

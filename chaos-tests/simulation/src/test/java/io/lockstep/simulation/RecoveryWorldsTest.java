@@ -36,7 +36,12 @@ final class RecoveryWorldsTest {
                 24_002_036,
                 24_003_284,
                 24_004_116,
-                24_004_136
+                24_004_136,
+                28_000_484,
+                28_003_016,
+                28_003_186,
+                28_004_176,
+                28_004_946
             })
     void shouldRecoverOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed).atExchangeOf(seed)), RecoverySimulation.CHECKERS, null)

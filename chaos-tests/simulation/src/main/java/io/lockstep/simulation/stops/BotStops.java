@@ -48,7 +48,7 @@ final class BotStops {
                 side = intent.kind() == IntentKind.TARGET_LOTS ? Long.signum(intent.value()) : side;
                 holding.requestedStopTicks =
                         isTimely && intent.kind() == IntentKind.STOP_LOSS ? side * intent.value() : 0;
-                holding.isAssignedWithoutStop &= holding.requestedStopTicks == 0;
+                holding.isReceivedWithoutStop &= holding.requestedStopTicks == 0;
             }
         }
     }

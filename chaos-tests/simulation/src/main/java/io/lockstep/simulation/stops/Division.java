@@ -72,6 +72,20 @@ record Division(CellRecord cell) {
         return units - taken;
     }
 
+    /** An outside sale takes the suspense account's coins first, so the operator's listed position shows how many were left. */
+    void settleSuspense(ShardRecord shard, long soldUnits, UserView view) {
+        final Holding operator = shard.holding(Holding.OPERATOR);
+        final long listedLots = shard.inSteps(listedLots(operator, view));
+        if (shard.doubtfulSuspenseUnits > 0
+                && listedLots > shard.inSteps((operator.units - within(soldUnits, shard.suspenseUnits)) / LOT)) {
+            cell.verdicts.exempt(Exemption.RECOVERED_SUSPENSE);
+            final long takenUnits = (shard.inSteps(operator.lots()) - listedLots) * LOT;
+            shard.suspenseUnits = Math.max(takenUnits, Math.max(0, shard.suspenseUnits - shard.doubtfulSuspenseUnits));
+            shard.doubtfulSuspenseUnits = 0;
+            shard.poolRemainders();
+        }
+    }
+
     /** Takes a trade from the owners in the order of rule 2, and returns the rest, which opens a position. */
     long reduce(ShardRecord shard, long units, UserView view) {
         final int side = Long.signum(units);
@@ -89,7 +103,7 @@ record Division(CellRecord cell) {
                 final long freeLots = holder.against(side)
                         - holder.sum(
                                 side,
-                                each -> isClosing(each, side),
+                                each -> isClosing(each, side) && !(each.sellsWallet && each.isOvertaken),
                                 each -> Math.max(each.leavesLots, each.wantedLots()));
                 final long listedLots = side * (listedLots(holder, view) - shard.inSteps(holder.lots()));
                 rest -= take(

@@ -141,11 +141,15 @@ record ExitRules(CellRecord cell) {
         if (isLimitPassed(stop) && !isBeyondBackstop(stop)) {
             causes.add(Exemption.LIMIT_PASSED);
         }
-        if (stop.liveLots > 0 && stop.side * (stop.sentTicks - holding.shard.quoteTicks(stop.side)) >= 0) {
-            causes.add(Exemption.AWAITS_VENUE); // it is marketable, so only the report of its fill is missing
+        final boolean isFilling = stop.isMarketable()
+                || holding.sum(stop.side, each -> each.isMarketable() && !each.sellsWallet, each -> each.liveLots)
+                        >= Math.max(1, holding.shard.inSteps(stop.heldLots()));
+        if (isFilling) {
+            causes.add(Exemption.AWAITS_VENUE); // only the report of the fill is missing
         }
         cell.verdicts.owe(stop, EXECUTE, causes);
-        final boolean canTrade = stop.liveLots > 0 && !isLimitPassed(stop);
+        final boolean canTrade = (isFilling && holding.shard.inSteps(stop.owedWalletLots()) == 0)
+                || (stop.liveLots > 0 && !isLimitPassed(stop));
         return !canTrade && holding.sum(stop.side, each -> each.sentTicks == 0, each -> each.liveLots) == 0;
     }
 

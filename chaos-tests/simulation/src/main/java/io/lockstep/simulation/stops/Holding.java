@@ -33,8 +33,8 @@ final class Holding {
     /** Whether an operator has left a portfolio's position without a stop, which then may also be missing for the entry in progress. */
     boolean isStopCancelled;
 
-    /** Whether it was assigned without a stop. A resize of that position sets none. */
-    boolean isAssignedWithoutStop;
+    /** Whether it was assigned or recovered without a stop. A resize of that position sets none. */
+    boolean isReceivedWithoutStop;
     /** What a command or a loss limit has ordered to be closed. */
     long toCloseLots;
 
@@ -91,6 +91,13 @@ final class Holding {
                                 || (order.role == Order.Role.BACKSTOP && order.isCancelling)));
     }
 
+    /** Whether this side would close a quantity that is below the venue's minimum, and has no stop order. */
+    boolean isRemainder(int side) {
+        return against(side) > 0
+                && shard.isBelowMinimum(side, against(side), shard.bidTicks)
+                && sum(side, order -> order.role == Order.Role.STOP, order -> order.leavesLots) == 0;
+    }
+
     long dueLots(int side) {
         return sum(side, Order::isDue, order -> order.leavesLots);
     }
@@ -138,7 +145,7 @@ final class Holding {
     /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */
     private void onFlat(int side, boolean wasDust) {
         wantsStop = false;
-        isAssignedWithoutStop &= enteringLots(side) > 0;
+        isReceivedWithoutStop &= enteringLots(side) > 0;
         requestedStopTicks = 0;
         hadStop = false;
         toCloseLots = 0;

@@ -99,6 +99,28 @@ final class LostHistory {
             cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
             return true;
         }
+        if (stopLots < lots && cell.restrictions.isKilled(holding) && isSuspended(backstop, holding, lots, view)) {
+            cell.verdicts.exempt(Exemption.KILL);
+            return true;
+        }
         return stopLots >= lots;
+    }
+
+    /** In a kill, a portfolio's triggered stop has no order (rule 7). It must be listed, and have a backstop at least as near. */
+    private static boolean isSuspended(Order backstop, Holding holding, long lots, UserView view) {
+        final int side = backstop.side;
+        final long coveredLots = holding.sum(
+                side,
+                each -> each.role == Order.Role.BACKSTOP
+                        && each.isAccepted
+                        && !each.isCancelling
+                        && side * (each.sentTicks - backstop.sentTicks) <= 0,
+                each -> each.liveLots);
+        return holding.isPortfolio
+                && coveredLots >= lots
+                && holding.sum(side, each -> each.role == Order.Role.STOP, _ -> 1) == 0
+                && view.positions(holding.shard.id).stream()
+                        .anyMatch(each ->
+                                each.owner() == holding.owner && each.state().equals("KILLED"));
     }
 }

@@ -131,7 +131,8 @@ final class Order {
         walletLots = ended.walletLots;
         dueWalletLots = ended.dueWalletLots;
         follow(ended.parent);
-        isTriggered = ended.isTriggered;
+        isTriggered = ended.isTriggered || isAtReportedTrigger(); // a quote may trigger it before its feed is in sync
+
         hasSeenTrigger = ended.hasSeenTrigger;
         partner = ended.partner;
         if (partner != null) {
@@ -190,6 +191,12 @@ final class Order {
 
     boolean awaitsVenue() {
         return liveLots > 0 && (!isAccepted || isCancelling || sentTicks == 0);
+    }
+
+    /** Whether it has triggered, and is at the venue with a limit that the quote has reached. */
+    boolean isMarketable() {
+        final long ticks = holding.shard.quoteTicks(side);
+        return isTriggered && liveLots > 0 && ticks > 0 && side * (sentTicks - ticks) >= 0;
     }
 
     /** What its owner holds against it. */
@@ -261,13 +268,12 @@ final class Order {
 
     /** A trailing stop may have begun at the price before its request, so its reported trigger can be nearer than the checker's. */
     void noteReportedTrail() {
+        isTriggered |= trailingPpm > 0 && parent == null && holding.shard.isSynced && isAtReportedTrigger();
+    }
+
+    private boolean isAtReportedTrigger() {
         final long ticks = holding.shard.ticks(triggerBy, side);
-        isTriggered |= trailingPpm > 0
-                && parent == null
-                && holding.shard.isSynced
-                && ticks > 0
-                && terms.triggerTicks() > 0
-                && side * (ticks - terms.triggerTicks()) >= 0;
+        return role == Role.STOP && ticks > 0 && terms.triggerTicks() > 0 && side * (ticks - terms.triggerTicks()) >= 0;
     }
 
     void notePrice() {

@@ -28,6 +28,9 @@ record Ownership(CellRecord cell, Division division) {
         shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units); // it is a part of that position
         if (lost != null) {
             onRecovered(lost, shard.recoveredHolding(lost.holding.owner, view), units, view);
+            if (shard.isSpot && units < 0) {
+                shard.doubtfulSuspenseUnits = Division.within(shard.doubtfulSuspenseUnits - units, shard.suspenseUnits);
+            }
         } else if (order == null) {
             onOutsideTrade(shard, units, shard.isHedged || fill.fillOrigin() != FillOrigin.ORDER, view);
         } else {
@@ -101,6 +104,7 @@ record Ownership(CellRecord cell, Division division) {
         shard.unreportedBoughtUnits -= Division.within(units, shard.unreportedBoughtUnits);
         shard.unreportedSoldUnits -= Division.within(-units, shard.unreportedSoldUnits);
         if (shard.isSpot && units < 0) {
+            division.settleSuspense(shard, -units, view);
             final long ofSuspense = Division.within(units, -shard.suspenseUnits);
             final long rest = Math.min(0, units - ofSuspense + shard.unownedUnits());
             shard.suspenseUnits += ofSuspense;
@@ -138,11 +142,13 @@ record Ownership(CellRecord cell, Division division) {
             cell.verdicts.exempt(Exemption.RECOVERED_EXCESS);
             final long suspenseUnits = holding.shard.suspenseUnits;
             division.bookExcess(holding, lost.wasForWallet ? 0 : Division.within(units, -holding.units), units, view);
-            if (holding.isOperator() && !cell.orders.containsKey(lost.id)) {
-                holding.shard.suspenseUnits = suspenseUnits; // the operator's sale takes the operator's own coins first
+            if (holding.isOperator()) {
+                holding.shard.suspenseUnits = suspenseUnits; // they become doubtful instead
             }
         } else {
+            holding.wantsStop &= !holding.isRemainder(-Long.signum(units)); // it becomes part of a new position
             Division.take(holding, division.closeSuspense(holding, units, view));
+            holding.isReceivedWithoutStop |= !holding.wantsStop && Long.signum(units) * holding.units > 0;
         }
         holding.shard.suspenseUnits += holding.owner == lost.holding.owner ? 0 : units;
     }
@@ -162,7 +168,7 @@ record Ownership(CellRecord cell, Division division) {
         final long added = holding.against(-order.side) - before;
         order.hasAdded |= added > 0;
         holding.wantsStop |=
-                holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isAssignedWithoutStop;
+                holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isReceivedWithoutStop;
         for (Order child : order.children) {
             child.promisedLots += Math.min(added, Math.abs(units) / LOT);
             child.entryLots = child.partner == null && !order.hasAdded ? order.filledLots + Math.abs(units) / LOT : 0;
@@ -196,9 +202,11 @@ record Ownership(CellRecord cell, Division division) {
             final long stopLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.leavesLots);
             holding.spareLots += Math.clamp(stopLots - holding.shard.inSteps(order.heldLots() - lots), 0, lots);
         }
-        final long ownLots = order.sellsWallet
-                ? Math.clamp(lots - holding.shard.freeLots(), 0, order.heldLots())
-                : Math.min(lots, order.heldLots());
+        // If its unowned coins have left meanwhile, the shortfall reduces the positions in the order of rule 2.
+        final boolean hasLostCoins = order.sellsWallet && order.isOvertaken && holding.isOperator();
+        final long ownLots = hasLostCoins
+                ? 0
+                : Math.clamp(order.sellsWallet ? lots - holding.shard.freeLots() : lots, 0, order.heldLots());
         final boolean sellsUnowned =
                 holding.shard.isSpot && order.side < 0 && (holding.isOperator() || order.role == Role.BACKSTOP);
         order.isTriggered |= order.entryLots > 0; // its entry part goes on once it has filled in part
@@ -206,7 +214,7 @@ record Ownership(CellRecord cell, Division division) {
         if (order.partner != null) {
             order.partner.onPartnerFill(ownLots, lots - ownLots);
         }
-        if (excess > 0) {
+        if (excess > 0 && !hasLostCoins) {
             division.bookExcess(holding, Division.within(units, -holding.units), units, view);
         } else {
             holding.add(sellsUnowned ? -ownLots * LOT : division.closeSuspense(order, units, view));
@@ -249,7 +257,7 @@ record Ownership(CellRecord cell, Division division) {
                                     && (each.state().equals("NONE") || isFartherThanAll(each, from)))) {
                 cell.verdicts.fail(Checker.PROTECTED, to + " was assigned a position without its stop (rule 1)");
             }
-            to.isAssignedWithoutStop |= !hasStop && !to.wantsStop;
+            to.isReceivedWithoutStop |= !hasStop && !to.wantsStop;
             from.spareLots += Math.abs(units) / LOT;
             List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             Division.take(from, -units);

@@ -26,6 +26,9 @@ final class ShardRecord {
     /** The part of the operator's position that trades outside Lockstep have opened. */
     long suspenseUnits;
 
+    /** How much of that recovered spot sales may have taken. The rules leave open which of the operator's coins they sold. */
+    long doubtfulSuspenseUnits;
+
     /** The quantity that reduce-only exits closed beyond the whole position. A later report of an outside trade must explain it. */
     long unreportedBoughtUnits;
 

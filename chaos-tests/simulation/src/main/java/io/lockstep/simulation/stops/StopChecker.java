@@ -229,7 +229,7 @@ public final class StopChecker {
                 order.holding.wantsStop = true;
                 order.holding.hadStop = true;
                 order.holding.isStopCancelled = false;
-                order.holding.isAssignedWithoutStop = false;
+                order.holding.isReceivedWithoutStop = false;
             }
         }
     }

@@ -26,6 +26,7 @@ public enum Exemption {
     STOP_REPLACED("a backstop, a signal exit or an assignment has taken the quantity by which a stop shrinks", 0),
     OUT_OF_ORDER("a trade may have closed a fill that was reported after it", 0),
     RECOVERED_EXCESS("a lost exit traded more than its owner holds in the restored log, or unowned coins", 0),
+    RECOVERED_SUSPENSE("a lost spot sale may have taken the suspense account's coins, or the operator's own", 0),
     DUST("a trade or a level raise divided remainders of less than a step among owners", 0),
     EARLIER_LEVEL("the behaviour level has not been raised yet", 0);
 
