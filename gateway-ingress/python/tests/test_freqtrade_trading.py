@@ -330,3 +330,45 @@ def test_a_limit_order_is_priced_from_the_quote_after_the_analysis(engine):
     fills, _ = backtest(body, closes, exchange=exchange, limit_orders=True, entry_pricing={"price_side": "other"})
 
     assert {coin: each[0][2] for coin, each in fills.items()} == {"BOOK": 100}
+
+
+def test_an_order_is_repriced_from_the_quote_after_the_analysis(engine):
+    body = """
+    def bot_start(self):
+        from types import SimpleNamespace
+        import sys
+        sys.modules["lockstep"].Bot.quote = lambda *_: SimpleNamespace(bid=98, ask=99)  # the market has risen
+
+    def populate_entry_trend(self, frame, metadata):
+        return frame.assign(enter_long=frame.index == 0)
+
+    def custom_entry_price(self, **kwargs):
+        return 98
+
+    def adjust_entry_price(self, proposed_rate, **kwargs):
+        return proposed_rate
+"""
+    fills, _ = backtest(body, {"UP": [100]}, entry_pricing={"price_side": "other"}, unfilledtimeout={"entry": 300})
+
+    assert fills == {"UP": [(2, 10.2, 100)]}
+
+
+BOOK_SIGNAL = """
+    def populate_entry_trend(self, frame, metadata):
+        book, ticker = self.dp.orderbook(metadata["pair"], 5), self.dp.ticker(metadata["pair"])
+        return frame.assign(enter_long={})
+"""
+
+
+def test_populate_methods_get_one_level_of_the_book_with_a_warning(engine):
+    body = BOOK_SIGNAL.format('frame.index == len(book["bids"])')
+    fills, result = backtest(body, {"ONE": [100], "TWO": [100]})
+
+    assert fills == {"ONE": [(2, 10, 100)], "TWO": [(2, 10, 100)]}
+    assert sum("candles contain no order book" in each for each in result.warnings) == 1
+
+
+@pytest.mark.parametrize("price", ['book["asks"][0][0]', 'ticker["last"]'])
+def test_a_signal_from_the_last_book_is_look_ahead(engine, price):
+    with pytest.raises(lockstep.LockstepError, match="enter_long.* bars after"):
+        backtest(BOOK_SIGNAL.format(f"frame.close < {price}"), {"UP": list(range(100, 112))})

@@ -92,9 +92,13 @@ class Orders:
         else:
             tag = order.ft_order_tag and order.ft_order_tag.encode()[:_MAX_TAG_BYTES].decode(errors="ignore")
             self._bot.target_position(symbol, size, because=because, tag=tag, limit=limit)
+        if limit and (book_side := self._joined_side(symbol, kind, order)):
+            self._bot.reprice(symbol, book_side)
+
+    def _joined_side(self, symbol: str, kind: str, order: Order) -> str | None:
+        """The side of the book whose best price the order has. The engine reads it again, after the analysis."""
         book_side = self._book_side(kind, order.side)
-        if limit and order.price == self._best_price(symbol, book_side):
-            self._bot.reprice(symbol, book_side)  # the market has moved during the analysis
+        return book_side if order.price == self._best_price(symbol, book_side) else None
 
     def _timeout(self, kind: str) -> timedelta:
         settings = self._strategy.unfilledtimeout
@@ -142,7 +146,7 @@ class Orders:
         price = self._callbacks.call(name, order.price, side=trade.trade_direction, **situation, **details, **optional)
         if price and price != order.price:
             order.price = self._bounded(price, proposed)
-            self._bot.reprice(symbol, _plain(order.price))
+            self._bot.reprice(symbol, self._joined_side(symbol, kind, order) or _plain(order.price))
         return bool(price)
 
     def read(self, trade: Trade, position: Position, tag: str | None) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 import pandas as pd
 
 from lockstep.bot import Bot
+from lockstep.errors import warn
 from lockstep.freqtrade import pairs
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.partial import Partial, Unsupported, unsupported
@@ -44,14 +45,19 @@ class DataProvider(Partial):
         self.is_muted = False
         self.selection: list[str] | None = None
         """The pairs that a pair list has selected."""
+        self._has_warned_of_book = False
 
     @property
     def runmode(self) -> RunMode:
         return RunMode(self._config["runmode"])
 
+    @property
+    def _is_analysing_history(self) -> bool:
+        return self.calculating is not None and self.runmode is RunMode.BACKTEST
+
     def current_whitelist(self) -> list[str]:
         """The populate methods of a backtest run once for the whole period, and get all candidates."""
-        is_current = self.selection is not None and not (self.calculating and self.runmode is RunMode.BACKTEST)
+        is_current = self.selection is not None and not self._is_analysing_history
         return list(self.selection or () if is_current else self._config["exchange"]["pair_whitelist"])
 
     @property
@@ -92,14 +98,15 @@ class DataProvider(Partial):
         return self._closed_rows(pair) if is_available else pd.DataFrame(), Book.current.now
 
     def ticker(self, pair: str) -> dict[str, Any]:
-        book, last = self.orderbook(pair, 1), float(self._bot.price(self._symbol(pair)) or 0)
+        book = self.orderbook(pair, 1)
+        last = book["bids"][0][0] if self._is_analysing_history else float(self._bot.price(self._symbol(pair)) or 0)
         return {"symbol": pair, "bid": book["bids"][0][0], "ask": book["asks"][0][0], "last": last, "close": last}
 
     def orderbook(self, pair: str, maximum: int) -> dict[str, list[list[float]]]:
         if maximum > max(1, self._bot.order_book_depth):
             unsupported(f"an order book of {maximum} levels, unless the call has that number as a literal")
-        if self.calculating and self.runmode is RunMode.BACKTEST:
-            unsupported("ticker and order book in the populate methods of a backtest")
+        if self._is_analysing_history:
+            return self._book_of_last_candle(pair)
         if maximum > 1:
             book = self._bot.order_book(self._symbol(pair))
             sides = {"bids": book.bids, "asks": book.asks}
@@ -109,6 +116,17 @@ class DataProvider(Partial):
             "bids": [[float(quote.bid or 0), float(quote.bid_quantity)]],
             "asks": [[float(quote.ask or 0), float(quote.ask_quantity)]],
         }
+
+    def _book_of_last_candle(self, pair: str) -> dict[str, list[list[float]]]:
+        """The look-ahead check moves the last candle, and so finds an earlier signal that depends on this book."""
+        if not self._has_warned_of_book:
+            self._has_warned_of_book = True
+            warn(
+                "candles contain no order book, so the populate methods get one level at the last close."
+                " Conditions on depth or spread can be tested only in a dry run"
+            )
+        last = self.get_pair_dataframe(pair, self._config["timeframe"]).iloc[-1]
+        return {side: [[float(last["close"]), float(last["volume"])]] for side in ("bids", "asks")}
 
     def _has_depth(self, pair: str, is_short: bool) -> bool:
         """As in Freqtrade, a backtest does not check the depth."""
