@@ -34,7 +34,10 @@ record ExitRules(CellRecord cell) {
     void review(Holding holding, List<UserView.Position> listed, UserView view) {
         final int side = holding.exitSide();
         final long heldLots = holding.shard.inSteps(holding.against(side));
-        boolean needsAlert = holding.hadStop && !cell.obstacles(holding).isEmpty();
+        boolean needsAlert = (holding.hadStop && !cell.obstacles(holding).isEmpty())
+                || (holding.owesRecoveryAlert
+                        && holding.sum(side, each -> each.isDue() || each.role == Role.STOP, each -> each.leavesLots)
+                                == 0);
         for (Order order : holding.orders) {
             reviewEnd(order);
             checkGrowth(order);

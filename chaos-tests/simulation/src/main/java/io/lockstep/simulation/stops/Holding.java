@@ -35,6 +35,9 @@ final class Holding {
 
     /** Whether it was assigned or recovered without a stop. A resize of that position sets none. */
     boolean isReceivedWithoutStop;
+
+    /** Whether a recovered fill has opened a portfolio's position, which has had no stop or assignment since (rule 10). */
+    boolean owesRecoveryAlert;
     /** What a command or a loss limit has ordered to be closed. */
     long toCloseLots;
 
@@ -94,8 +97,16 @@ final class Holding {
     /** Whether this side would close a quantity that is below the venue's minimum, and has no stop order. */
     boolean isRemainder(int side) {
         return against(side) > 0
-                && shard.isBelowMinimum(side, against(side), shard.bidTicks)
+                && isTooSmall(side)
                 && sum(side, order -> order.role == Order.Role.STOP, order -> order.leavesLots) == 0;
+    }
+
+    /** Whether the venue would reject its close at the current price. */
+    boolean isTooSmall(int side) {
+        return shard.isBelowMinimum(side, against(side), shard.bidTicks)
+                && shard.bidTicks > 0
+                && TradedWorld.valueUnits(shard.bidTicks, shard.inSteps(against(side)))
+                        < TradedWorld.MIN_NOTIONAL_UNITS;
     }
 
     long dueLots(int side) {
@@ -148,6 +159,7 @@ final class Holding {
         isReceivedWithoutStop &= enteringLots(side) > 0;
         requestedStopTicks = 0;
         hadStop = false;
+        owesRecoveryAlert = false;
         toCloseLots = 0;
         spareLots = 0;
         for (Order order : orders) {

@@ -3,7 +3,6 @@ package io.lockstep.simulation.stops;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
-import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,17 +89,15 @@ final class LostHistory {
                         || (each.role == Order.Role.STOP
                                 && (each.triggerTicks == 0 || side * (each.triggerTicks - backstop.sentTicks) <= 0)),
                 each -> each.leavesLots);
-        final boolean isTooSmall = holding.isPortfolio
-                && holding.shard.isBelowMinimum(side, holding.against(side), holding.shard.bidTicks)
-                && holding.shard.bidTicks > 0
-                && TradedWorld.valueUnits(holding.shard.bidTicks, holding.shard.inSteps(holding.against(side)))
-                        < TradedWorld.MIN_NOTIONAL_UNITS;
+        final boolean isTooSmall = holding.isPortfolio && holding.isTooSmall(side);
         if (stopLots < lots && isTooSmall && hasAlert(holding, view)) {
             cell.verdicts.exempt(Exemption.BELOW_MINIMUM);
             return true;
         }
         if (stopLots < lots && cell.restrictions.isKilled(holding) && isSuspended(backstop, holding, lots, view)) {
             cell.verdicts.exempt(Exemption.KILL);
+            holding.wantsStop = true; // it owes an alert now, and its stop or close after the kill
+            holding.hadStop = true;
             return true;
         }
         return stopLots >= lots;

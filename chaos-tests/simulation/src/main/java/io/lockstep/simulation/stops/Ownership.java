@@ -26,9 +26,10 @@ record Ownership(CellRecord cell, Division division) {
         final Holding operator = shard.holding(Holding.OPERATOR);
         final long longUnits = Math.max(0, operator.units);
         shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units); // it is a part of that position
+        shard.doubtfulSuspenseUnits = Division.within(shard.doubtfulSuspenseUnits, shard.suspenseUnits);
         if (lost != null) {
             onRecovered(lost, shard.recoveredHolding(lost.holding.owner, view), units, view);
-            if (shard.isSpot && units < 0) {
+            if (shard.isSpot && units < 0 && lost.holding.isOperator()) {
                 shard.doubtfulSuspenseUnits = Division.within(shard.doubtfulSuspenseUnits - units, shard.suspenseUnits);
             }
         } else if (order == null) {
@@ -148,7 +149,10 @@ record Ownership(CellRecord cell, Division division) {
         } else {
             holding.wantsStop &= !holding.isRemainder(-Long.signum(units)); // it becomes part of a new position
             Division.take(holding, division.closeSuspense(holding, units, view));
-            holding.isReceivedWithoutStop |= !holding.wantsStop && Long.signum(units) * holding.units > 0;
+            if (holding.isPortfolio && !holding.wantsStop && Long.signum(units) * holding.units > 0) {
+                holding.isReceivedWithoutStop = true;
+                holding.owesRecoveryAlert = true;
+            }
         }
         holding.shard.suspenseUnits += holding.owner == lost.holding.owner ? 0 : units;
     }
@@ -243,6 +247,7 @@ record Ownership(CellRecord cell, Division division) {
         final Holding to = shard.holding(request.toStrategyId());
         final long units = request.quantityLots() == 0 ? from.units : -from.exitSide() * request.quantityLots() * LOT;
         to.requestedStopTicks = 0;
+        to.owesRecoveryAlert = false;
         if (from != to) {
             final int side = from.exitSide();
             final boolean hasStop = from.sum(

@@ -230,6 +230,7 @@ public final class StopChecker {
                 order.holding.hadStop = true;
                 order.holding.isStopCancelled = false;
                 order.holding.isReceivedWithoutStop = false;
+                order.holding.owesRecoveryAlert = false;
             }
         }
     }
