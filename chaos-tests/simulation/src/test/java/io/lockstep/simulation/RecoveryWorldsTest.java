@@ -41,7 +41,9 @@ final class RecoveryWorldsTest {
                 28_003_016,
                 28_003_186,
                 28_004_176,
-                28_004_946
+                28_004_946,
+                28_100_504,
+                28_101_304
             })
     void shouldRecoverOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed).atExchangeOf(seed)), RecoverySimulation.CHECKERS, null)

@@ -99,10 +99,16 @@ final class EndedBackstops {
         open.forEach(order -> backstopId(shard, order).ifPresent(id -> owners.add(id.ownerId())));
         past.stream()
                 .filter(each -> each.createdNs() >= sinceNs)
-                .sorted(Comparator.comparingLong(PastOrder::createdMs).reversed())
+                .sorted(Comparator.comparingLong((PastOrder each) -> orderId(shard, each))
+                        .reversed())
                 .forEachOrdered(each -> backstopId(shard, each.order())
                         .filter(id -> owners.add(id.ownerId()))
                         .ifPresent(id -> report(shard, id, each, search)));
+    }
+
+    /** Ids only increase, also across restores, whereas two orders can reach the venue in the same millisecond or out of order. */
+    private long orderId(VenueShard shard, PastOrder past) {
+        return backstopId(shard, past.order()).map(AttemptId::orderId).orElse(0L);
     }
 
     private Optional<AttemptId> backstopId(VenueShard shard, VenueOrder order) {

@@ -50,6 +50,7 @@ record Ownership(CellRecord cell, Division division) {
         }
         if (shard.isSpot
                 && order != null
+                && cell.orders.containsKey(order.id) // the id of a lost order does not show its role
                 && (order.isExit() || order.terms.isReduceOnly())
                 && order.terms.onlyReduces()
                 && order.terms.extraLots() == 0) {
