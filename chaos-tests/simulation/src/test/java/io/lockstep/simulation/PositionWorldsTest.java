@@ -60,7 +60,8 @@ final class PositionWorldsTest {
                 23_000_834,
                 25_000_102,
                 27_000_079,
-                27_000_319
+                27_000_319,
+                29_104_558
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

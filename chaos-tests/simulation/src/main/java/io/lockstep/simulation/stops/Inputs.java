@@ -78,7 +78,7 @@ final class Inputs {
             case TradeCloseRequestedDecoder.TEMPLATE_ID ->
                 once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
             case TradeStopSetDecoder.TEMPLATE_ID -> {
-                return () -> once(input, new TradeStopSetDecoder(), this::onSetStop);
+                return () -> once(input, new TradeStopSetDecoder(), m -> onSetStop(m, view));
             }
             default -> {}
         }
@@ -173,9 +173,9 @@ final class Inputs {
         }
     }
 
-    private Holding holding(int shardId, int owner) {
+    private Holding holding(int shardId, int owner, UserView view) {
         final ShardRecord shard = cell.shards.get(shardId);
-        return owner == Holding.OPERATOR ? shard.defaultHolding() : shard.holding(owner);
+        return owner == Holding.OPERATOR ? shard.defaultHolding(view) : shard.holding(owner);
     }
 
     private void onClose(TradeCloseRequestedDecoder request, UserView view) {
@@ -183,14 +183,14 @@ final class Inputs {
             ownership.flatten(cell.shards.get(request.shardId()), view);
             return;
         }
-        final Holding holding = holding(request.shardId(), request.strategyId());
+        final Holding holding = holding(request.shardId(), request.strategyId(), view);
         holding.isClosingOnLoss = false;
         holding.toCloseLots = holding.shard.inSteps(request.quantityLots()
                 + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
     }
 
-    private void onSetStop(TradeStopSetDecoder request) {
-        final Holding holding = holding(request.shardId(), request.strategyId());
+    private void onSetStop(TradeStopSetDecoder request, UserView view) {
+        final Holding holding = holding(request.shardId(), request.strategyId(), view);
         holding.requestedStopTicks = 0;
         if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing()) {
             // Before level 9 it moves the stops of the operator and of all tick strategies.

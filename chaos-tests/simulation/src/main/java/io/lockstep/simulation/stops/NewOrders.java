@@ -25,7 +25,7 @@ record NewOrders(CellRecord cell) {
             final Role role = role(OrderType.valueOf(leg.orderType().name()), isChild || kind == ListKind.OCO);
             final ShardRecord shard = cell.shards.get(leg.shardId());
             final int side = CellRecord.sign(leg.side());
-            final Holding other = shard.defaultHolding();
+            final Holding other = shard.defaultHolding(view);
             final boolean isForOther = role != Role.PLAIN
                     && !hasEntry
                     && other.against(side) >= (leg.flags().reduceOnly() || shard.isHedged ? 1 : leg.quantityLots());

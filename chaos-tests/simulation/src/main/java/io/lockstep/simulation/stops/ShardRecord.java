@@ -79,10 +79,11 @@ final class ShardRecord {
     }
 
     /** The position that a manual exit without an owner applies to (rule 2). */
-    Holding defaultHolding() {
+    Holding defaultHolding(UserView view) {
         final Holding operator = holding(Holding.OPERATOR);
         final List<Holding> holders = holdings.stream()
                 .filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0)
+                .filter(each -> each.isOperator() || view.trades(each.owner, id))
                 .toList();
         return holders.size() == 1 && operator.enteringLots(holders.getFirst().exitSide()) == 0
                 ? holders.getFirst()

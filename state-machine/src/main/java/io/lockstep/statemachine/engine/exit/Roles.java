@@ -129,9 +129,10 @@ final class Roles {
     static int managedOwner(StrategyRuntime strategies, Shard shard) {
         int foundId = Owner.OPERATOR;
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
-            // A portfolio keeps the remainder of a dropped pair without a leg.
+            // A retired strategy, or a portfolio that has dropped the pair, keeps its remainder without a leg.
             final StrategySlot slot = strategies.find(owner.id());
-            if ((slot == null || slot.portfolio() == null) && !Holdings.isFlat(shard, owner.id())) {
+            if ((slot == null || (slot.portfolio() == null && !slot.isRetired()))
+                    && !Holdings.isFlat(shard, owner.id())) {
                 if (owner.id() == Owner.OPERATOR || foundId != Owner.OPERATOR) {
                     return Owner.OPERATOR;
                 }
