@@ -70,6 +70,7 @@ record BackstopRules(CellRecord cell) {
         if (stops.size() != 1
                 || !stops.getFirst().isTriggered
                 || backstop.liveLots != wantedLots(holding, stops)
+                || isRacingExit(backstop)
                 || canGrow(backstop, stops.getFirst(), ppm)
                 || backstop.liveLots > coverableLots(holding)
                 || Math.abs(backstop.sentTicks - ticks(stops.getFirst(), ppm)) > 1
@@ -88,6 +89,13 @@ record BackstopRules(CellRecord cell) {
             cell.verdicts.fail(
                     Checker.BACKSTOPPED, backstop + " is cancelled for a limit that the market has passed (rule 9)");
         }
+    }
+
+    /** Whether it has fired beside an exit in flight, so that both together exceed the position (rule 4). */
+    private static boolean isRacingExit(Order backstop) {
+        return backstop.filledLots > 0
+                && backstop.liveLots + backstop.holding.sum(backstop.side, Order::isDue, each -> each.liveLots)
+                        > backstop.heldLots();
     }
 
     private static boolean canGrow(Order backstop, Order stop, long ppm) {
