@@ -62,7 +62,8 @@ final class PositionWorldsTest {
                 27_000_079,
                 27_000_319,
                 29_104_558,
-                29_202_695
+                29_202_695,
+                29_303_197
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

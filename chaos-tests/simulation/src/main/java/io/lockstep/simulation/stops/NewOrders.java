@@ -105,6 +105,9 @@ record NewOrders(CellRecord cell) {
         }
         if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
+            // A quote may have triggered it before its feed was in sync. Level 8 gives armed stops new ids too.
+            order.isTriggered |=
+                    cell.verdicts.isEnforcing() && order.triggerBy == TriggerBy.QUOTE && order.isAtReportedTrigger();
             return;
         }
 

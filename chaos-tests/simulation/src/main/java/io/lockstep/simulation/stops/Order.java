@@ -131,7 +131,7 @@ final class Order {
         walletLots = ended.walletLots;
         dueWalletLots = ended.dueWalletLots;
         follow(ended.parent);
-        isTriggered = ended.isTriggered || isAtReportedTrigger(); // a quote may trigger it before its feed is in sync
+        isTriggered = ended.isTriggered;
 
         hasSeenTrigger = ended.hasSeenTrigger;
         partner = ended.partner;
@@ -271,7 +271,7 @@ final class Order {
         isTriggered |= trailingPpm > 0 && parent == null && holding.shard.isSynced && isAtReportedTrigger();
     }
 
-    private boolean isAtReportedTrigger() {
+    boolean isAtReportedTrigger() {
         final long ticks = holding.shard.ticks(triggerBy, side);
         return role == Role.STOP && ticks > 0 && terms.triggerTicks() > 0 && side * (ticks - terms.triggerTicks()) >= 0;
     }
