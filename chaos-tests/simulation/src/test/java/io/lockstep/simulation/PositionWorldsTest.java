@@ -63,7 +63,8 @@ final class PositionWorldsTest {
                 27_000_319,
                 29_104_558,
                 29_202_695,
-                29_303_197
+                29_303_197,
+                29_400_237
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

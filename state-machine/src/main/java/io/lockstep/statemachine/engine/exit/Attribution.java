@@ -207,6 +207,9 @@ final class Attribution implements ExitPolicy.Trades {
         }
         if (ownerId == Owner.ANY || !isSpot) {
             transfers.reduceAll(shard);
+        } else if (transfers.restUnits() > 0) {
+            // The suspense account is listed with the operator's position, and must not hide coins behind a short.
+            transfers.reduce(shard, Owner.OPERATOR, 0);
         }
         if (!isSpot) {
             giveToUnreportedEntry(shard);
