@@ -26,6 +26,7 @@ final class PositionWorldsTest {
     @ParameterizedTest
     @ValueSource(
             longs = {
+                17,
                 75,
                 89,
                 93,

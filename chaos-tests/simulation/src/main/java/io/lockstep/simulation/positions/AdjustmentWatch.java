@@ -3,6 +3,7 @@ package io.lockstep.simulation.positions;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.SimulatedStrategies;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.order.OrderType;
@@ -30,7 +31,7 @@ final class AdjustmentWatch {
             final StrategySlot slot = state.strategies().find(id);
             if (slot != null && slot.portfolio() != null) {
                 for (PortfolioLeg leg : slot.portfolio().legs()) {
-                    checkHistory(leg);
+                    checkHistory(leg, state.levels().has(Behaviour.ADJUSTABLE_TRADES));
                     checkEntry(leg, state.scopes());
                     checkOrders(leg, state.clock().nowNs());
                 }
@@ -38,10 +39,10 @@ final class AdjustmentWatch {
         }
     }
 
-    private void checkHistory(PortfolioLeg leg) {
+    private void checkHistory(PortfolioLeg leg, boolean isRecorded) {
         final TradeHistory history = leg.trade().history();
         if (leg.trade().entryNs() != 0
-                && history.size() > 0
+                && isRecorded
                 && IntStream.range(0, history.size()).mapToLong(history::units).sum()
                         != leg.position().units()) {
             report(leg, "has a trade whose orders do not add up to its position");

@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -47,7 +48,17 @@ final class OwnerCommands implements ExitPolicy.Commands {
             final Shard shard = shards.find(id);
             if (shard != null) {
                 migration.convert(shard);
+                adoptTrades(shard);
                 reconciler.add(shard);
+            }
+        }
+    }
+
+    private static void adoptTrades(Shard shard) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            final PortfolioLeg leg = owner.leg();
+            if (leg != null) {
+                leg.trade().adoptPosition();
             }
         }
     }

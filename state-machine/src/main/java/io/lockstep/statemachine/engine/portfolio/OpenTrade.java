@@ -209,12 +209,17 @@ public final class OpenTrade {
         state[DUE_NS] = 0;
     }
 
-    /** To be called after the exits have been updated. Returns whether it has changed the take-profit. */
-    boolean review() {
+    /** Makes a position from an earlier behaviour level a trade with a history, which its strategy needs to adjust it. */
+    public void adoptPosition() {
         if (state[SIDE] == 0) {
-            onPositionChanged(); // a position from an earlier behaviour level
+            onPositionChanged();
         }
         record();
+    }
+
+    /** To be called after the exits have been updated. Returns whether it has changed the take-profit. */
+    boolean review() {
+        adoptPosition();
         if (state[NEXT_TAG] != 0 && !leg.holdsLimitOrders() && leg.firstLimitOrder() == null) {
             setNextTag(0, 0); // its entry was not made
         }
