@@ -255,6 +255,26 @@ def test_the_next_signal_repeats_an_entry_that_the_engine_gave_up(reason, filled
     assert bot.target_position.call_count == entries
 
 
+@pytest.mark.parametrize(
+    ("reason", "has_target", "stays"),
+    [("HALTED", False, False), ("STALE_SIGNAL", False, False), ("HALTED", True, True), ("NO_GATEWAY", False, True)],
+)
+def test_a_rejected_adjustment_ends_with_its_target(reason, has_target, stays, monkeypatch):
+    monkeypatch.setattr(Book, "current", Book(timedelta(seconds=5)), raising=False)
+    monkeypatch.setattr("lockstep.freqtrade.trader.Exits", MagicMock())
+    bot, Book.current.now = MagicMock(), START
+    bot._lockstep.is_backtest, bot.position.return_value.has_target = False, has_target
+    trade = Book.current.open["A/USDT"] = Trade(1, "A/USDT", amount=1)
+    trade.set_orders([], 1, 0)
+    trade.open_order = Order(0, "A/USDT", "buy", "market", time=int(START.timestamp()))
+    trader = Trader(bot, MagicMock(), MagicMock(), {"A/USDT": "AUSDT"}, {})
+
+    trader.on_rejected("A/USDT", reason)
+    trader.on_candles({}, 1)
+
+    assert trade.has_open_orders == stays
+
+
 @pytest.mark.parametrize("name", ["use_exit_signal", "trailing_stop", "exit_profit_only"])
 def test_a_parameter_may_have_the_name_of_a_setting(name: str) -> None:
     bot = load_bot(*write(f"{name} = CategoricalParameter([True, False], default=True, space='sell')"))

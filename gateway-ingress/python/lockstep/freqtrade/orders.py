@@ -42,6 +42,7 @@ class Orders:
         self._callbacks = callbacks
         self._book = book
         self._is_backtest = bot._lockstep.is_backtest
+        self._rejected: dict[str, Order] = {}
 
     def new(self, symbol: str, trade: Trade, kind: str, rate: float, tag: str | None) -> Order:
         """Returns an order without an amount. `rate` is the price of a market order."""
@@ -115,12 +116,16 @@ class Orders:
         count = self._strategy.unfilledtimeout.get("exit_timeout_count") or math.inf
         return trade.is_closed_by(order) and trade.exit_timeouts + 1 >= count
 
+    def on_rejected(self, order: Order) -> None:
+        """The order is no longer in flight. It stays open for as long as the engine keeps its target."""
+        self._rejected[order.ft_pair] = order
+
     def review(self, symbol: str, trade: Trade, order: Order) -> bool:
         """To be called at each close. Times out or moves a limit order, and returns whether the order is still open."""
         kind, age = _kind(trade, order), self._book.now.timestamp() - order.time
         is_limit = order.order_type == "limit"
         if not self._bot.position(symbol).has_target:
-            is_open = not self._is_backtest and age < _IN_FLIGHT_SECONDS
+            is_open = not self._is_backtest and age < _IN_FLIGHT_SECONDS and self._rejected.get(trade.pair) is not order
         elif not is_limit or not self._bot.position(symbol).limit_price:
             is_open = True
         else:

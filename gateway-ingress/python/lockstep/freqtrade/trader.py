@@ -243,10 +243,14 @@ class Trader:
                 self._enter(pair, analysis)
 
     def on_rejected(self, pair: str, reason: str) -> None:
-        """Forgets an entry that the engine has given up, so that the next signal can enter."""
+        """Forgets an order that the engine has given up, so that the next signal or adjustment is not held up."""
         trade = self._book.open.get(pair)
-        if trade and not trade.amount and reason not in _RETRIED_BY_ENGINE:
+        if trade is None or reason in _RETRIED_BY_ENGINE:
+            return
+        if not trade.amount:
             del self._book.open[pair]
+        elif trade.open_order:
+            self._orders.on_rejected(trade.open_order)
 
     def reconcile(self) -> None:
         """Finds positions that were liquidated or closed by hand, and those of an earlier bot."""
