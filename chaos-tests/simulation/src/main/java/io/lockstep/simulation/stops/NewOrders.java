@@ -84,16 +84,8 @@ record NewOrders(CellRecord cell) {
             order.sentTicks = terms.triggerTicks();
             order.isOvertaken = true;
         }
-        final Optional<Order> before = ended.stream()
-                .filter(each -> each.successor == null)
-                .filter(each -> each.walletLots == 0
-                        || terms.extraLots() > 0
-                        || view.order(each.id).extraLots() == 0)
-                .filter(each -> each.holding == holding
-                        && each.side == side
-                        && each.role == role
-                        && terms.triggerTicks() == view.order(each.id).triggerTicks())
-                .findFirst();
+        final Optional<Order> before = predecessor(order, ended, view);
+
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) {
             return;
         }
@@ -119,6 +111,19 @@ record NewOrders(CellRecord cell) {
         if (partner != null) {
             pair(order, partner);
         }
+    }
+
+    private static Optional<Order> predecessor(Order next, List<Order> ended, UserView view) {
+        return ended.stream()
+                .filter(each -> each.successor == null)
+                .filter(each -> each.walletLots == 0
+                        || next.terms.extraLots() > 0
+                        || view.order(each.id).extraLots() == 0)
+                .filter(each -> each.holding == next.holding
+                        && each.side == next.side
+                        && each.role == next.role
+                        && next.terms.triggerTicks() == view.order(each.id).triggerTicks())
+                .findFirst();
     }
 
     /** The position's part of a triggered stop for the wallet may continue under a new id (rule 8). */

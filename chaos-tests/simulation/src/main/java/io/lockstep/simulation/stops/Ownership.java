@@ -35,18 +35,7 @@ record Ownership(CellRecord cell, Division division) {
         } else if (order == null) {
             onOutsideTrade(shard, units, shard.isHedged || fill.fillOrigin() != FillOrigin.ORDER, view);
         } else {
-            order.liveLots -= fill.attempt() == order.attempt ? Math.min(order.liveLots, fill.quantityLots()) : 0;
-            if (order.isExit()) {
-                onExit(order, fill.quantityLots(), units, view);
-            } else if (order.isSentReduceOnly
-                    && order.isOvertaken
-                    && !order.terms.isForShard()
-                    && fill.quantityLots() > order.heldLots()) {
-                cell.verdicts.exempt(Exemption.OVERTAKEN);
-                division.bookExcess(order.holding, Division.within(units, -order.holding.units), units, view);
-            } else {
-                onPlain(order, units, view);
-            }
+            onKnownOrder(order, fill, units, view);
         }
         if (shard.isSpot
                 && order != null
@@ -75,6 +64,21 @@ record Ownership(CellRecord cell, Division division) {
         }
         if (shard.dustUnits > 0) {
             division.compare(shard, view.positions(shard.id));
+        }
+    }
+
+    private void onKnownOrder(Order order, FillAppliedDecoder fill, long units, UserView view) {
+        order.liveLots -= fill.attempt() == order.attempt ? Math.min(order.liveLots, fill.quantityLots()) : 0;
+        if (order.isExit()) {
+            onExit(order, fill.quantityLots(), units, view);
+        } else if (order.isSentReduceOnly
+                && order.isOvertaken
+                && !order.terms.isForShard()
+                && fill.quantityLots() > order.heldLots()) {
+            cell.verdicts.exempt(Exemption.OVERTAKEN);
+            division.bookExcess(order.holding, Division.within(units, -order.holding.units), units, view);
+        } else {
+            onPlain(order, units, view);
         }
     }
 
