@@ -114,6 +114,17 @@ final class Machines implements Platform {
                 || (kind != ProcessKind.MEMBER && !PRIVATE_SECTIONS.contains(section));
     }
 
+    /** A supervisor restarts a process from its former path, which need not hold this version. */
+    List<String> versionWarnings() {
+        return processes.values().stream()
+                .flatMap(process -> info(process).stream()
+                        .filter(info -> !info.build().equals(Release.BUILD))
+                        .map(info -> "warning: " + process.name() + " still runs " + info.build() + ", not "
+                                + Release.BUILD + ". Install this version in the directory of the old one (switching"
+                                + " a symbolic link is not enough), and run the upgrade again"))
+                .toList();
+    }
+
     private DeployedProcess process(Unit unit) {
         return Objects.requireNonNull(processes.get(unit));
     }

@@ -113,10 +113,11 @@ public final class UpgradeMain extends DeploymentCommand {
             throw new IllegalArgumentException("nothing was restarted, because the settings are invalid");
         }
         try (ProcessProbe client = new ProcessProbe(deployment)) {
-            final int count = upgrade(new Machines(deployment, client, shell, restartCommand, restartsAll))
-                    + restartUnlisted(shell);
+            final Machines machines = new Machines(deployment, client, shell, restartCommand, restartsAll);
+            final int count = upgrade(machines) + restartUnlisted(shell);
             if (!isDryRun) {
                 restartUnlistedElsewhere(deployment, shell);
+                machines.versionWarnings().forEach(this::print);
             }
             return finish(count, OutdatedProcess.unlisted());
         }

@@ -10,6 +10,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
+import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,26 @@ final class MachinesTest {
     void shouldNameTheRemedyIfThereIsNoService() {
         assertThatThrownBy(() -> restartFirst(null, new Shell.Result(5, "Unit not found.")))
                 .hasMessageContainingAll("cannot restart member-0", "Unit not found", "--restart-command");
+    }
+
+    @Test
+    void shouldWarnOfAProcessThatStillRunsAnotherVersion() throws IOException {
+        final Deployment deployment = Cli.init(directory);
+        final DeployedProcess edge = deployment.processes().stream()
+                .filter(each -> each.name().equals("edge"))
+                .findFirst()
+                .orElseThrow();
+        final Path file = Files.createDirectories(deployment.dataDirOf(edge)).resolve(ProcessInfo.EDGE_FILE);
+        final ProcessInfo current = ProcessInfo.now();
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
+            final Machines machines = new Machines(deployment, client, _ -> new Shell.Result(0, ""), null, true);
+
+            Files.writeString(file, StatusJson.write(current));
+            assertThat(machines.versionWarnings()).isEmpty();
+
+            Files.writeString(file, StatusJson.write(new ProcessInfo("0.4.0", null, current.instance(), 0, Map.of())));
+            assertThat(machines.versionWarnings()).singleElement().asString().contains("edge still runs 0.4.0");
+        }
     }
 
     @Test
