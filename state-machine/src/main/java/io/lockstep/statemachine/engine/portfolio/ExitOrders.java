@@ -342,7 +342,10 @@ final class ExitOrders {
             return;
         }
         exits.setOrderId(kind, proposal.orderId());
-        leg.trade().setRemainder(false);
+        if (!leg.shard().owners().areSeparate() || (kind != ExitKind.TAKE_PROFIT && !exits.isChanged(kind))) {
+            leg.trade().setRemainder(false); // its own stop is back. A new exit does not end a close (rule 8)
+        }
+
         final SyntheticOrder order = open(leg, kind);
         if (trails && order != null) {
             beginTrailing(leg, order);
