@@ -65,7 +65,9 @@ final class PositionWorldsTest {
                 29_104_558,
                 29_202_695,
                 29_303_197,
-                29_400_237
+                29_400_237,
+                30_000_214,
+                30_000_942
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -42,7 +42,7 @@ final class AdjustmentWatch {
     private void checkHistory(PortfolioLeg leg, boolean isRecorded) {
         final TradeHistory history = leg.trade().history();
         if (leg.trade().entryNs() != 0
-                && isRecorded
+                && (isRecorded || history.size() > 0)
                 && IntStream.range(0, history.size()).mapToLong(history::units).sum()
                         != leg.position().units()) {
             report(leg, "has a trade whose orders do not add up to its position");

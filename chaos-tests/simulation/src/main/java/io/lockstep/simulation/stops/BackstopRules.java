@@ -94,7 +94,11 @@ record BackstopRules(CellRecord cell) {
     /** Whether it has fired beside an exit in flight, so that both together exceed the position (rule 4). */
     private static boolean isRacingExit(Order backstop) {
         return backstop.filledLots > 0
-                && backstop.liveLots + backstop.holding.sum(backstop.side, Order::isDue, each -> each.liveLots)
+                && backstop.liveLots
+                                + backstop.holding.sum(
+                                        backstop.side,
+                                        each -> each.isDue() && !ExitRules.isLimitPassed(each),
+                                        each -> each.liveLots)
                         > backstop.heldLots();
     }
 

@@ -39,7 +39,8 @@ record Ownership(CellRecord cell, Division division) {
         }
         if (shard.isSpot
                 && order != null
-                && cell.orders.containsKey(order.id) // the id of a lost order does not show its role
+                && (cell.orders.containsKey(order.id) // the id of a lost order shows its owner, but not its role
+                        || (!order.holding.isOperator() && view.trades(order.holding.owner, shard.id)))
                 && (order.isExit() || order.terms.isReduceOnly())
                 && order.terms.onlyReduces()
                 && order.terms.extraLots() == 0) {
@@ -124,8 +125,17 @@ record Ownership(CellRecord cell, Division division) {
                             && each.liveLots > 0
                             && each.holding.sum(each.side, Order::isExit, exit -> exit.liveLots) > each.heldLots());
             shard.suspenseUnits += opened;
-            Division.take(operator, opened);
+            Division.take(operator, opened - goneUnits(operator, opened));
         }
+    }
+
+    /** A sale can be reported before its purchase. Those coins never form a position, so no exit ends with them (rules 1 and 6). */
+    private long goneUnits(Holding buyer, long units) {
+        return buyer.shard.isSpot
+                        && cell.verdicts.isEnforcing()
+                        && buyer.shard.holdings.stream().allMatch(each -> each.units >= 0)
+                ? Math.max(0, Math.min(units, -buyer.shard.walletUnits))
+                : 0;
     }
 
     private void onRecovered(Order lost, Holding holding, long units, UserView view) {
@@ -173,7 +183,9 @@ record Ownership(CellRecord cell, Division division) {
                 : division.closeSuspense(order, units, view);
         Division.take(
                 holding,
-                holding.shard.isSpot && units < 0 && holding.isOperator() && order.terms.isReduceOnly() ? 0 : rest);
+                holding.shard.isSpot && units < 0 && holding.isOperator() && order.terms.isReduceOnly()
+                        ? 0
+                        : rest - goneUnits(holding, rest));
         final long added = holding.against(-order.side) - before;
         order.hasAdded |= added > 0;
         holding.wantsStop |=
