@@ -67,7 +67,8 @@ final class PositionWorldsTest {
                 29_303_197,
                 29_400_237,
                 30_000_214,
-                30_000_942
+                30_000_942,
+                30_100_346
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

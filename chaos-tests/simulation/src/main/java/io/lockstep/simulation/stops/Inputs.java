@@ -164,7 +164,8 @@ final class Inputs {
         }
         order.isOvertaken |= request.quantityLots() > 0 && order.liveLots > request.quantityLots() - order.filledLots;
         if (request.quantityLots() > 0 && order.parent != null && (order.entryLots == 0 || !order.parent.isEnded)) {
-            order.promisedLots = Math.min(order.promisedLots, request.quantityLots() - order.filledLots);
+            // Until its entry has added to the position, it covers nothing.
+            order.promisedLots = order.promisedLots == 0 ? 0 : request.quantityLots() - order.filledLots;
         } else if (request.quantityLots() > 0) {
             Parts.amend(order, request.quantityLots() - order.filledLots);
             if (order.role == Role.CLOSE) {
