@@ -68,7 +68,9 @@ final class PositionWorldsTest {
                 29_400_237,
                 30_000_214,
                 30_000_942,
-                30_100_346
+                30_100_346,
+                30_100_757,
+                30_101_207
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

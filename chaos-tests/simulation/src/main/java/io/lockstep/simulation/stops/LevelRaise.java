@@ -49,7 +49,8 @@ final class LevelRaise {
             order.isObsolete = false;
             order.isOvertaken = true;
             if (order.parent != null) {
-                order.isTriggered &= order.attempt > 0; // level 8 arms it only when its entry has ended
+                // Level 8 arms it only when its entry has ended, so only an attempt or an obstacle proves a trigger.
+                order.isTriggered &= order.attempt > 0 || (order.isWaiting && order.hasReason);
                 order.promisedLots = Math.min(order.leavesLots, Math.min(order.parent.filledLots, order.heldLots()));
             } else if (order.isExit() && !order.terms.onlyReduces()) {
                 order.entryLots = order.wantedLots();
