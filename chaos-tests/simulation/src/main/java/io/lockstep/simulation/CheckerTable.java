@@ -34,12 +34,17 @@ record CheckerTable(List<Row> rows) {
      * @param firstSeed where the search begins
      * @param seedsMax so many worlds for each defect
      */
-    static CheckerTable seek(ToLongFunction<Checker> firstSeed, int seedsMax, int threads, Consumer<String> progress) {
+    static CheckerTable seek(
+            List<Mutant> mutants,
+            ToLongFunction<Checker> firstSeed,
+            int seedsMax,
+            int threads,
+            Consumer<String> progress) {
         final ExecutorService workers = Executors.newFixedThreadPool(threads);
         try {
             final List<Future<Row>> seeking = Stream.of(Checker.values())
                     .map(checker -> workers.submit(() -> {
-                        final Row row = seek(checker, firstSeed.applyAsLong(checker), seedsMax);
+                        final Row row = seek(checker, mutants, firstSeed.applyAsLong(checker), seedsMax);
                         progress.accept(line(row));
                         return row;
                     }))
@@ -60,10 +65,10 @@ record CheckerTable(List<Row> rows) {
     }
 
     /** Among the defects that this checker must catch: one that in some world nobody else does. */
-    private static Row seek(Checker checker, long firstSeed, int seedsMax) {
+    private static Row seek(Checker checker, List<Mutant> mutants, long firstSeed, int seedsMax) {
         final EnumSet<Checker> alone = EnumSet.of(checker);
         final EnumSet<Checker> others = EnumSet.complementOf(alone);
-        for (final Mutant mutant : Mutant.values()) {
+        for (final Mutant mutant : mutants) {
             if (mutant.checker() == checker) {
                 final MutantRun run = new MutantRun(mutant);
                 for (long seed = firstSeed; seed < firstSeed + seedsMax; seed++) {

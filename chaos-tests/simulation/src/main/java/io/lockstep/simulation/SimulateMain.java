@@ -238,7 +238,8 @@ public final class SimulateMain implements Callable<Integer> {
     private int checkers() throws IOException {
         final int seedsMax = seeds > 0 ? (int) seeds : MUTANT_SEEDS_MAX;
         final long first = firstSeed();
-        final CheckerTable table = CheckerTable.seek(_ -> first, seedsMax, threads, System.err::println);
+        final CheckerTable table =
+                CheckerTable.seek(List.of(Mutant.values()), _ -> first, seedsMax, threads, System.err::println);
         final PrintWriter out = spec.commandLine().getOut();
         out.println(json ? table.json() : table.text());
         out.flush();

@@ -216,7 +216,10 @@ final class SimulationTest {
     @Tag("long")
     void shouldNeedEachChecker() throws IOException {
         final String manual = Files.readString(PLANTED);
-        assertThat(CheckerTable.seek(checker -> seedIn(manual, checker), CHECKER_SEEDS, 2, line -> {})
+        final List<Mutant> listed = Stream.of(Mutant.values())
+                .filter(each -> manual.contains("| " + each.checker() + " | " + each + " |"))
+                .toList();
+        assertThat(CheckerTable.seek(listed, checker -> seedIn(manual, checker), CHECKER_SEEDS, 2, System.out::println)
                         .needless())
                 .isEmpty();
     }
