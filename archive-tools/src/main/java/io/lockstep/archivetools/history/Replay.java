@@ -129,11 +129,13 @@ public final class Replay implements LogListener {
         host.onSessionOpened(position, timeNs, sessionId, encodedPrincipal);
     }
 
+    /** After an election, Aeron can log a session's close again. The members' engines receive only the first. */
     @Override
     public void onSessionClosed(long position, long timeNs, long sessionId) {
-        sessions.remove(sessionId);
-        busiest = NO_SESSION;
-        host.onSessionClosed(position, timeNs, sessionId);
+        if (sessions.remove(sessionId)) {
+            busiest = NO_SESSION;
+            host.onSessionClosed(position, timeNs, sessionId);
+        }
     }
 
     @Override

@@ -35,11 +35,14 @@ final class Checkpoints {
         }
     }
 
-    /** Of a checkpoint that is gone nobody needs to know. */
+    /**
+     * Ignores the report of a checkpoint that is gone. None of the newest is, so a report between them shows that the member counted
+     * other inputs. It is kept with the preceding checkpoint, whose hash contradicts it.
+     */
     void add(LiveReport report) {
-        final Checkpoint checkpoint = byPosition.get(report.position());
-        if (checkpoint != null) {
-            checkpoint.reports.add(report);
+        final Map.Entry<Long, Checkpoint> entry = byPosition.floorEntry(report.position());
+        if (entry != null && (entry.getKey() == report.position() || entry.getValue().number >= count - NEWEST)) {
+            entry.getValue().reports.add(report);
         }
     }
 

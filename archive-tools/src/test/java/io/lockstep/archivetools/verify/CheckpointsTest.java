@@ -44,6 +44,19 @@ final class CheckpointsTest {
         }
     }
 
+    @Test
+    void shouldKeepAReportAtWhichTheReplayHasNoCheckpoint() {
+        final long count = 2L * Checkpoints.MOST;
+        final Checkpoints checkpoints = of(count);
+        final LiveReport shifted = new LiveReport(2, (count - 1) * STEP + 1, 7);
+        checkpoints.add(shifted);
+        checkpoints.add(new LiveReport(2, 2 * STEP, -2)); // this checkpoint is gone
+
+        assertThat(checkpoints.all().values().stream().flatMap(each -> each.reports().stream()))
+                .filteredOn(report -> report.memberId() == 2)
+                .containsExactly(shifted);
+    }
+
     /** One of the members may have stopped days ago. */
     @Test
     void shouldHaveSomeInCommonWithAShorterLog() {
