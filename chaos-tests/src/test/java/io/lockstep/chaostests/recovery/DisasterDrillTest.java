@@ -43,6 +43,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cell with a jar, a supervised bot and all connectors loses every disk, and is restored from the off-site copy alone. */
@@ -64,7 +65,7 @@ final class DisasterDrillTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @AutoClose
