@@ -37,6 +37,18 @@ class Holder(Bot):
             self.target_position(bar.symbol, QUANTITY)
 """
 
+IDLE = """\
+from lockstep import Bot
+
+
+class Late(Bot):
+    symbols = ["BTCUSDT"]
+    timeframe = "1s"
+
+    def on_bar(self, bar):
+        pass
+"""
+
 
 def test_a_bot_is_pushed_restarted_rolled_back_and_stopped(demo: Demo, engine: Any, tmp_path: Path) -> None:
     operator = demo.new_key("bot-operator", "read,strategies")
@@ -54,6 +66,9 @@ def test_a_bot_is_pushed_restarted_rolled_back_and_stopped(demo: Demo, engine: A
 
     def log() -> str:
         return "\n".join(line["text"] for each in client.bots() for line in client.bot_logs(each["name"], limit=1000))
+
+    def states() -> list[tuple[str, str, str | None]]:
+        return [(each["name"], each["state"], each.get("strategyState")) for each in client.bots()]
 
     def pids() -> list[str]:
         """The processes that have run the first version, in order."""
@@ -89,3 +104,12 @@ def test_a_bot_is_pushed_restarted_rolled_back_and_stopped(demo: Demo, engine: A
         assert client.bots()[0]["strategyState"] == "PAUSED"
         assert "bot.py:14" in bot(operator, "logs", "holder")
         assert sum(fill["quantity"] for fill in client.fills(strategy="holder")) == Decimal("0.001")
+
+        # The engine rejects this timeout, so the first process ends after its claim, and before the strategy's start.
+        (tmp_path / "late.py").write_text(IDLE)
+        bot(developer, "push", "late.py", "--param", "heartbeatTimeoutNs=1s")
+        bot(operator, "start", "late")
+        wait_for(lambda: ("late", "BACKOFF", "STOPPED") in states())
+        bot(developer, "push", "late.py", "--param", "heartbeatTimeoutNs=30s")
+        wait_for(lambda: ("late", "RUNNING", "RUNNING") in states())
+        bot(operator, "stop", "late", "--wait")

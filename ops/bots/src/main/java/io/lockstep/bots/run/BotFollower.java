@@ -22,6 +22,7 @@ import io.lockstep.statemachine.wire.EngineHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ final class BotFollower implements Observer.Listener {
     private final LeaseClient.Grant grant;
     private final Host host;
     private final DecisionCollector collector;
+    private final CompletableFuture<Boolean> isNew = new CompletableFuture<>();
 
     private @Nullable Attached attached;
     private long entryPosition;
@@ -101,12 +103,20 @@ final class BotFollower implements Observer.Listener {
         heartbeatDueNs = host.nanoTime();
     }
 
+    /** Whether the strategy has never been started. Completes when the replica has reached this process's lease. */
+    CompletableFuture<Boolean> isNew() {
+        return isNew;
+    }
+
     @Override
     public void onEntry(EngineHost engine, long position, long timeNs) {
         entryPosition = position;
         entryTimeNs = timeNs;
         final StrategySlot slot = engine.state().strategies().find(definition.id());
         final BotStrategy bot = BotStrategy.of(slot);
+        if (!isNew.isDone() && bot != null && bot.lease().epoch() >= grant.epoch()) {
+            isNew.complete(bot.isNew());
+        }
         final boolean isReplaced = attached != null && bot != attached.bot();
         if (isReplaced && hasPairList() && slot != null && bot != null && isOurs(slot)) {
             attach(bot, engine.state());

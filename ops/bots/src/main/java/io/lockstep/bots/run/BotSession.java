@@ -84,7 +84,8 @@ final class BotSession implements BotFollower.Host {
                     python, strategy, shards.size(), options.settings().params(), grant, this);
             final Observer observer = link.follow(grant.position(), options.jars(), (_, _, _, _) -> {}, follower);
             try {
-                withRegistry(registry -> prepare(registry, strategy, grant.epoch() == 1));
+                final boolean staysStopped = options.keepsStopped() && grant.epoch() > 1 && !isNew(follower);
+                withRegistry(registry -> prepare(registry, strategy, staysStopped));
                 print("running as strategy " + id + " on " + BotRegistry.names(shards) + ", in epoch " + grant.epoch()
                         + (grant.checkpoint().length == 0
                                 ? ""
@@ -95,6 +96,23 @@ final class BotSession implements BotFollower.Host {
                 finish(follower, observer);
             }
         }
+    }
+
+    /** An earlier process may have ended during the warm-up, before it could start the strategy. */
+    private boolean isNew(BotFollower follower) throws IOException {
+        if (withRegistry(this::state) != StrategyState.STOPPED) {
+            return false;
+        }
+        CompletableFuture.anyOf(follower.isNew(), end).join();
+
+        if (end.isDone()) {
+            throw end.join();
+        }
+        return follower.isNew().join();
+    }
+
+    private StrategyState state(BotRegistry registry) throws IOException {
+        return Objects.requireNonNull(registry.find(definition.name())).state();
     }
 
     /** The shards of a bot with a pair list are chosen for it. */
@@ -145,16 +163,15 @@ final class BotSession implements BotFollower.Host {
         return strategy;
     }
 
-    private CellConfig.Strategy prepare(BotRegistry registry, CellConfig.Strategy strategy, boolean isNew)
+    private CellConfig.Strategy prepare(BotRegistry registry, CellConfig.Strategy strategy, boolean staysStopped)
             throws IOException {
         for (final Map.Entry<String, String> parameter :
                 options.settings().engineParameters().entrySet()) {
             registry.set(strategy, parameter.getKey(), parameter.getValue());
         }
         registry.warmUp(strategy, options.history()).forEach(output);
-        final StrategyState state =
-                Objects.requireNonNull(registry.find(definition.name())).state();
-        if (state == StrategyState.PAUSED || (state == StrategyState.STOPPED && options.keepsStopped() && !isNew)) {
+        final StrategyState state = state(registry);
+        if (state == StrategyState.PAUSED || (state == StrategyState.STOPPED && staysStopped)) {
             print("the strategy is " + state + ", and trades after lockstep strategy "
                     + (state == StrategyState.PAUSED ? "resume " : "start ") + definition.name());
         } else if (state == StrategyState.STOPPED || state == StrategyState.FAULTED) {

@@ -31,7 +31,10 @@ final class BotCopy implements BotFollower.Host {
     private final Random random;
     private final int listedLegs;
     private final Map<Integer, Long> params;
-    private @Nullable BotFollower follower;
+
+    @Nullable
+    BotFollower follower;
+
     private int replayed;
 
     BotCopy(TestLog log, Random random, BotProcess python, int listedLegs, Map<Integer, Long> params) {

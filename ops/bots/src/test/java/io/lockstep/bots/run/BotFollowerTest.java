@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -103,6 +104,24 @@ final class BotFollowerTest {
                                 LongStream.rangeClosed(1, 20).map(n -> 3 * n))
                         .boxed()
                         .toList());
+    }
+
+    @Test
+    void shouldTellABotThatNeverStartedFromOneThatWasStopped() throws IOException {
+        final BotCopy first = newCopy(0);
+        first.settle();
+        log.close(first.session);
+        final BotCopy second = startBot(0);
+        assertThat(Objects.requireNonNull(second.follower).isNew()).isCompletedWithValue(true);
+
+        log.stopBot();
+        log.close(second.session);
+        log.redefineBot(1);
+        final BotCopy third = newCopy(0);
+        third.settle();
+        log.quote();
+        third.follow();
+        assertThat(Objects.requireNonNull(third.follower).isNew()).isCompletedWithValue(false);
     }
 
     @Test

@@ -261,6 +261,10 @@ final class TestLog {
         send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(BOT).action(StrategyAction.START));
     }
 
+    void stopBot() {
+        send(OPERATOR, begin(new StrategyCommandEncoder()).strategyId(BOT).action(StrategyAction.STOP));
+    }
+
     void quote() {
         send(
                 FEED,

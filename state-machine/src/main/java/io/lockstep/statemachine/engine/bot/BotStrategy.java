@@ -107,9 +107,14 @@ public final class BotStrategy implements Strategy, PortfolioListener {
         return phase[0] == STARTED;
     }
 
-    /** Whether its first process is still loading its history, and will then start it. */
+    /** Whether it has never been started, and so cannot have been stopped by an operator. */
+    public boolean isNew() {
+        return startedNs[0] == 0;
+    }
+
+    /** Whether its process is still loading its history, and will then start it. */
     public boolean awaitsFirstStart() {
-        return lease.epoch() == 1 && lease.isOnline() && startedNs[0] == 0;
+        return lease.isOnline() && isNew();
     }
 
     public BotRestriction restriction() {
