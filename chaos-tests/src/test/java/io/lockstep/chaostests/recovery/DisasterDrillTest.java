@@ -152,8 +152,9 @@ final class DisasterDrillTest {
         cell.awaitReady();
         final List<String> access = startRunner();
         cell.deployHold("hold");
+        cell.command("set hold capital 5000");
         final Path bot = Files.writeString(directory.resolve("keeper.py"), BOT);
-        bot(access, "push " + bot);
+        bot(access, "push " + bot + " --param capital=5000");
         bot(access, "start keeper --wait");
         Files.delete(bot);
         cell.awaitShown("0\\.01 .*hold.*ARMED", "0\\.04 .*keeper");
