@@ -2,6 +2,9 @@ package io.lockstep.chaostests.chaos.containers;
 
 import io.lockstep.cell.CoreClassPath;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +38,9 @@ final class ClassPath {
         for (String entry : classPath.split(File.pathSeparator)) {
             final Path path = Path.of(entry).toAbsolutePath().normalize();
             if (path.endsWith("*")) {
-                folders.add(path.resolve("..").normalize());
+                final Path folder = path.resolve("..").normalize();
+                folders.add(folder);
+                jars.addAll(linkTargets(folder));
             } else if (Files.isDirectory(path)) {
                 folders.add(path);
             } else if (Files.exists(path)) {
@@ -44,6 +49,21 @@ final class ClassPath {
         }
         folders.addAll(folders(jars, cell));
         return folders;
+    }
+
+    /** An incremental build links its jars. */
+    private static List<Path> linkTargets(Path folder) {
+        final List<Path> targets = new ArrayList<>();
+        if (Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> links = Files.newDirectoryStream(folder, Files::isSymbolicLink)) {
+                for (Path link : links) {
+                    targets.add(folder.resolve(Files.readSymbolicLink(link)));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return targets;
     }
 
     /** Makes the entries of a class path absolute. */

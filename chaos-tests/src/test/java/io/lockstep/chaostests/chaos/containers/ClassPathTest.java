@@ -31,6 +31,14 @@ final class ClassPathTest {
                 ClassPath.folders(classPath("a/one/one.jar", "a/two/two.jar"), home.resolve("a/cell")));
     }
 
+    @Test
+    void shouldGiveTheFolderOfALinkedJar() throws IOException {
+        final Path lib = Files.createDirectory(home.resolve("lib"));
+        Files.createSymbolicLink(lib.resolve("one.jar"), Path.of(classPath("a/one.jar")));
+
+        assertEquals(withJdk(lib, home.resolve("a")), ClassPath.folders(lib + "/*", home.resolve("cell")));
+    }
+
     private String classPath(String... jars) throws IOException {
         for (String jar : jars) {
             Files.createDirectories(home.resolve(jar).getParent());
