@@ -70,7 +70,10 @@ final class PositionWorldsTest {
                 30_000_942,
                 30_100_346,
                 30_100_757,
-                30_101_207
+                30_101_207,
+                30_207_627,
+                30_207_775,
+                30_207_789
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

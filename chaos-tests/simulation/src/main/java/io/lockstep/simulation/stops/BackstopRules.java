@@ -107,6 +107,7 @@ record BackstopRules(CellRecord cell) {
         return backstop.liveLots < stop.holding.shard.inSteps(amendedLots) && !isPassed(stop, ppm);
     }
 
+    /** Includes the stop of a fill of less than a step, which other remainders can make a whole one. */
     private static List<Order> stops(Holding holding) {
         return holding.orders.stream()
                 .filter(each -> each.role == Role.STOP
@@ -114,7 +115,7 @@ record BackstopRules(CellRecord cell) {
                         && !each.isEnded
                         && !each.isReleased
                         && each.triggerTicks > 0
-                        && each.owedLots() > 0)
+                        && (each.owedLots() > 0 || each.owedPositionLots() > 0))
                 .toList();
     }
 
@@ -123,7 +124,10 @@ record BackstopRules(CellRecord cell) {
                 ? 0
                 : holding.shard.inSteps(Math.min(
                         Math.abs(holding.lots()),
-                        stops.stream().mapToLong(Order::owedPositionLots).sum()));
+                        stops.stream()
+                                .filter(each -> each.owedLots() > 0)
+                                .mapToLong(Order::owedPositionLots)
+                                .sum()));
     }
 
     /** What remains for this owner if the others' backstops and the resting sales come first. */

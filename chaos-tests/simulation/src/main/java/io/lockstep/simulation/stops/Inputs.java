@@ -128,6 +128,7 @@ final class Inputs {
             return;
         }
         order.isReleased = true;
+        order.mayEndWithAttempt = false;
         order.onEntriesCancelled();
 
         if (order.isDue()) {

@@ -44,8 +44,10 @@ final class LevelRaise {
                 order.wasReducing |= order.terms.onlyReduces();
             }
             order.role = order.terms.isForShard() ? Role.PLAIN : order.role;
-            order.isReleased |= (order.awaitsVenue() || order.hasReason)
-                    && order.liveLots > 0; // the earlier level may be ending it
+            if (!order.isReleased && (order.awaitsVenue() || order.hasReason) && order.liveLots > 0) {
+                order.isReleased = true;
+                order.mayEndWithAttempt = true;
+            }
             order.isObsolete = false;
             order.isOvertaken = true;
             if (order.parent != null) {

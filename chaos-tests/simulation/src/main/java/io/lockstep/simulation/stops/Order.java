@@ -66,6 +66,9 @@ final class Order {
     /** Whether a command has allowed it to end. */
     boolean isReleased;
 
+    /** Whether it is released only because the level before a raise may be ending it. */
+    boolean mayEndWithAttempt;
+
     @Nullable
     Order successor;
     /** Whether a fill of this entry has added to a position. */
@@ -256,6 +259,15 @@ final class Order {
     void limitTo(long lots) {
         walletLots = Math.min(walletLots, lots);
         promisedLots = Math.clamp(lots - Math.min(walletLots + entryLots, terms.extraLots()), 0, promisedLots);
+    }
+
+    /** An order that waits for another attempt has survived the level raise, and the rules hold for it again. */
+    void keepIfContinued() {
+        if (mayEndWithAttempt && isWaiting && liveLots == 0 && successor == null) {
+            mayEndWithAttempt = false;
+            isReleased = false;
+            limitTo(leavesLots);
+        }
     }
 
     /** Its quantity is a maximum until it is due and no entry is open (rule 4). */

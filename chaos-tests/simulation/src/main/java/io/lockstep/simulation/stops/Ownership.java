@@ -73,6 +73,7 @@ record Ownership(CellRecord cell, Division division) {
         if (order.isExit()) {
             onExit(order, fill.quantityLots(), units, view);
         } else if (order.isSentReduceOnly
+                && (order.wasReducing || order.terms.onlyReduces())
                 && order.isOvertaken
                 && !order.terms.isForShard()
                 && fill.quantityLots() > order.heldLots()) {

@@ -216,6 +216,7 @@ public final class StopChecker {
         }
         order.filledLots = event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
+        order.keepIfContinued();
         if (order.role == Role.TARGET) {
             order.triggerTicks = order.terms.triggerTicks(); // a resting target may move into the engine
         } else if (order.holding.isPortfolio) {
