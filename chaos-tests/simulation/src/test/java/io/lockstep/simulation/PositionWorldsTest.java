@@ -73,7 +73,8 @@ final class PositionWorldsTest {
                 30_101_207,
                 30_207_627,
                 30_207_775,
-                30_207_789
+                30_207_789,
+                31_000_069
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -73,6 +73,9 @@ final class LimitEntryWatch {
     private boolean isBotRunning;
     private long botPosition;
 
+/** The log's time, which stands still while a leader's clock is behind it. */
+private long logNs;
+
     LimitEntryWatch(ClusterObserver observer, IntUnaryOperator instrumentOfShard) {
         this.observer = observer;
         this.instrumentOfShard = instrumentOfShard;
@@ -97,18 +100,20 @@ final class LimitEntryWatch {
 
     /** The outputs so far precede the entry's message, and are checked without it. */
     void onTimersRun(LogEntry entry, UserView view) {
-        applyOutputs(entry.timeNs(), view);
+logNs = Math.max(logNs, entry.timeNs());
+applyOutputs(logNs, view);
     }
 
     void onApplied(LogEntry entry, UserView view) {
+logNs = Math.max(logNs, entry.timeNs());
         if (entry.kind() == LogEntry.Kind.SESSION_CLOSED) {
             closedSessions.add(entry.session());
         } else if (entry.kind() == LogEntry.Kind.MESSAGE
                 && !closedSessions.contains(entry.session())
                 && outputs(InputRejectedDecoder.TEMPLATE_ID).isEmpty()) {
-            onInput(entry.bytes(), entry.timeNs());
+            onInput(entry.bytes(), logNs);
         }
-        applyOutputs(entry.timeNs(), view);
+        applyOutputs(logNs, view);
     }
 
     private void onInput(DirectBuffer input, long nowNs) {
