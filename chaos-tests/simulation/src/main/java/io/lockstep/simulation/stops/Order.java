@@ -253,7 +253,9 @@ final class Order {
     /** Its partner may be divided differently. What one part lacks is then taken from the other. */
     void onPartnerFill(long ofPosition, long beyond) {
         deduct(ofPosition + Math.max(0, beyond - entryLots - walletLots), beyond);
-        walletLots = Math.clamp(wantedLots() - ofPosition - beyond, 0, walletLots);
+        if (leavesLots > 0 || isEnded) { // a successor has no quantity before its first event
+            walletLots = Math.clamp(wantedLots() - ofPosition - beyond, 0, walletLots);
+        }
     }
 
     void limitTo(long lots) {
