@@ -84,6 +84,13 @@ final class PositionWorldsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {39_000_458, 39_002_446, 39_011_368})
+    void shouldHoldWhenEveryShardIsBusy(long seed) {
+        assertThat(Campaign.run(new Trace(seed, CrowdedWorld.of(seed)), null).violations())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
     @EnumSource(
             names = {
                 "UNOWNED_COINS_IGNORED",

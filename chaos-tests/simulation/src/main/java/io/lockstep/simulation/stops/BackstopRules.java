@@ -91,15 +91,19 @@ record BackstopRules(CellRecord cell) {
         }
     }
 
-    /** Whether it has fired beside an exit in flight, so that both together exceed the position (rule 4). */
+    /** Whether it has fired beside orders in flight, so that together they exceed its position or the venue's (rule 4). */
     private static boolean isRacingExit(Order backstop) {
+        final ShardRecord shard = backstop.holding.shard;
+        final long shardLots = shard.holdings.stream()
+                .mapToLong(each -> inFlightLots(each, backstop.side))
+                .sum();
         return backstop.filledLots > 0
-                && backstop.liveLots
-                                + backstop.holding.sum(
-                                        backstop.side,
-                                        each -> each.isDue() && !ExitRules.isLimitPassed(each),
-                                        each -> each.liveLots)
-                        > backstop.heldLots();
+                && (backstop.liveLots + inFlightLots(backstop.holding, backstop.side) > backstop.heldLots()
+                        || (!shard.isSpot && backstop.liveLots + shardLots > shard.against(backstop.side)));
+    }
+
+    private static long inFlightLots(Holding holding, int side) {
+        return holding.sum(side, each -> each.isDue() && !ExitRules.isLimitPassed(each), each -> each.liveLots);
     }
 
     private static boolean canGrow(Order backstop, Order stop, long ppm) {
@@ -207,7 +211,7 @@ record BackstopRules(CellRecord cell) {
         if (stops.stream().anyMatch(stop -> isPassed(stop, ppm))) {
             causes.add(Exemption.BACKSTOP_PASSED);
         }
-        if (holding.sum(side, each -> each.isDue() && !ExitRules.isLimitPassed(each), each -> each.liveLots) > 0) {
+        if (inFlightLots(holding, side) > 0) {
             causes.add(Exemption.BACKSTOP_REPLACED_BY_EXIT);
         }
         return causes;

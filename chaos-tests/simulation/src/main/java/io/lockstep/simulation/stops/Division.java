@@ -141,6 +141,7 @@ record Division(CellRecord cell) {
                         holding.orders.forEach(
                                 order -> order.isObsolete &= order.side * lots > 0); // it was not flat after all
                     }
+                    holding.uncover(difference);
                     take(holding, difference);
                 } else {
                     cell.verdicts.fail(

@@ -151,6 +151,20 @@ final class Holding {
         stop.isOvertaken |= lots > 0 && stop.liveLots > 0; // it was sent as an entry
         stop.entryLots -= lots;
         stop.promisedLots += lots;
+        stop.convertedLots += lots;
+    }
+
+    /** The position was counted with another owner's remainder, which has taken too much from its stops' entry parts. */
+    void uncover(long correctionUnits) {
+        for (Order stop : orders) {
+            if (stop.promisedLots <= against(stop.side)) {
+                final long heldLots = Math.max(0, -stop.side * (units + correctionUnits) / TradedWorld.UNITS_PER_LOT);
+                final long lots = Math.clamp(stop.promisedLots - heldLots, 0, stop.convertedLots);
+                stop.entryLots += lots;
+                stop.promisedLots -= lots;
+                stop.convertedLots -= lots;
+            }
+        }
     }
 
     /** @param wasDust whether the position may have been less than a step, so that its exits may also stay for the next */

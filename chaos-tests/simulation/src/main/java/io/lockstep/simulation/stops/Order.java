@@ -47,6 +47,9 @@ final class Order {
     long promisedLots;
     /** The further quantity that it may open (rule 5). */
     long entryLots;
+
+    /** How much of its entry part has come to protect a position instead. */
+    long convertedLots;
     /** The further quantity that covers unowned coins (rule 5). */
     long walletLots;
 

@@ -55,7 +55,7 @@ record Ownership(CellRecord cell, Division division) {
             cell.verdicts.exempt(Exemption.OVERTAKEN); // the coins that it offered or bought have left already
             division.reduce(shard, Math.max(0, shard.walletUnits) - shard.ownedUnits(), view);
         }
-        overtakeWalletExits(shard, order == null || !order.isExit() ? units : 0);
+        overtakeWalletExits(shard, order == null || !order.isExit() || order.isOvertaken ? units : 0);
         shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units);
         if ((order == null
                         ? !shard.isSpot
