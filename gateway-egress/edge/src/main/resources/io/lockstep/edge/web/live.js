@@ -1,6 +1,7 @@
 // @ts-check
 // The cell's state, kept up to date by the stream, and the functions that send commands.
 import { confirmed } from './dialogs.js';
+import { exact, scopeName, words } from './format.js';
 
 /**
  * @typedef {{id: number, kind: 'good' | 'bad' | 'waits', text: string, more?: string}} Note
@@ -185,13 +186,25 @@ function onMessage(message) {
   } else if ('events' in message) {
     message.events.forEach(({ at }) => places.set(message.channel, at));
     if (message.channel === 'orders') {
-      message.events.forEach(({ data }) => addOrder(data));
+      for (const { data } of message.events) {
+        reportIfUnfilled(data);
+        addOrder(data);
+      }
     } else if (message.channel !== 'positions') {
       const added = message.events.map(({ data }) => data).toReversed();
       Object.assign(cell.events, { [message.channel]: [...added, ...cell.events[message.channel]].slice(0, KEPT) });
     }
   } else if ('data' in message) {
     Object.assign(cell.figures, { [message.channel]: message });
+  }
+}
+
+/** A command succeeds when the engine accepts its order, which can still fail at the venue. @param {Api<'Order'>} order */
+function reportIfUnfilled(order) {
+  const isPlain = order.strategy === 'by hand' && ['MARKET', 'LIMIT'].includes(order.type ?? '');
+  if (isPlain && ['REJECTED', 'EXPIRED', 'NOT_SENT'].includes(order.state) && !ended.has(order.id)) {
+    const terms = `${words(order.side)} ${exact(order.quantity)} on ${scopeName(order.shard)}, filled ${exact(order.filled)}`;
+    noteUntilDismissed('bad', `Order ${order.id}: ${words(order.state).toLowerCase()}`, order.why ? `${terms}: ${order.why}.` : `${terms}.`);
   }
 }
 
@@ -277,10 +290,16 @@ let notes = 0;
  * @param {string} [more]
  */
 export function note(kind, text, more) {
+  const id = noteUntilDismissed(kind, text, more);
+  setTimeout(() => forget(id), kind === 'good' ? 4000 : 12000);
+}
+
+/** @param {Note['kind']} kind @param {string} text @param {string} [more] @returns {number} its id */
+function noteUntilDismissed(kind, text, more) {
   const id = ++notes;
   cell.notes = [...cell.notes.slice(-3), { id, kind, text, more }];
-  setTimeout(() => forget(id), kind === 'good' ? 4000 : 12000);
   changed();
+  return id;
 }
 
 /** @param {number} id */

@@ -46,6 +46,7 @@ final class TraderDashboardTest {
                 final TraderTasks tasks = new TraderTasks(you, size[0], size[1]);
                 tasks.shouldSendOneOrderForADoubleClick();
                 tasks.shouldCloseThePosition();
+                tasks.shouldReportAnOrderThatTheVenueDoesNotFill();
                 tasks.shouldManageATrade();
                 tasks.shouldShowAndAmendAStop();
                 tasks.shouldPlaceABracketAndCancelAll();

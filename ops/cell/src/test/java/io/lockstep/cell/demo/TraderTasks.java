@@ -134,6 +134,18 @@ final class TraderTasks {
         you.page().point("button.send", 1);
     }
 
+    void shouldReportAnOrderThatTheVenueDoesNotFill() throws IOException {
+        openTicket("LIMIT");
+        you.fill("timeInForce", "IOC");
+        you.fill("quantity", "0.003");
+        you.fill("price", priceTimes("0.996"));
+        send();
+        you.await("/Order \\d+: expired\\s+Buy 0.003 on BTCUSDT.usdm/"
+                + ".test(document.querySelector('.note.bad')?.innerText)");
+        you.fill("timeInForce", "GTC");
+        dismissNotifications();
+    }
+
     void shouldShowAndAmendAStop() throws IOException {
         openTicket("STOP_MARKET");
         you.fill("quantity", "0.002");
