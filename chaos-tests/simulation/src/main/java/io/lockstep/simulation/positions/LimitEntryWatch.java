@@ -73,8 +73,8 @@ final class LimitEntryWatch {
     private boolean isBotRunning;
     private long botPosition;
 
-/** The log's time, which stands still while a leader's clock is behind it. */
-private long logNs;
+    /** The log's time, which stands still while a leader's clock is behind it. */
+    private long logNs;
 
     LimitEntryWatch(ClusterObserver observer, IntUnaryOperator instrumentOfShard) {
         this.observer = observer;
@@ -100,12 +100,12 @@ private long logNs;
 
     /** The outputs so far precede the entry's message, and are checked without it. */
     void onTimersRun(LogEntry entry, UserView view) {
-logNs = Math.max(logNs, entry.timeNs());
-applyOutputs(logNs, view);
+        logNs = Math.max(logNs, entry.timeNs());
+        applyOutputs(logNs, view);
     }
 
     void onApplied(LogEntry entry, UserView view) {
-logNs = Math.max(logNs, entry.timeNs());
+        logNs = Math.max(logNs, entry.timeNs());
         if (entry.kind() == LogEntry.Kind.SESSION_CLOSED) {
             closedSessions.add(entry.session());
         } else if (entry.kind() == LogEntry.Kind.MESSAGE

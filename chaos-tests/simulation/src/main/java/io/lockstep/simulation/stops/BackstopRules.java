@@ -111,9 +111,9 @@ record BackstopRules(CellRecord cell) {
         return backstop.liveLots < stop.holding.shard.inSteps(amendedLots) && !isPassed(stop, ppm);
     }
 
-    /** Includes the stop of a fill of less than a step, which other remainders can make a whole one. */
+    /** The stop of a fill of less than a step counts only if no other stop covers the whole position. */
     private static List<Order> stops(Holding holding) {
-        return holding.orders.stream()
+        final List<Order> all = holding.orders.stream()
                 .filter(each -> each.role == Role.STOP
                         && each.side == holding.exitSide()
                         && !each.isEnded
@@ -121,6 +121,10 @@ record BackstopRules(CellRecord cell) {
                         && each.triggerTicks > 0
                         && (each.owedLots() > 0 || each.owedPositionLots() > 0))
                 .toList();
+        final long heldLots = holding.shard.inSteps(Math.abs(holding.lots()));
+        return all.stream().anyMatch(each -> each.owedPositionLots() >= heldLots)
+                ? all.stream().filter(each -> each.owedLots() > 0).toList()
+                : all;
     }
 
     private static long wantedLots(Holding holding, List<Order> stops) {

@@ -151,7 +151,7 @@ final class Holding {
         stop.isOvertaken |= lots > 0 && stop.liveLots > 0; // it was sent as an entry
         stop.entryLots -= lots;
         stop.promisedLots += lots;
-        stop.convertedLots += lots;
+        stop.convertedLots += shard.dustUnits > 0 ? lots : 0;
     }
 
     /** The position was counted with another owner's remainder, which has taken too much from its stops' entry parts. */
@@ -181,6 +181,7 @@ final class Holding {
                 continue;
             }
             order.promisedLots = 0;
+            order.convertedLots = 0;
             if (order.isCancelling && !order.wasReducing && order.liveLots > order.entryLots) {
                 order.entryLots = order.liveLots; // it was sent as an entry, and is leaving as one
             }

@@ -51,8 +51,9 @@ final class LevelRaise {
             order.isObsolete = false;
             order.isOvertaken = true;
             if (order.parent != null) {
-                // Level 8 arms it only when its entry has ended, so only an attempt or an obstacle proves a trigger.
-                order.isTriggered &= order.attempt > 0 || (order.isWaiting && order.hasReason);
+                // Level 8 arms it only when its entry has ended, so an earlier price proves no trigger.
+                order.isTriggered &=
+                        order.isPassedAfterEntry || order.attempt > 0 || (order.isWaiting && order.hasReason);
                 order.promisedLots = Math.min(order.leavesLots, Math.min(order.parent.filledLots, order.heldLots()));
             } else if (order.isExit() && !order.terms.onlyReduces()) {
                 order.entryLots = order.wantedLots();

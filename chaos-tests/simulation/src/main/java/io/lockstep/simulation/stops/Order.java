@@ -38,6 +38,9 @@ final class Order {
     /** Whether any price has reached its trigger, including those that need not trigger it. */
     boolean hasSeenTrigger;
 
+    /** Whether its price has passed this stop since its entry ended. */
+    boolean isPassedAfterEntry;
+
     /** Whether it was for more than the net position, which {@code close --shard} never asks for. */
     boolean exceedsShard;
 
@@ -48,7 +51,7 @@ final class Order {
     /** The further quantity that it may open (rule 5). */
     long entryLots;
 
-    /** How much of its entry part has come to protect a position instead. */
+    /** How much of its entry part has come to protect a position whose remainder was uncertain. */
     long convertedLots;
     /** The further quantity that covers unowned coins (rule 5). */
     long walletLots;
@@ -145,6 +148,7 @@ final class Order {
             partner.partner = this;
         }
         isReleased = ended.isReleased;
+        mayEndWithAttempt = ended.mayEndWithAttempt;
         ended.isReleased = true;
         ended.successor = this;
     }
@@ -208,6 +212,11 @@ final class Order {
     /** What its owner holds against it. */
     long heldLots() {
         return holding.against(side);
+    }
+
+    /** Whether it was overtaken, and a fill of this size takes coins from outside its position. */
+    boolean isOvertakenFor(long lots) {
+        return isOvertaken && (sellsWallet || lots > heldLots());
     }
 
     long owedWalletLots() {
@@ -299,6 +308,11 @@ final class Order {
     }
 
     void onPrice(long ticks) {
+        isPassedAfterEntry |= role == Role.STOP
+                && parent != null
+                && parent.isEnded
+                && trailingPpm == 0
+                && side * (ticks - triggerTicks) >= 0;
         if (isTriggered || (parent != null && promisedLots + (parent.isEnded ? entryLots : 0) + walletLots == 0)) {
             return;
         }

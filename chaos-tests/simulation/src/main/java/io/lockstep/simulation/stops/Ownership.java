@@ -24,6 +24,8 @@ record Ownership(CellRecord cell, Division division) {
         final Order lost = cell.lost.onFill(fill);
         final Order order = lost != null ? lost : cell.orders.get(fill.orderId());
         final Holding operator = shard.holding(Holding.OPERATOR);
+        final boolean mayTakeOfferedCoins =
+                order == null || !order.isExit() || order.isOvertakenFor(fill.quantityLots());
         final long longUnits = Math.max(0, operator.units);
         shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units); // it is a part of that position
         shard.doubtfulSuspenseUnits = Division.within(shard.doubtfulSuspenseUnits, shard.suspenseUnits);
@@ -55,7 +57,7 @@ record Ownership(CellRecord cell, Division division) {
             cell.verdicts.exempt(Exemption.OVERTAKEN); // the coins that it offered or bought have left already
             division.reduce(shard, Math.max(0, shard.walletUnits) - shard.ownedUnits(), view);
         }
-        overtakeWalletExits(shard, order == null || !order.isExit() || order.isOvertaken ? units : 0);
+        overtakeWalletExits(shard, mayTakeOfferedCoins ? units : 0);
         shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units);
         if ((order == null
                         ? !shard.isSpot
@@ -182,13 +184,14 @@ record Ownership(CellRecord cell, Division division) {
                 ? division.closeUnreported(
                         holding.shard, division.reduce(holding.shard, units, view), order.isSentReduceOnly, view)
                 : division.closeSuspense(order, units, view);
+        final long goneUnits = goneUnits(holding, rest);
         Division.take(
                 holding,
                 holding.shard.isSpot && units < 0 && holding.isOperator() && order.terms.isReduceOnly()
                         ? 0
-                        : rest - goneUnits(holding, rest));
+                        : rest - goneUnits);
         final long added = holding.against(-order.side) - before;
-        order.hasAdded |= added > 0;
+        order.hasAdded |= added > 0 || goneUnits > 0;
         holding.wantsStop |=
                 holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isReceivedWithoutStop;
         for (Order child : order.children) {

@@ -41,6 +41,7 @@ final class Parts {
         if (change == 0) {
             return;
         }
+        order.convertedLots = 0;
         if (order.holding.shard.isSpot && order.side < 0 && order.holding.isOperator() && order.isArmed()) {
             divide(order, lots, order.terms.isReduceOnly());
         } else if (order.entryLots > 0 && (order.promisedLots == 0 || (order.isTriggered && order.liveLots == 0))) {
