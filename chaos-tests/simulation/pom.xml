@@ -9,7 +9,8 @@
   <description>Engine, gateways and venue on one thread in virtual time, and beside a model of the engine.</description>
 
   <properties>
-    <test.jit>-XX:+TieredCompilation</test.jit>
+    <!-- With less inlining, C2 spends less time on compiling whole cells. -->
+    <test.jit>-XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9</test.jit>
     <test.timeout>5 m</test.timeout>
   </properties>
 

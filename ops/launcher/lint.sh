@@ -6,35 +6,45 @@
 lint_java() (
     cd "$home" || return
     sh -c 'renice -n 19 -p $PPID' >/dev/null 2>&1 || true
-    local files goals=(spotless:check) status=0 tools=ops/lint/target
+    local files released='' goals=(spotless:check) status=0 tools=ops/lint/target
     # A longer list would not fit into one argument.
-    if [ -n "$is_quick" ] && files=$(changed_java_files) && [ ${#files} -lt 100000 ]; then
+    if [ -n "$is_quick" ] && files=$(changed_java_files "$(upstream_commit)") && [ ${#files} -lt 100000 ]; then
         [ -n "$files" ] || return 0
         goals+=("-DspotlessFiles=.*/(${files//$'\n'/|})")
     else
-        files=$(find {*,*/*}/src/{main,test}/java -name '*.java')
+        # A shallow clone lacks the last release.
+        files=$(changed_java_files "$(last_release)" || find {*,*/*}/src/{main,test}/java -name '*.java')
+        released=$(comm -23 <(find {*,*/*}/src/main/java -name '*.java' | sort) <(sort <<<"$files"))
         goals+=(cyclonedx:makeAggregateBom)
     fi
     echo "$files" >target/linted-files.txt
+    echo "$released" >target/released-files.txt
     echo "Linting $(grep -c . target/linted-files.txt) Java files"
     run_maven -q "${goals[@]}" || status=1
-    "$jdk/bin/java" @.mvn/jvm.config ${is_quick:+-XX:TieredStopAtLevel=1} -cp "$tools/classes:$(cat "$tools/test-class-path.txt")" \
-        io.lockstep.lint.JavaLint target/linted-files.txt && return "$status"
+    "$jdk/bin/java" @.mvn/jvm.config -XX:TieredStopAtLevel=1 -cp "$tools/classes:$(cat "$tools/test-class-path.txt")" \
+        io.lockstep.lint.JavaLint target/{linted,released}-files.txt && return "$status"
 )
 
-# changed_files PATHSPEC…   prints the files that differ from the upstream branch, or from HEAD if there is none.
-# Fails outside a Git repository.
-changed_files() {
-    local base
-    base=$(git merge-base HEAD '@{upstream}' 2>/dev/null || git rev-parse HEAD 2>/dev/null) || return
-    git diff --name-only --relative --no-renames "$base" -- "$@"
-    git ls-files --others --exclude-standard -- "$@"
+last_release() {
+    awk 'END { print $2 }' "$home/ops/compatibility/releases.txt"
 }
 
-# Leaves out deleted files.
+# Where HEAD leaves the upstream branch, or HEAD if there is none.
+upstream_commit() {
+    git merge-base HEAD '@{upstream}' 2>/dev/null || echo HEAD
+}
+
+# changed_files COMMIT PATHSPEC…   prints the files that differ from that commit. Fails if Git does not have it.
+changed_files() {
+    git rev-parse --verify "$1^{commit}" >/dev/null 2>&1 || return
+    git diff --name-only --relative --no-renames "$1" -- "${@:2}"
+    git ls-files --others --exclude-standard -- "${@:2}"
+}
+
+# changed_java_files COMMIT   leaves out deleted files.
 changed_java_files() {
     local files file
-    files=$(changed_files ':(glob)'{'*','*/*'}'/src/*/java/**/*.java') || return
+    files=$(changed_files "$1" ':(glob)'{'*','*/*'}'/src/*/java/**/*.java') || return
     for file in $files; do
         [ ! -f "$file" ] || echo "$file"
     done

@@ -23,13 +23,13 @@ test_classes() {
 test_changed() {
     cd "$home" || return
     local files modules slow status=0
-    files=$(changed_files .) || fail "test --changed needs a Git repository"
+    files=$(changed_files "$(upstream_commit)" .) || fail "test --changed needs a Git repository"
     [ -n "$files" ] || { echo "Nothing differs from the upstream branch" && return; }
     read -r -a modules <<<"$(module_directories | xargs)"
     compile_tests "${modules[@]}" || return
     # shellcheck disable=SC2046 # a list of packages
     beside lint_java run_compiled_tests "$(select_packages $(affected_packages))" slow,long "${modules[@]}" || status=1
-    slow=$(changed_java_files | xargs grep -ls '@Tag("slow")' /dev/null | sed -n 's|.*/src/test/java/||p' | tr '\n' ,)
+    slow=$(changed_java_files "$(upstream_commit)" | xargs grep -ls '@Tag("slow")' /dev/null | sed -n 's|.*/src/test/java/||p' | tr '\n' ,)
     [ -z "$slow" ] || run_compiled_tests "-Dtest=$slow" long "${modules[@]}" || status=1
     ! grep -qE '\.pyi?$|(ruff|pyproject)\.toml$' <<<"$files" || check_python || status=1
     return "$status"

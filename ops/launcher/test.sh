@@ -155,7 +155,7 @@ run_long_part() {
                 "$home/ops/package/check-month" "$each" &&
                 "$home/ops/package/check-month" "$each" "$home"/target/lockstep_trading-*linux*.whl
             ;;
-        upgrade) "$home/lockstep" check-upgrade --from "$(awk 'END { print $2 }' "$home/ops/compatibility/releases.txt")" ;;
+        upgrade) "$home/lockstep" check-upgrade --from "$(last_release)" ;;
     esac || status=1
     return "$status"
 }

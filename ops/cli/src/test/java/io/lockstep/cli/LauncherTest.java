@@ -222,7 +222,7 @@ final class LauncherTest {
     }
 
     @Test
-    void shouldLintChangedFilesInAQuickTestAndAllInTheNextFullOne() throws Exception {
+    void shouldLintChangedFilesInAQuickTestAndAllUnreleasedOnesInAFullOne() throws Exception {
         installSourceTree();
         run(
                 0,
@@ -247,6 +247,15 @@ final class LauncherTest {
                 .doesNotContain("excludedGroups", "spotlessFiles")
                 .contains("JavaLint", "checked Python");
         assertThat(linted).content().contains("Old.java", "New.java");
+
+        touch("ops/compatibility/releases.txt");
+        Files.writeString(home.resolve("ops/compatibility/releases.txt"), "0.1.0 HEAD\n");
+        lockstep(0, "test");
+        assertThat(linted).content().contains("New.java").doesNotContain("codecs/src/main/java/Old.java");
+        assertThat(home.resolve("target/released-files.txt"))
+                .content()
+                .contains("codecs/src/main/java/Old.java")
+                .doesNotContain("New.java");
     }
 
     @ParameterizedTest

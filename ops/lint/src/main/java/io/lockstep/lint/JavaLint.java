@@ -17,9 +17,8 @@ import javax.tools.ToolProvider;
  * would load them again for each compilation, which takes longer than most analyses.
  */
 public final class JavaLint {
-    private static final String PLUGIN = String.join(
+    private static final String CHECK_OPTIONS = String.join(
             " ",
-            "-Xplugin:ErrorProne",
             "-Xep:EnumOrdinal:OFF",
             "-Xep:FutureReturnValueIgnored:OFF",
             "-Xep:StringSplitter:OFF",
@@ -29,7 +28,6 @@ public final class JavaLint {
             "-XepOpt:NullAway:JSpecifyMode=true");
 
     private static final List<String> OPTIONS = List.of(
-            PLUGIN,
             "-Werror",
             "-proc:none",
             "-XDcompilePolicy=simple",
@@ -37,15 +35,30 @@ public final class JavaLint {
             "--should-stop=ifError=FLOW",
             "--should-stop=ifNoError=FLOW"); // writes no class files
 
-    private JavaLint() {}
+    enum Checks {
+        ALL(""),
+        /** For unchanged source, whose callees may have become nullable. */
+        NULLNESS("-XepDisableAllChecks ");
 
-    /** The argument is a file with one source path on each line. Exits with 1 if there is a finding. */
-    public static void main(String[] arguments) throws IOException {
-        System.exit(check(Files.readAllLines(Path.of(arguments[0])), System.out) ? 0 : 1);
+        private final String pluginOption;
+
+        Checks(String selection) {
+            pluginOption = "-Xplugin:ErrorProne " + selection + CHECK_OPTIONS;
+        }
     }
 
-    static boolean check(List<String> files, OutputStream findings) throws IOException {
+    private JavaLint() {}
+
+    /** The arguments are two files with one source path on each line: for all checks, and for NullAway alone. Exits with 1 if there is a finding. */
+    public static void main(String[] arguments) throws IOException {
+        final boolean isClean = check(Files.readAllLines(Path.of(arguments[0])), Checks.ALL, System.out);
+        final boolean isNullSafe = check(Files.readAllLines(Path.of(arguments[1])), Checks.NULLNESS, System.out);
+        System.exit(isClean && isNullSafe ? 0 : 1);
+    }
+
+    static boolean check(List<String> files, Checks checks, OutputStream findings) throws IOException {
         final Map<String, List<String>> filesByRoot = files.stream()
+                .filter(file -> !file.isEmpty())
                 .collect(Collectors.groupingBy(
                         file -> file.replaceFirst("(/src/(main|test))/java/.*", "$1"),
                         TreeMap::new,
@@ -53,6 +66,7 @@ public final class JavaLint {
         boolean isClean = true;
         for (final Map.Entry<String, List<String>> root : filesByRoot.entrySet()) {
             final List<String> arguments = new ArrayList<>(OPTIONS);
+            arguments.add(checks.pluginOption);
             arguments.addAll(List.of(
                     "-cp", classPath(Path.of(root.getKey(), "../../target").normalize())));
             // Only this JVM's copy of the tools is used, and no other sources are read.

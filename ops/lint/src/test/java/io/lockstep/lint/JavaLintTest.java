@@ -32,7 +32,7 @@ final class JavaLintTest {
 
     @Test
     void shouldAcceptCleanCodeAndWriteNothing() throws IOException {
-        assertThat(JavaLint.check(List.of(write("main", "Clean", "")), findings))
+        assertThat(JavaLint.check(List.of(write("main", "Clean", "")), JavaLint.Checks.ALL, findings))
                 .isTrue();
         assertThat(module.resolve("src/main/java/sample/Clean.class")).doesNotExist();
     }
@@ -43,7 +43,16 @@ final class JavaLintTest {
         final List<String> files =
                 List.of(write("main", "Clean", ""), write(root, "Faulty", body), write("test", "Other", ""));
 
-        assertThat(JavaLint.check(files, findings)).isFalse();
+        assertThat(JavaLint.check(files, JavaLint.Checks.ALL, findings)).isFalse();
         assertThat(findings.toString(UTF_8)).contains("Faulty.java", check);
+    }
+
+    @Test
+    void shouldCheckOnlyTheNullnessOfReleasedSource() throws IOException {
+        final List<String> files =
+                List.of(write("main", "Released", "private int count; String name() { return null; }"), "");
+
+        assertThat(JavaLint.check(files, JavaLint.Checks.NULLNESS, findings)).isFalse();
+        assertThat(findings.toString(UTF_8)).contains("[NullAway]").doesNotContain("[UnusedVariable]");
     }
 }
