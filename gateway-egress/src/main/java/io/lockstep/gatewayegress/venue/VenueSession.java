@@ -93,7 +93,7 @@ public interface VenueSession extends AccountQueries, AutoCloseable {
 
     /** Whether {@link #statement} also has the trades of the shards' symbols. */
     default boolean listsOwnTrades() {
-        return true;
+        return false;
     }
 
     /** Whether all symbols of the account have one margin mode. */

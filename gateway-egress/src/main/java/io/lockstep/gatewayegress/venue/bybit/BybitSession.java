@@ -59,6 +59,11 @@ final class BybitSession extends ProtocolSession {
     }
 
     @Override
+    public boolean listsOwnTrades() {
+        return true;
+    }
+
+    @Override
     protected AccountQueries queries() {
         return queries;
     }

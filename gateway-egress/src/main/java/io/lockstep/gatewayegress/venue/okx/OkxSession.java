@@ -66,6 +66,11 @@ public final class OkxSession extends ProtocolSession {
     }
 
     @Override
+    public boolean listsOwnTrades() {
+        return true;
+    }
+
+    @Override
     protected AccountQueries queries() {
         return queries;
     }

@@ -51,6 +51,7 @@ final class AcmeServer implements TestVenue {
     private final List<JSONObject> orders = new ArrayList<>();
     private final List<JSONObject> trades = new ArrayList<>();
     private BigDecimal base = BigDecimal.TEN;
+    private BigDecimal quote = new BigDecimal("100000");
 
     AcmeServer() {
         server = new ServerBootstrap()
@@ -131,7 +132,10 @@ final class AcmeServer implements TestVenue {
             case "open" -> rows(orders.stream().filter(AcmeServer::isOpen).toList());
             case "orders" -> from(orders, "orderId", argument);
             case "trades" -> from(trades, "tradeId", argument);
-            case "balances" -> rows(List.of(new JSONObject(Map.of("asset", "BTC", "amount", base.toPlainString()))));
+            case "balances" ->
+                rows(List.of(
+                        new JSONObject(Map.of("asset", "BTC", "amount", base.toPlainString())),
+                        new JSONObject(Map.of("asset", "EUR", "amount", quote.toPlainString()))));
             case "account" -> rows(List.of(new JSONObject(Map.of("trade", true, "withdraw", false, "fee", "0"))));
             default -> rows(List.of());
         };
@@ -164,6 +168,7 @@ final class AcmeServer implements TestVenue {
         final boolean crosses = order.getBigDecimal("price").compareTo(best) * (isBuy ? 1 : -1) >= 0;
         if (order.getString("type").equals("MARKET") || (order.getString("type").equals("LIMIT") && crosses)) {
             base = base.add(isBuy ? size : size.negate());
+            quote = quote.add(best.multiply(isBuy ? size.negate() : size));
             trades.add(new JSONObject(order.toMap())
                     .put("tradeId", 1 + trades.size())
                     .put("price", best.toPlainString())

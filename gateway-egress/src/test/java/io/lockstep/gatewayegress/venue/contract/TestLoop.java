@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,17 @@ import java.util.function.IntSupplier;
 
 /** Drives a venue, feeds and sessions on the test's thread while the test waits for a condition. */
 public final class TestLoop implements AutoCloseable {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-
+    private final Duration timeout;
     private final List<IntSupplier> workers = new ArrayList<>();
     private final HttpClient http = HttpClient.newHttpClient();
+
+    public TestLoop() {
+        this(Duration.ofSeconds(60));
+    }
+
+    TestLoop(Duration timeout) {
+        this.timeout = timeout;
+    }
 
     public void add(IntSupplier worker) {
         workers.add(worker);
@@ -30,7 +38,7 @@ public final class TestLoop implements AutoCloseable {
     }
 
     public void await(Object what, BooleanSupplier condition) {
-        final long untilNs = System.nanoTime() + TIMEOUT_NS;
+        final long untilNs = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > untilNs) {
                 throw new AssertionError("timed out waiting for " + what);

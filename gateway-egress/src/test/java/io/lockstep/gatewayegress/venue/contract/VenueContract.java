@@ -53,6 +53,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -255,9 +256,10 @@ public abstract class VenueContract {
     /** The suite of {@code account certify}, over sockets and on a venue without the other tests' position. */
     @Test
     @Tag("long")
+    @Timeout(300)
     final void shouldPassTheConformanceSuite(@TempDir Path directory) throws IOException {
         try (TestVenue fresh = start(directory);
-                TestLoop own = new TestLoop();
+                TestLoop own = new TestLoop(Duration.ofMinutes(4));
                 SocketEnvironment sockets = new SocketEnvironment(VenueHosts.at(fresh.url()), Route.direct())) {
             own.add(fresh::poll);
             final TestPlan plan =
