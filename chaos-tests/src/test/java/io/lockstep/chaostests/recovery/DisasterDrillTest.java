@@ -43,6 +43,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,7 @@ final class DisasterDrillTest {
     DisasterDrillTest() throws IOException {}
 
     @Test
+    @Timeout(900)
     void shouldRestoreTheWholeCellFromTheBucket() throws Exception {
         System.setProperty("aws.disableEc2Metadata", "true");
         for (final Server server : List.of(s3, kafka, postgres, valkey, mail)) {

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Levels;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ExplorationTest {
     @Test
@@ -19,6 +20,7 @@ class ExplorationTest {
 
     @Test
     @Tag("long")
+    @Timeout(900)
     void shouldKeepEveryRuleInFiveActions() {
         final Findings findings = Exploration.run(Levels.NEWEST, 5, 1, 1);
 
