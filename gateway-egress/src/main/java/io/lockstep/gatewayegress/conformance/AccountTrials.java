@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.conformance;
 
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.gatewayegress.venue.AccountQueries;
 import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.ListedOrder;
 import io.lockstep.gatewayegress.venue.TradePayment;
@@ -87,10 +88,7 @@ final class AccountTrials {
             names.add(orders.name(orders.place(TestOrders.Kind.STOP)));
         }
         CheckEnded.violatedUnless(
-                probe.eventually(() -> ListedOrder.of(
-                                shard,
-                                probe.get("the account's orders", then -> session.accountOrders(probe.nowNs(), then)))
-                        .stream()
+                probe.eventually(() -> ListedOrder.of(shard, accountOrders()).stream()
                         .map(VenueOrder::clientOrderId)
                         .toList()
                         .containsAll(names)),
@@ -105,6 +103,13 @@ final class AccountTrials {
                 !(all instanceof VenueAnswer.Ok<Map<Integer, List<VenueTrade>>>(var byShard))
                         || byShard.getOrDefault(shard.shardId(), List.of()).containsAll(fills),
                 "a fill is missing from the account's list");
+    }
+
+    private List<ListedOrder> accountOrders() throws CheckEnded {
+        final VenueAnswer<List<ListedOrder>> answer = probe.ask(then -> session.accountOrders(probe.nowNs(), then));
+        CheckEnded.skipUnless(
+                !Probe.describe(answer).equals(AccountQueries.ONLY_BY_SYMBOL), AccountQueries.ONLY_BY_SYMBOL);
+        return Probe.value("the account's orders", answer);
     }
 
     void statement() throws CheckEnded {

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 
 /** What can be asked about an account at a venue. Questions may wait for the venue's limits; each gets exactly one answer. */
 public interface AccountQueries {
+    /** The response of an adapter without {@link #accountOrders}. */
+    String ONLY_BY_SYMBOL = "this venue lists orders only by symbol";
+
     void openOrders(long nowNs, VenueShard shard, Consumer<VenueAnswer<List<VenueOrder>>> then);
 
     /** The client order ids of the shard's latest triggered stops, by the venue's ids of the orders that they placed. */
@@ -67,7 +70,7 @@ public interface AccountQueries {
 
     /** The open orders and stops of all symbols of the market. */
     default void accountOrders(long nowNs, Consumer<VenueAnswer<List<ListedOrder>>> then) {
-        then.accept(new VenueAnswer.Unknown<>("this venue lists orders only by symbol"));
+        then.accept(new VenueAnswer.Unknown<>(ONLY_BY_SYMBOL));
     }
 
     /**
