@@ -6,7 +6,6 @@ import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.view.CellHistory;
-import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
@@ -116,9 +115,10 @@ public final class EdgeMain implements Callable<Integer> {
         return cells;
     }
 
-    /** Replaces the edge after a restore, because its views and its clients' streams describe the lost history. */
+    /** Replaces the edge when a replica has failed, because its views and its clients' streams may describe a lost history. */
     private static final class Restarting implements WorkLoop.Worker {
         private final SequencedMap<FirmDirectory.Entry, EdgeConfig> configs;
+        private final RestartPolicy policy = new RestartPolicy(System.nanoTime());
         private @Nullable Running running;
 
         private Restarting(SequencedMap<FirmDirectory.Entry, EdgeConfig> configs, Running first) {
@@ -130,11 +130,11 @@ public final class EdgeMain implements Callable<Integer> {
         public int poll() {
             if (running != null
                     && running.followers.stream()
-                            .anyMatch(follower -> EventStreamException.isLostHistory(
-                                    follower.stream().failure()))) {
+                            .anyMatch(follower -> policy.isDue(follower.stream().failure(), System.nanoTime()))) {
                 close();
                 try {
                     running = new Running(configs, null, null);
+                    policy.onRestart(System.nanoTime());
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

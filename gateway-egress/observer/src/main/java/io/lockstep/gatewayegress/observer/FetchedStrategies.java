@@ -30,13 +30,25 @@ final class FetchedStrategies implements StrategyFactory {
         this.source = source;
     }
 
-    /** A member reads quarantines only at its start, so they cannot change during a connection. */
-    void onConnect(MemberStatus member) {
+    /**
+     * A member reads quarantines only at its start, so they cannot change during a connection.
+     *
+     * @param position the end of the last applied entry
+     * @param timeNs the engine's time there. A later quarantine at an earlier position belongs to another history
+     * @throws QuarantinedEntryException if a new one concerns an entry that was applied already
+     */
+    void onConnect(MemberStatus member, long position, long timeNs) {
+        final List<String> known = quarantines.names();
         quarantines = new Quarantines(Stream.concat(
-                        quarantines.names().stream(),
-                        Stream.ofNullable(member.quarantines()).flatMap(List::stream))
+                        known.stream(), Stream.ofNullable(member.quarantines()).flatMap(List::stream))
                 .distinct()
                 .toList());
+        for (final String name : quarantines.names()) {
+            final Quarantines.Decision decision = Quarantines.parse(name).orElseThrow();
+            if (!known.contains(name) && decision.position() <= position && decision.timeNs() <= timeNs) {
+                throw new QuarantinedEntryException(decision.position());
+            }
+        }
     }
 
     @Override

@@ -258,6 +258,8 @@ public final class Observer implements AutoCloseable {
             follow(tail);
         } catch (DifferentCellException e) {
             refusals.onError(e);
+        } catch (QuarantinedEntryException e) {
+            fail(e);
         } catch (IOException | AeronException | CorruptSnapshotException e) {
             if (e instanceof ArchiveException && String.valueOf(e.getMessage()).contains(NOT_AN_ENTRY)) {
                 fail(history.mismatch());
@@ -282,7 +284,7 @@ public final class Observer implements AutoCloseable {
         if (member.role() == MemberStatus.Role.JOINING && member.commitPosition() < position) {
             throw new IOException("the member has not caught up yet");
         }
-        fetched.onConnect(member);
+        fetched.onConnect(member, position, replay.host().state().clock().nowNs());
         final boolean hasLeftLatestSnapshot = position > 0 && source.startPosition() == Long.MAX_VALUE;
         final long wanted = hasLeftLatestSnapshot ? position : Math.max(position, source.startPosition());
         Map.Entry<Long, Long> before = recordings.snapshots().floorEntry(wanted);
