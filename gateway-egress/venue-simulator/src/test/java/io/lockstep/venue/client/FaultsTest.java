@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,10 +134,18 @@ final class FaultsTest {
     @Test
     void shouldNotFindANewOrderForAWhile() throws Exception {
         set(Fault.LAGGING_QUERY, 1_000_000);
-        assertThat(place("one").get(20, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
-        final String query = "/api/v3/order?symbol=BTCUSDT&origClientOrderId=one";
-        assertThat(venue.ask(request(query)).body()).contains("-2013");
-        venue.await("the order", () -> venue.ask(request(query)).statusCode() == 200);
+        final AtomicInteger id = new AtomicInteger();
+        final String query = "/api/v3/order?symbol=BTCUSDT&origClientOrderId=new";
+        // The lag is random, and can be shorter than a busy machine needs for the query.
+        venue.await("an accepted order that is not found", () -> {
+            assertThat(place("new" + id.incrementAndGet())
+                            .orTimeout(20, TimeUnit.SECONDS)
+                            .join()
+                            .statusCode())
+                    .isEqualTo(200);
+            return venue.ask(request(query + id)).body().contains("-2013");
+        });
+        venue.await("the order", () -> venue.ask(request(query + id)).statusCode() == 200);
     }
 
     private List<String> listen() throws Exception {
