@@ -47,7 +47,7 @@ final class AlertsRunbookTest {
             readABotsFailure(cell);
             showFirmLimits(cell);
             page.assertAllUsedIncludingInline();
-            cell.run("lockstep kill --flatten");
+            cell.flatten();
             cell.audit();
         }
     }
@@ -61,7 +61,7 @@ final class AlertsRunbookTest {
     private void keepAStopAndClose(PackagedCell cell) throws Exception {
         cell.run("lockstep command submit --shard 1 BUY 0.01 --bracket-stop 58000 --bracket-take-profit 62000");
         final long order = cell.restOrder(1);
-        cell.run(page.command("cancel-all"));
+        cell.run("lockstep command cancel-all --keep-exits");
         Await.until("the cancellation", () -> cell.has("cancelled", order));
         assertThat(cell.run(page.command("show"))).containsPattern("stop 58000.* ARMED");
         cell.run(page.command("close", "SHARD", "1"));

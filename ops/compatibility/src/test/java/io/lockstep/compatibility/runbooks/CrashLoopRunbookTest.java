@@ -50,7 +50,7 @@ final class CrashLoopRunbookTest {
             cell.awaitTrading();
 
             // The audit replays the log without the defect, so its hashes match only if it rejects the message too.
-            cell.run("lockstep kill --flatten");
+            cell.flatten();
             cell.audit();
         }
     }

@@ -165,6 +165,13 @@ final class PackagedCell implements AutoCloseable {
         return find("approve (\\d+)", run(line, 1));
     }
 
+    /** Halts, and closes every position. The market maker's may be too small for the venue, which the command must report. */
+    void flatten() throws IOException {
+        final Shell.Result result = attempt("lockstep kill --flatten");
+        final boolean hasRemainder = result.output().contains("rejected: NOTIONAL_BELOW_MINIMUM");
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(hasRemainder ? 1 : 0);
+    }
+
     /** The first group of the first match. */
     static String find(String regex, String text) {
         final Matcher match = Pattern.compile(regex).matcher(text);

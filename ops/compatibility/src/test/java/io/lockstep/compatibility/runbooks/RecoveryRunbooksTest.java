@@ -88,6 +88,7 @@ final class RecoveryRunbooksTest {
         cell.awaitOutput("sleep 3; lockstep command show", "cause DIFFERENCE");
         cell.awaitOutput("sleep 3; " + page.command("command ledger"), "(?s)BTC +\\S+ +-2 .*USDT +\\S+ +500 ");
         cell.run(page.command("archive log"));
+        cell.run("lockstep command drop " + cell.request(page.command("accept-balances")));
         approve(cell, page, "approve 7", page.command("correct --account"));
         approve(cell, page, "approve 7", page.command("correct --account", "500 USDT", "-2 BTC"));
         cell.run("lockstep kill --shard 1"); // as a position difference would

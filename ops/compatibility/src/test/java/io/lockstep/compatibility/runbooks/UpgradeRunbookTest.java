@@ -82,7 +82,7 @@ final class UpgradeRunbookTest {
             }
             assertThat(resting).noneMatch(order -> cell.has("cancelled", order));
 
-            cell.run("lockstep kill --flatten");
+            cell.flatten();
             Await.until("the cancellations", () -> resting.stream().allMatch(order -> cell.has("cancelled", order)));
             connectors.assertEachFillOnce(cell.facts("fill").size());
             cell.audit();
