@@ -73,7 +73,7 @@ final class LimitEntryWatch {
     private boolean isBotRunning;
     private long botPosition;
 
-    /** The log's time, which stands still while a leader's clock is behind it. */
+    /** Monotonic log time: the maximum of all entry timestamps. */
     private long logNs;
 
     LimitEntryWatch(ClusterObserver observer, IntUnaryOperator instrumentOfShard) {
