@@ -75,7 +75,8 @@ final class PositionWorldsTest {
                 30_207_775,
                 30_207_789,
                 31_000_069,
-                31_100_238
+                31_100_238,
+                31_200_844
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

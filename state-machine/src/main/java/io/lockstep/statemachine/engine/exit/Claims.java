@@ -27,7 +27,7 @@ final class Claims {
 
     /** The unfilled quantity after any pending amendment. */
     static long leavesLots(SyntheticOrder order) {
-        return order.wantedLots() - order.filledLots();
+        return Math.max(0, order.wantedLots() - order.filledLots());
     }
 
     /** An operator's plain order counts for the operator, and every order for {@link Owner#ANY}. */

@@ -59,7 +59,9 @@ final class Links {
     void onFill(SyntheticOrder order, long lots) {
         final SyntheticOrder partner = open(order.partnerId());
         if (partner != null && (areExits(order, partner) || Claims.isLeaving(order))) {
-            final long ofExtraLots = Math.clamp(order.purpose().extraLots() - Claims.leavesLots(order), 0, lots);
+            final long extraLots = order.purpose().extraLots();
+            final long ofExtraLots =
+                    extraLots == 0 ? 0 : Math.clamp(order.filledLots() - (order.wantedLots() - extraLots), 0, lots);
             partner.purpose().setExtraLots(Math.max(0, partner.purpose().extraLots() - ofExtraLots));
             worker.resize(partner, partner.wantedLots() - lots);
         } else if (partner != null) {
