@@ -287,7 +287,7 @@ public final class StrategyPortfolio {
             if (!leg.target().isManual() || !leg.shard().owners().areSeparate()) {
                 leg.target().drop();
             }
-            if (leg.target().closeOut() == Target.CloseOut.OPERATOR) {
+            if (leg.target().isForcedOut() && !leg.shard().owners().areSeparate()) {
                 leg.target().setCloseOut(Target.CloseOut.NONE);
             }
             leg.markChanged();
