@@ -77,7 +77,8 @@ final class PositionWorldsTest {
                 31_000_069,
                 31_100_238,
                 31_200_844,
-                31_303_326
+                31_303_326,
+                31_404_691
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -55,6 +55,9 @@ final class LimitEntryWatch {
         int releasedAttempt;
         int attempt;
         boolean isLimit;
+        boolean isAtVenue;
+        /** Whether an operator has amended its current attempt, which is then replaced at once. */
+        boolean isAmended;
     }
 
     private final ClusterObserver observer;
@@ -124,7 +127,7 @@ final class LimitEntryWatch {
                     new Quote(quote.venueSequence(), quote.bidTicks(), quote.askTicks()),
                     (old, next) -> next.sequence > old.sequence ? next : old);
         } else if (template(input) == AmendOrderDecoder.TEMPLATE_ID) {
-            overriddenIds.add(decode(input, new AmendOrderDecoder()).orderId());
+            onAmend(decode(input, new AmendOrderDecoder()).orderId());
         } else if (template(input) == PositionAssignedDecoder.TEMPLATE_ID
                 && decode(input, new PositionAssignedDecoder()).toStrategyId() == Traders.BOT) {
             overriddenIds.addAll(entries.keySet());
@@ -136,6 +139,14 @@ final class LimitEntryWatch {
                 targets.onDecision(decode(input, new BotDecisionDecoder()), isBotRunning, nowNs, this::bestTicks);
             }
             botPosition = position;
+        }
+    }
+
+    private void onAmend(long orderId) {
+        overriddenIds.add(orderId);
+        final Entry entry = entries.get(orderId);
+        if (entry != null) {
+            entry.isAmended = entry.isAtVenue;
         }
     }
 
@@ -215,11 +226,18 @@ final class LimitEntryWatch {
     /** An attempt is released when it is first PENDING. It may then wait for a backstop's cancellation, while the price moves. */
     private void checkRelease(OrderChangedDecoder event) {
         final Entry entry = entries.get(event.orderId());
-        if (entry == null || event.state() != OrderState.PENDING || event.attempt() <= entry.releasedAttempt) {
+        if (entry == null) {
             return;
         }
+        entry.isAtVenue = event.state() != OrderState.WAITING;
+        entry.isAmended &= entry.isAtVenue;
+        if (event.state() != OrderState.PENDING || event.attempt() <= entry.releasedAttempt) {
+            return;
+        }
+        final boolean isReplacement = entry.isAmended;
+        entry.isAmended = false;
         entry.releasedAttempt = event.attempt();
-        if (!entry.isLimit || !mustWait(event.shardId(), entry.owner)) {
+        if (isReplacement || !entry.isLimit || !mustWait(event.shardId(), entry.owner)) {
             return;
         }
         final int instrumentId = instrumentOfShard.applyAsInt(event.shardId());
