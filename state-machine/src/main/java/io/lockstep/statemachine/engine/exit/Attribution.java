@@ -216,7 +216,10 @@ final class Attribution implements ExitPolicy.Trades {
         }
     }
 
-    /** A reduction beyond all positions has closed an entry whose fill is not reported yet. */
+    /**
+     * A reduction beyond all positions has closed an entry whose fill is not reported yet. If that could be the entry of several owners,
+     * the suspense account waits for the fill.
+     */
     private void giveToUnreportedEntry(Shard shard) {
         for (SyntheticOrder order = shard.orders().first();
                 order != null && transfers.restUnits() != 0;
@@ -224,10 +227,25 @@ final class Attribution implements ExitPolicy.Trades {
             final long liveUnits = order.side().sign()
                     * order.attempt().liveLots()
                     * shard.instrument().unitsPerLot();
-            if (!order.attempt().isDeferred() && order.terms().isImmediate()) {
+            if (!order.attempt().isDeferred() && order.terms().isImmediate() && !hasRival(order)) {
                 transfers.give(shard, order.ownerId(), Owner.closingPart(transfers.restUnits(), liveUnits), 0);
             }
         }
+    }
+
+    /** Whether another owner has an order of this side at the venue. An operator's plain order reduces every owner, so it does not count. */
+    private static boolean hasRival(SyntheticOrder entry) {
+        for (SyntheticOrder order = entry.shard().orders().first(); order != null; order = order.nextInShard()) {
+            if (order.side() == entry.side()
+                    && order.ownerId() != entry.ownerId()
+                    && order.ownerId() != Owner.ANY
+                    && order.attempt().liveLots() > 0
+                    && !order.attempt().isReduceOnly()
+                    && !order.attempt().isDeferred()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void crossIfFlat(Shard shard, long priceTicks) {
