@@ -78,7 +78,11 @@ final class PositionWorldsTest {
                 31_100_238,
                 31_200_844,
                 31_303_326,
-                31_404_691
+                31_404_691,
+                31_500_527,
+                31_502_697,
+                31_503_238,
+                31_508_254
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

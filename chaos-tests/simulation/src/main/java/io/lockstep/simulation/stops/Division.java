@@ -28,6 +28,7 @@ record Division(CellRecord cell) {
             holding.shard.suspenseUnits += within(operator.units - operatorUnits, -holding.shard.suspenseUnits);
         } else {
             holding.add(rest);
+            holding.shard.suspenseUnits += within(operator.units - operatorUnits, operator.units);
         }
     }
 
@@ -123,7 +124,7 @@ record Division(CellRecord cell) {
         return order.side == side
                 && order.role != Role.BACKSTOP
                 && (order.isExit() || !order.terms.isForShard())
-                && (order.isDue() || order.liveLots > 0 || !(order.isWaiting || order.isEnded));
+                && (order.isDue() || order.awaitsRetry() || order.liveLots > 0 || !(order.isWaiting || order.isEnded));
     }
 
     /** After a difference, the checker continues from the listed position. */

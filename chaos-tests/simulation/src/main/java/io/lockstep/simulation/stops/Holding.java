@@ -91,7 +91,7 @@ final class Holding {
                         && (order.holding == this
                                 || order.side == side
                                 || awaitsOperator
-                                || (order.role == Order.Role.BACKSTOP && order.isCancelling)));
+                                || order.isYieldingBackstop()));
     }
 
     /** Whether this side would close a quantity that is below the venue's minimum, and has no stop order. */

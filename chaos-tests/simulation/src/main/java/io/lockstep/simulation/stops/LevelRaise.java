@@ -39,10 +39,7 @@ final class LevelRaise {
             order.leavesLots =
                     order.isEnded ? 0 : order.terms.leavesLots(); // level 8 resizes a due stop without an event
 
-            if (order.role == Role.PLAIN && order.terms.partnerId() != 0) {
-                order.role = Role.TARGET; // level 8 makes an OCO of a due stop and the order that it displaces
-                order.wasReducing |= order.terms.onlyReduces();
-            }
+            readPartner(cell, order);
             order.role = order.terms.isForShard() ? Role.PLAIN : order.role;
             if (!order.isReleased && (order.awaitsVenue() || order.hasReason) && order.liveLots > 0) {
                 order.isReleased = true;
@@ -64,6 +61,20 @@ final class LevelRaise {
                 order.promisedLots = Math.max(0, order.wantedLots() - order.walletLots);
             }
             order.sellsWallet = order.walletLots > 0 && order.promisedLots == 0;
+        }
+    }
+
+    /** Level 8 makes an OCO of a due stop and the order that it displaces. */
+    private static void readPartner(CellRecord cell, Order order) {
+        if (order.terms.partnerId() == 0) {
+            return;
+        }
+        if (order.role == Role.PLAIN) {
+            order.role = Role.TARGET;
+            order.wasReducing |= order.terms.onlyReduces();
+        }
+        if (order.partner == null && order.liveLots > 0) {
+            order.partner = cell.orders.get(order.terms.partnerId());
         }
     }
 }

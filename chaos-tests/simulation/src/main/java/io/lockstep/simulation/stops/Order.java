@@ -203,6 +203,19 @@ final class Order {
         return liveLots > 0 && (!isAccepted || isCancelling || sentTicks == 0);
     }
 
+    /** Whether it is a backstop that is being cancelled, or must be for a due exit once the venue has confirmed it. */
+    boolean isYieldingBackstop() {
+        return role == Role.BACKSTOP
+                && (isCancelling
+                        || holding.sum(side, each -> each.isDue() && !each.isWaiting && each.liveLots == 0, _ -> 1)
+                                > 0);
+    }
+
+    /** Whether an immediate order waits for its next attempt. */
+    boolean awaitsRetry() {
+        return isWaiting && attempt > 0 && !mayRest;
+    }
+
     /** Whether it has triggered, and is at the venue with a limit that the quote has reached. */
     boolean isMarketable() {
         final long ticks = holding.shard.quoteTicks(side);
