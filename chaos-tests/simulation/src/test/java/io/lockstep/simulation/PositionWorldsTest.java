@@ -82,7 +82,8 @@ final class PositionWorldsTest {
                 31_500_527,
                 31_502_697,
                 31_503_238,
-                31_508_254
+                31_508_254,
+                31_600_071
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -358,7 +358,9 @@ public final class Rebalancer {
                 (target.isClosingOut() || target.isManual()) && risk.exitRules().apply();
         backOff(leg, isUrgent || isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
         final boolean isHopeless = reason == RejectReason.HALTED || (!isReduction && !isTemporary(reason));
-        if (isHopeless && target.owns(proposal.orderId())) { // onRejected may have set another target
+        if (isHopeless
+                && !leg.hasLastingClose()
+                && target.owns(proposal.orderId())) { // onRejected may have set another target
             target.drop();
         }
         leg.markChanged();

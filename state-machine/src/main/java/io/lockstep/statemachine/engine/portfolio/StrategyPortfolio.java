@@ -284,7 +284,7 @@ public final class StrategyPortfolio {
     /** The strategy was stopped, paused or faulted: its targets lapse, but its exits and an operator's close go on working. */
     public void onInactive() {
         for (PortfolioLeg leg : legs) {
-            if (!leg.target().isManual() || !leg.shard().owners().areSeparate()) {
+            if (!leg.hasLastingClose()) {
                 leg.target().drop();
             }
             if (leg.target().isForcedOut() && !leg.shard().owners().areSeparate()) {
