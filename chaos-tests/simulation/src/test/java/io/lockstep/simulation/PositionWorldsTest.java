@@ -83,7 +83,8 @@ final class PositionWorldsTest {
                 31_502_697,
                 31_503_238,
                 31_508_254,
-                31_600_071
+                31_600_071,
+                31_700_127
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

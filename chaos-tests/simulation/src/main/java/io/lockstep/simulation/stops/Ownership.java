@@ -11,6 +11,7 @@ import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.TradedWorld;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Books fills and transfers to their owners (rules 1 to 4). */
 record Ownership(CellRecord cell, Division division) {
@@ -66,7 +67,18 @@ record Ownership(CellRecord cell, Division division) {
             flatten(shard, view);
         }
         if (shard.dustUnits > 0) {
-            division.compare(shard, view.positions(shard.id));
+            correctRemainders(shard, order, view);
+        }
+    }
+
+    /** What the correction takes from a position, its entry's fill has not added, so that entry's exits need not cover it. */
+    private void correctRemainders(ShardRecord shard, @Nullable Order filled, UserView view) {
+        final long countedLots = filled == null ? 0 : filled.holding.against(-filled.side);
+        division.compare(shard, view.positions(shard.id));
+        if (filled != null) {
+            final long lots = countedLots - filled.holding.against(-filled.side);
+            filled.children.forEach(
+                    child -> child.promisedLots -= Math.clamp(lots, 0, Math.max(0, child.promisedLots)));
         }
     }
 
