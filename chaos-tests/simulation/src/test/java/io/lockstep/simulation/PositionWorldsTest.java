@@ -84,7 +84,8 @@ final class PositionWorldsTest {
                 31_503_238,
                 31_508_254,
                 31_600_071,
-                31_700_127
+                31_700_127,
+                31_804_135
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

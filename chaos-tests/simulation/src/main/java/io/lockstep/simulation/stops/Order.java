@@ -160,6 +160,14 @@ final class Order {
         }
     }
 
+    /** Its exits cover what a fill has added (rule 4). The stop of an OTO that has added nothing is a stop entry (rule 5). */
+    void sizeChildren(long lots, long addedLots) {
+        for (Order child : children) {
+            child.promisedLots += Math.min(addedLots, lots);
+            child.entryLots = child.partner == null && !hasAdded ? filledLots + lots : 0;
+        }
+    }
+
     /** An assignment or a level raise can give it to another owner. */
     void readOwner(UserView view) {
         holding.orders.remove(this);

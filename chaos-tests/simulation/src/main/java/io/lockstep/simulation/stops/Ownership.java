@@ -93,6 +93,7 @@ record Ownership(CellRecord cell, Division division) {
                 && fill.quantityLots() > order.heldLots()) {
             cell.verdicts.exempt(Exemption.OVERTAKEN);
             division.bookExcess(order.holding, Division.within(units, -order.holding.units), units, view);
+            order.sizeChildren(fill.quantityLots(), 0);
         } else {
             onPlain(order, units, view);
         }
@@ -206,10 +207,7 @@ record Ownership(CellRecord cell, Division division) {
         order.hasAdded |= added > 0 || goneUnits > 0;
         holding.wantsStop |=
                 holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isReceivedWithoutStop;
-        for (Order child : order.children) {
-            child.promisedLots += Math.min(added, Math.abs(units) / LOT);
-            child.entryLots = child.partner == null && !order.hasAdded ? order.filledLots + Math.abs(units) / LOT : 0;
-        }
+        order.sizeChildren(Math.abs(units) / LOT, added);
     }
 
     private void onExit(Order order, long lots, long units, UserView view) {
