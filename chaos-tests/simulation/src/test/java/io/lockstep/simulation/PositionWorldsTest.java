@@ -85,7 +85,8 @@ final class PositionWorldsTest {
                 31_508_254,
                 31_600_071,
                 31_700_127,
-                31_804_135
+                31_804_135,
+                31_908_587
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -26,6 +26,9 @@ final class Order {
     UserView.Terms terms;
 
     // From the request.
+    /** The strategy that placed it. A level raise can give it to another owner. */
+    int sender = Holding.OPERATOR;
+
     TriggerBy triggerBy = TriggerBy.QUOTE;
     long triggerTicks;
     long trailingPpm;
