@@ -86,7 +86,8 @@ final class PositionWorldsTest {
                 31_600_071,
                 31_700_127,
                 31_804_135,
-                31_908_587
+                31_908_587,
+                32_000_319
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -114,8 +114,21 @@ record Attempts(CellRecord cell) {
         }
     }
 
+    /** Whether an attempt has waited for the venue's answer to a cancellation until its deadline for sending. */
+    private boolean hasTimedOutUnsent(Order order, AttemptChangedDecoder change) {
+        return change.attempt() > order.attempt
+                && change.state() == OrderState.NOT_SENT
+                && order.pendingNs > 0
+                && order.holding.awaitsVenue(order.side)
+                && cell.verdicts.nowNs() - order.pendingNs
+                        >= cell.restrictions.limit(RiskLimit.PLACE_WITHIN_NS, order.holding);
+    }
+
     void onChange(AttemptChangedDecoder change) {
         final Order order = cell.orders.get(change.orderId());
+        if (order != null && order.isDue() && hasTimedOutUnsent(order, change)) {
+            order.holding.failuresNs.put(Exemption.FAILED_ATTEMPT, cell.verdicts.runningNs());
+        }
         if (order == null || change.attempt() != order.attempt) {
             return;
         }

@@ -94,6 +94,8 @@ final class Order {
     boolean isWaiting = true;
     boolean hasReason;
     int attempt;
+    /** When it was last reported as PENDING. */
+    long pendingNs;
     /** What its attempt can still trade at the venue. */
     long liveLots;
 

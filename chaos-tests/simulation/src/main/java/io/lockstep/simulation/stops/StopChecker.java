@@ -214,6 +214,7 @@ public final class StopChecker {
                 && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, order.holding) == 0) {
             order.unbudgetedAttempt = event.attempt();
         }
+        order.pendingNs = event.state() == OrderState.PENDING ? cell.verdicts.nowNs() : order.pendingNs;
         order.filledLots = event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         order.keepIfContinued();
