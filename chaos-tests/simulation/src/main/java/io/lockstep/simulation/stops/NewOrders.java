@@ -98,9 +98,8 @@ record NewOrders(CellRecord cell) {
         }
         if (before.isPresent() && terms.parentId() <= before.get().id) {
             order.succeed(before.get());
-            // A quote may have triggered it before its feed was in sync. Level 8 gives armed stops new ids too.
-            order.isTriggered |=
-                    cell.verdicts.isEnforcing() && order.triggerBy == TriggerBy.QUOTE && order.isAtReportedTrigger();
+            // Level 8 gives armed stops new ids too.
+            order.isTriggered |= cell.verdicts.isEnforcing() && order.mayHaveTriggered();
             return;
         }
 
@@ -130,7 +129,7 @@ record NewOrders(CellRecord cell) {
     /** The position's part of a triggered stop for the wallet may continue under a new id (rule 8). */
     private static boolean takesOverPart(Order next, long lots, UserView view) {
         for (Order stop : next.holding.orders) {
-            final boolean isDivided = stop.isTriggered
+            final boolean isDivided = stop.mayHaveTriggered()
                     && stop.walletLots > 0
                     && stop.successor == null
                     && stop.promisedLots > 0
@@ -144,6 +143,7 @@ record NewOrders(CellRecord cell) {
                 next.expiresNs = stop.expiresNs;
                 next.limitTicks = stop.limitTicks;
                 next.isTriggered = true;
+                stop.isTriggered = true;
                 return true;
             }
         }

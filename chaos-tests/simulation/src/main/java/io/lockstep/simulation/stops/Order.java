@@ -323,7 +323,12 @@ final class Order {
         isTriggered |= trailingPpm > 0 && parent == null && holding.shard.isSynced && isAtReportedTrigger();
     }
 
-    boolean isAtReportedTrigger() {
+    /** A quote can trigger a stop before its feed is in sync, although it need not. */
+    boolean mayHaveTriggered() {
+        return isTriggered || (triggerBy == TriggerBy.QUOTE && isAtReportedTrigger());
+    }
+
+    private boolean isAtReportedTrigger() {
         final long ticks = holding.shard.ticks(triggerBy, side);
         return role == Role.STOP && ticks > 0 && terms.triggerTicks() > 0 && side * (ticks - terms.triggerTicks()) >= 0;
     }
