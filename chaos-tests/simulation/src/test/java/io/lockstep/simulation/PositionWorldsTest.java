@@ -88,7 +88,8 @@ final class PositionWorldsTest {
                 31_804_135,
                 31_908_587,
                 32_000_319,
-                32_103_161
+                32_103_161,
+                32_200_014
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

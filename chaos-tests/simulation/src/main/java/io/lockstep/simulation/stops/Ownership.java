@@ -207,7 +207,7 @@ record Ownership(CellRecord cell, Division division) {
         order.hasAdded |= added > 0 || goneUnits > 0;
         holding.wantsStop |=
                 holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isReceivedWithoutStop;
-        order.sizeChildren(Math.abs(units) / LOT, added);
+        order.sizeChildren(Math.ceilDiv(Math.abs(units), LOT), added);
     }
 
     private void onExit(Order order, long lots, long units, UserView view) {
