@@ -89,7 +89,8 @@ final class PositionWorldsTest {
                 31_908_587,
                 32_000_319,
                 32_103_161,
-                32_200_014
+                32_200_014,
+                32_300_966
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -168,7 +168,21 @@ record ExitRules(CellRecord cell) {
         }
     }
 
+    /** The stop that has taken over an ended one (rule 8) now owes that quantity, so no backstop has replaced it. */
+    private static void passOn(Order ended) {
+        for (Order other : ended.holding.orders) {
+            if (other.role == Role.STOP && other.side == ended.side && other.isDue()) {
+                final long lots = Math.min(ended.promisedLots, other.surplusLots());
+                other.promisedLots += lots;
+                ended.promisedLots -= lots;
+            }
+        }
+    }
+
     private void takeSpare(Order stop) {
+        if (stop.isEndedBelowMinimum && stop.holding.spareLots > 0) {
+            passOn(stop);
+        }
         final long shrunkLots = stop.promisedLots - Math.max(0, stop.leavesLots - stop.terms.extraLots());
         final long lots = Math.clamp(shrunkLots, 0, stop.holding.spareLots);
         if (lots > 0) {

@@ -210,6 +210,9 @@ public final class StopChecker {
         order.hasReason = event.reason() != RejectReason.NONE;
         order.isWaiting = event.state() == OrderState.WAITING;
         order.isEnded = Attempts.ENDS.contains(event.state());
+        order.isEndedBelowMinimum = order.isEnded
+                && (event.reason() == RejectReason.NOTIONAL_BELOW_MINIMUM
+                        || event.reason() == RejectReason.QUANTITY_BELOW_MINIMUM);
         if (event.state() == OrderState.PENDING
                 && cell.restrictions.limit(RiskLimit.BUDGET_LIFETIME_NS, order.holding) == 0) {
             order.unbudgetedAttempt = event.attempt();
