@@ -28,7 +28,8 @@ record Division(CellRecord cell) {
             holding.shard.suspenseUnits += within(operator.units - operatorUnits, -holding.shard.suspenseUnits);
         } else {
             holding.add(rest);
-            holding.shard.suspenseUnits += within(operator.units - operatorUnits, operator.units);
+            holding.shard.suspenseUnits = within(holding.shard.suspenseUnits, operator.units)
+                    + within(operator.units - operatorUnits, operator.units);
         }
     }
 

@@ -140,7 +140,7 @@ record Ownership(CellRecord cell, Division division) {
                     .forEach(each -> each.isOvertaken |= each.side * opened < 0
                             && each.liveLots > 0
                             && each.holding.sum(each.side, Order::isExit, exit -> exit.liveLots) > each.heldLots());
-            shard.suspenseUnits += opened;
+            shard.suspenseUnits = Division.within(shard.suspenseUnits, operator.units) + opened;
             Division.take(operator, opened - goneUnits(operator, opened));
         }
     }
