@@ -91,7 +91,8 @@ final class PositionWorldsTest {
                 32_103_161,
                 32_200_014,
                 32_300_966,
-                32_401_271
+                32_401_271,
+                32_503_329
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -183,7 +183,8 @@ record ExitRules(CellRecord cell) {
         if (stop.isEndedBelowMinimum && stop.holding.spareLots > 0) {
             passOn(stop);
         }
-        final long shrunkLots = stop.promisedLots - Math.max(0, stop.leavesLots - stop.terms.extraLots());
+        final long shrunkLots =
+                stop.holding.shard.inSteps(stop.promisedLots) - Math.max(0, stop.leavesLots - stop.terms.extraLots());
         final long lots = Math.clamp(shrunkLots, 0, stop.holding.spareLots);
         if (lots > 0) {
             cell.verdicts.exempt(Exemption.STOP_REPLACED);
