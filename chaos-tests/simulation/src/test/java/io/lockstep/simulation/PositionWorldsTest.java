@@ -92,7 +92,8 @@ final class PositionWorldsTest {
                 32_200_014,
                 32_300_966,
                 32_401_271,
-                32_503_329
+                32_503_329,
+                32_602_390
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

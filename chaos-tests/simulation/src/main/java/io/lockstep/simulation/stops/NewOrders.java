@@ -137,13 +137,14 @@ record NewOrders(CellRecord cell) {
             if (isDivided
                     && stop.side == next.side
                     && view.order(stop.id).triggerTicks() == next.terms.triggerTicks()) {
+                stop.isTriggered = true;
+                stop.fixQuantityIfDue();
                 next.promisedLots = Math.min(lots, stop.promisedLots);
                 stop.promisedLots -= next.promisedLots;
                 next.triggerTicks = stop.triggerTicks;
                 next.expiresNs = stop.expiresNs;
                 next.limitTicks = stop.limitTicks;
                 next.isTriggered = true;
-                stop.isTriggered = true;
                 return true;
             }
         }
