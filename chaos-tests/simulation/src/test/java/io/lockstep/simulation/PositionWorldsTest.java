@@ -93,7 +93,8 @@ final class PositionWorldsTest {
                 32_300_966,
                 32_401_271,
                 32_503_329,
-                32_602_390
+                32_602_390,
+                32_602_510
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -35,6 +35,7 @@ final class Attribution implements ExitPolicy.Trades {
     // lost.
     private long openedLots;
     private long filledLots;
+    private long bookedUnits;
     private @Nullable SyntheticOrder recovered;
 
     Attribution(ExitPolicies.Parts parts, LostFills lost, Links links, NewExits exits, Reconciler reconciler) {
@@ -81,6 +82,7 @@ final class Attribution implements ExitPolicy.Trades {
         }
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
         filledLots = fill.quantityLots();
+        bookedUnits = Math.abs(transfers.restUnits());
         final boolean isLost = order == null && LostFills.includes(fill);
         recovered = isLost ? lost.order(shard, fill) : null;
         final SyntheticOrder known = order == null ? recovered : order;
@@ -259,6 +261,10 @@ final class Attribution implements ExitPolicy.Trades {
         final Shard shard = order.shard();
         if (order.partnerId() != SyntheticOrder.NONE) {
             links.onFill(order, lots);
+        }
+        if (order.role().isExit() && Holdings.hasWalletPart(order)) {
+            links.onUnownedSale(
+                    order, lots, lots - bookedUnits / shard.instrument().unitsPerLot());
         }
         if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
             links.cover(order, openedLots);

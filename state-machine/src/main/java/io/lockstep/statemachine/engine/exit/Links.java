@@ -59,13 +59,33 @@ final class Links {
     void onFill(SyntheticOrder order, long lots) {
         final SyntheticOrder partner = open(order.partnerId());
         if (partner != null && (areExits(order, partner) || Claims.isLeaving(order))) {
-            final long extraLots = order.purpose().extraLots();
-            final long ofExtraLots =
-                    extraLots == 0 ? 0 : Math.clamp(order.filledLots() - (order.wantedLots() - extraLots), 0, lots);
-            partner.purpose().setExtraLots(Math.max(0, partner.purpose().extraLots() - ofExtraLots));
+            partner.purpose().setExtraLots(Math.max(0, partner.purpose().extraLots() - ofExtraPart(order, lots)));
             worker.resize(partner, partner.wantedLots() - lots);
         } else if (partner != null) {
             worker.cancel(partner, RejectReason.LIST_ENDED);
+        }
+    }
+
+    /** How much of a fill belongs to the entry or wallet part, which fills last. */
+    private static long ofExtraPart(SyntheticOrder order, long lots) {
+        final long extraLots = order.purpose().extraLots();
+        return extraLots == 0 ? 0 : Math.clamp(order.filledLots() - (order.wantedLots() - extraLots), 0, lots);
+    }
+
+    /** Unowned coins that an exit has sold in place of its position count against its wallet part, and against its partner's. */
+    void onUnownedSale(SyntheticOrder exit, long lots, long unownedLots) {
+        final long earlyLots = unownedLots - ofExtraPart(exit, lots);
+        if (earlyLots > 0) {
+            shrinkWalletPart(exit, earlyLots);
+            shrinkWalletPart(open(exit.partnerId()), earlyLots);
+        }
+    }
+
+    private static void shrinkWalletPart(@Nullable SyntheticOrder exit, long lots) {
+        if (exit != null && Holdings.hasWalletPart(exit)) {
+            exit.purpose()
+                    .setExtraLots(Holdings.toStep(
+                            exit.shard(), Math.max(0, exit.purpose().extraLots() - lots)));
         }
     }
 
