@@ -94,7 +94,8 @@ final class PositionWorldsTest {
                 32_401_271,
                 32_503_329,
                 32_602_390,
-                32_602_510
+                32_602_510,
+                32_700_148
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

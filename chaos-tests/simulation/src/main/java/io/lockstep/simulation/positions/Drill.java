@@ -105,13 +105,18 @@ public final class Drill {
                 .forEach(each -> observer.onViolation(each.checker(), "after healing, " + each.what()));
     }
 
-    /** Another close is sent only if the position has changed, since other owners may still trade. */
+    /** Another close is sent only after a change: other owners may still trade, and a withdrawal is reported late. */
     private void close(int shardId) throws IOException {
         for (int round = 0; round < CLOSE_SECONDS && stops.closableLots(shardId) != 0; round++) {
             final long before = stops.closableLots(shardId);
             final long fills = stops.fills(shardId);
+            final long walletUnits = stops.walletUnits(shardId);
             console.send(ClosePosition.class, "shard=" + shardId + " force");
-            if (!await(CLOSE_SECONDS, () -> stops.closableLots(shardId) != before || stops.fills(shardId) != fills)) {
+            if (!await(
+                    CLOSE_SECONDS,
+                    () -> stops.closableLots(shardId) != before
+                            || stops.fills(shardId) != fills
+                            || stops.walletUnits(shardId) != walletUnits)) {
                 break;
             }
         }

@@ -347,6 +347,10 @@ public final class StopChecker {
         return cell.shards.get(shardId).fills;
     }
 
+    public long walletUnits(int shardId) {
+        return cell.shards.get(shardId).walletUnits;
+    }
+
     /** A shard's net position; 0 if the venue would not accept an order for it. */
     public long closableLots(int shardId) {
         final ShardRecord shard = cell.shards.get(shardId);
