@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.risk.RiskEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the positions and open orders of an earlier behaviour level their owners and roles. */
@@ -22,6 +23,7 @@ final class Migration {
     private final EngineState state;
     private final SyntheticOrders orders;
     private final OrderDesk desk;
+    private final RiskEngine risk;
     private final Outputs out;
     private final Links links;
 
@@ -29,6 +31,7 @@ final class Migration {
         state = parts.state();
         orders = state.orders();
         desk = parts.desk();
+        risk = parts.risk();
         out = parts.out();
         this.links = links;
     }
@@ -56,6 +59,21 @@ final class Migration {
                     Holdings.lots(shard, order.ownerId(), order.side().opposite()));
             if (order.role() == OrderRole.PROTECTED_ENTRY && order.listKind() == ListKind.OTO && lots > 0) {
                 links.cover(order, lots);
+            }
+        }
+        cancelHaltedEntries(shard);
+    }
+
+    /** A halt of an earlier level has kept a resting target, even after its position was closed. It is an entry now (rule 7). */
+    private void cancelHaltedEntries(Shard shard) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (!order.role().reduces()
+                    && order.reservedLots() > 0
+                    && Claims.rests(order)
+                    && !Claims.isLeaving(order)
+                    && Holdings.lots(order) == 0
+                    && risk.isHalted(shard, order.strategyId())) {
+                desk.cancel(order);
             }
         }
     }
