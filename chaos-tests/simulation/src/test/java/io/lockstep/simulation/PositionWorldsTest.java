@@ -96,7 +96,8 @@ final class PositionWorldsTest {
                 32_602_390,
                 32_602_510,
                 32_700_148,
-                32_808_137
+                32_808_137,
+                32_901_669
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -28,8 +28,10 @@ record Division(CellRecord cell) {
             holding.shard.suspenseUnits += within(operator.units - operatorUnits, -holding.shard.suspenseUnits);
         } else {
             holding.add(rest);
-            holding.shard.suspenseUnits = within(holding.shard.suspenseUnits, operator.units)
-                    + within(operator.units - operatorUnits, operator.units);
+            if (hasUnreportedEntry(holding.shard, units)) {
+                holding.shard.suspenseUnits = within(holding.shard.suspenseUnits, operator.units)
+                        + within(operator.units - operatorUnits, operator.units);
+            }
         }
     }
 
@@ -44,14 +46,17 @@ record Division(CellRecord cell) {
 
     /** A reduction beyond all positions has closed an entry whose fill is not reported yet. Returns the rest. */
     long closeUnreported(ShardRecord shard, long units, boolean onlyReduces, UserView view) {
-        if (!onlyReduces
-                || shard.isSpot
-                || shard.orders().noneMatch(each -> each.side * units < 0 && each.liveLots > 0)) {
+        if (!onlyReduces || shard.isSpot || !hasUnreportedEntry(shard, units)) {
             return units;
         }
         cell.verdicts.exempt(Exemption.OUT_OF_ORDER);
         return takeAsListed(
                 shard.holdings.stream().filter(each -> !each.isOperator()).toList(), units, view);
+    }
+
+    /** Whether an order at the venue may have opened what these units close. */
+    private static boolean hasUnreportedEntry(ShardRecord shard, long units) {
+        return shard.orders().anyMatch(each -> each.side * units < 0 && each.liveLots > 0);
     }
 
     long closeSuspense(Order order, long units, UserView view) {

@@ -73,8 +73,13 @@ final class LevelRaise {
             order.role = Role.TARGET;
             order.wasReducing |= order.terms.onlyReduces();
         }
-        if (order.partner == null && order.liveLots > 0) {
-            order.partner = cell.orders.get(order.terms.partnerId());
+        final Order stop = cell.orders.get(order.terms.partnerId());
+        if (order.partner == null
+                && order.liveLots > 0
+                && stop != null
+                && stop.role == Role.STOP
+                && stop.mayHaveTriggered()) {
+            order.partner = stop;
         }
     }
 }

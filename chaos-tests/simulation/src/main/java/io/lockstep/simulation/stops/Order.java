@@ -26,7 +26,7 @@ final class Order {
     UserView.Terms terms;
 
     // From the request.
-    /** The strategy that placed it. A level raise can give it to another owner. */
+    /** The strategy that placed it before level 9. The raise can give it to another owner. */
     int sender = Holding.OPERATOR;
 
     TriggerBy triggerBy = TriggerBy.QUOTE;
@@ -168,6 +168,7 @@ final class Order {
 
     /** Its exits cover what a fill has added (rule 4). The stop of an OTO that has added nothing is a stop entry (rule 5). */
     void sizeChildren(long lots, long addedLots) {
+        hasAdded |= addedLots > 0;
         for (Order child : children) {
             child.promisedLots += Math.min(addedLots, lots);
             child.entryLots = child.partner == null && !hasAdded ? filledLots + lots : 0;
@@ -185,9 +186,11 @@ final class Order {
         return role != Role.PLAIN;
     }
 
-    /** A stop entry counts once it has triggered. */
+    /** A stop entry counts once it has triggered, and a stop-and-reverse at the venue once it has nothing left to close. */
     boolean isOpenEntry() {
-        return !isEnded && !terms.onlyReduces() && (!isExit() || (entryLots > 0 && !isWaiting));
+        final boolean onlyOpens =
+                isTriggered && entryLots > 0 && liveLots > 0 && holding.shard.inSteps(heldLots()) == 0;
+        return !isEnded && (onlyOpens || !terms.onlyReduces()) && (!isExit() || (entryLots > 0 && !isWaiting));
     }
 
     boolean isArmed() {
@@ -225,9 +228,9 @@ final class Order {
                                 > 0);
     }
 
-    /** Whether an immediate order waits for its next attempt. */
+    /** Whether an immediate order waits for its next attempt after a failure. */
     boolean awaitsRetry() {
-        return isWaiting && attempt > 0 && !mayRest;
+        return isWaiting && hasReason && attempt > 0 && !mayRest;
     }
 
     /** Whether it has triggered, and is at the venue with a limit that the quote has reached. */
@@ -326,7 +329,8 @@ final class Order {
 
     /** A quote can trigger a stop before its feed is in sync, although it need not. */
     boolean mayHaveTriggered() {
-        return isTriggered || (triggerBy == TriggerBy.QUOTE && isAtReportedTrigger());
+        return isTriggered
+                || (triggerBy == TriggerBy.QUOTE && (hasSeenTrigger || trailingPpm > 0) && isAtReportedTrigger());
     }
 
     private boolean isAtReportedTrigger() {

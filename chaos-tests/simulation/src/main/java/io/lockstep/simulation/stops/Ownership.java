@@ -67,16 +67,16 @@ record Ownership(CellRecord cell, Division division) {
             flatten(shard, view);
         }
         if (shard.dustUnits > 0) {
-            correctRemainders(shard, order, view);
+            correctRemainders(shard, order, fill.quantityLots(), view);
         }
     }
 
     /** What the correction takes from a position, its entry's fill has not added, so that entry's exits need not cover it. */
-    private void correctRemainders(ShardRecord shard, @Nullable Order filled, UserView view) {
+    private void correctRemainders(ShardRecord shard, @Nullable Order filled, long filledLots, UserView view) {
         final long countedLots = filled == null ? 0 : filled.holding.against(-filled.side);
         division.compare(shard, view.positions(shard.id));
         if (filled != null) {
-            final long lots = countedLots - filled.holding.against(-filled.side);
+            final long lots = Math.min(filledLots, countedLots - filled.holding.against(-filled.side));
             filled.children.forEach(
                     child -> child.promisedLots -= Math.clamp(lots, 0, Math.max(0, child.promisedLots)));
         }
@@ -92,8 +92,9 @@ record Ownership(CellRecord cell, Division division) {
                 && !order.terms.isForShard()
                 && fill.quantityLots() > order.heldLots()) {
             cell.verdicts.exempt(Exemption.OVERTAKEN);
+            final long beforeLots = order.holding.against(-order.side);
             division.bookExcess(order.holding, Division.within(units, -order.holding.units), units, view);
-            order.sizeChildren(fill.quantityLots(), 0);
+            order.sizeChildren(fill.quantityLots(), order.holding.against(-order.side) - beforeLots);
         } else {
             onPlain(order, units, view);
         }
@@ -204,7 +205,7 @@ record Ownership(CellRecord cell, Division division) {
                         ? 0
                         : rest - goneUnits);
         final long added = holding.against(-order.side) - before;
-        order.hasAdded |= added > 0 || goneUnits > 0;
+        order.hasAdded |= goneUnits > 0;
         holding.wantsStop |=
                 holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isReceivedWithoutStop;
         order.sizeChildren(Math.ceilDiv(Math.abs(units), LOT), added);
