@@ -97,7 +97,8 @@ final class PositionWorldsTest {
                 32_602_510,
                 32_700_148,
                 32_808_137,
-                32_901_669
+                32_901_669,
+                33_000_194
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -35,6 +35,7 @@ record BackstopRules(CellRecord cell) {
             if (order.role != Role.BACKSTOP || order.liveLots == 0 || order.isCancelling) {
                 continue;
             }
+            order.isDisplaced = !order.isAccepted && (order.isDisplaced || delaysOrder(order));
             coveredLots += order.isAccepted && order.side == holding.exitSide() ? order.liveLots : 0;
             if (order.liveLots > order.maxLots()) {
                 cell.verdicts.owe(
@@ -49,6 +50,13 @@ record BackstopRules(CellRecord cell) {
         if (coveredLots < wantedLots(holding, stops)) {
             cell.verdicts.owe(holding, COVER, causes(holding, stops, ppm, coveredLots));
         }
+    }
+
+    private static boolean delaysOrder(Order backstop) {
+        return backstop.holding
+                .shard
+                .orders()
+                .anyMatch(each -> each.side == backstop.side && each.isDeferred() && !ExitRules.isLimitPassed(each));
     }
 
     /** While an exit for the whole position is due, there may be no price at which to place a smaller backstop. */
@@ -82,7 +90,8 @@ record BackstopRules(CellRecord cell) {
         if (shard.hasKillFile) {
             cell.verdicts.fail(
                     Checker.BACKSTOPPED, backstop + " is cancelled for an exit that a kill file blocks (rule 9)");
-        } else if (!isPassed(stops.getFirst(), ppm)
+        } else if (!backstop.isDisplaced
+                && !isPassed(stops.getFirst(), ppm)
                 && shard.orders()
                         .filter(each -> each.side == backstop.side && (each.isDue() || !each.isExit()))
                         .allMatch(ExitRules::isLimitPassed)) {

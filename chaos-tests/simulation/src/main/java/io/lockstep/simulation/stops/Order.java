@@ -122,6 +122,8 @@ final class Order {
 
     boolean isAccepted;
     boolean isCancelling;
+    /** Whether an order had to wait for this backstop before the venue confirmed it. Only then can its cancellation be sent. */
+    boolean isDisplaced;
     /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
     boolean isOvertaken;
 
@@ -223,9 +225,12 @@ final class Order {
     /** Whether it is a backstop that is being cancelled, or must be for a due exit once the venue has confirmed it. */
     boolean isYieldingBackstop() {
         return role == Role.BACKSTOP
-                && (isCancelling
-                        || holding.sum(side, each -> each.isDue() && !each.isWaiting && each.liveLots == 0, _ -> 1)
-                                > 0);
+                && (isCancelling || holding.sum(side, each -> each.isDue() && each.isDeferred(), _ -> 1) > 0);
+    }
+
+    /** Whether its attempt has begun, but is not sent yet. */
+    boolean isDeferred() {
+        return !isEnded && !isWaiting && liveLots == 0;
     }
 
     /** Whether an immediate order waits for its next attempt after a failure. */
