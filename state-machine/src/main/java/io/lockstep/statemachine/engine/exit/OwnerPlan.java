@@ -144,6 +144,12 @@ final class OwnerPlan extends BackstopPlan {
                         : order.attempt().liveLots();
     }
 
+    /** Other owners may have reversed the net position after the backstop had fired, so its owner's orders still wait for its end. */
+    @Override
+    protected boolean competes(SyntheticOrder order, SyntheticOrder backstop) {
+        return order.side() == side ? super.competes(order, backstop) : order.ownerId() == backstop.ownerId();
+    }
+
     /** A shard whose backstops are all confirmed as planned costs nothing until it changes. */
     @Override
     protected boolean needsTimer(Shard shard) {

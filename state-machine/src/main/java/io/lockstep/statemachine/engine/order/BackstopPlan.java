@@ -132,13 +132,18 @@ public abstract class BackstopPlan {
     boolean blocks(SyntheticOrder order) {
         for (SyntheticOrder backstop = order.shard().backstops().first(); backstop != null; backstop = backstop.next) {
             final boolean conflicts = backstop.terms.side == order.terms.side
-                    ? claimedLots(order) > 0
+                    ? competes(order, backstop)
                     : (netLots == 0 || order.terms.side != side) && !mayOverlap(order.shard(), wantedLots(backstop));
             if (conflicts && openLots(backstop) > wantedLots(backstop)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Whether an order and a backstop of its side could close the same quantity. */
+    protected boolean competes(SyntheticOrder order, SyntheticOrder backstop) {
+        return claimedLots(order) > 0;
     }
 
     /** The open quantity of this backstop and its predecessor or successor. */
