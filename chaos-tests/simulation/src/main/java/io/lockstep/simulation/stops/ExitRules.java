@@ -226,8 +226,11 @@ record ExitRules(CellRecord cell) {
                 || (lots <= stop.heldLots() && holding.dueLots(stop.side) >= holding.shard.inSteps(stop.heldLots()));
     }
 
+    /** A stop-limit that has become a market order stays one (rule 9). */
     static boolean isLimitPassed(Order stop) {
-        return stop.limitTicks > 0 && stop.side * (stop.holding.shard.quoteTicks(stop.side) - stop.limitTicks) > 0;
+        return stop.limitTicks > 0
+                && stop.terms.type() != OrderType.STOP_MARKET
+                && stop.side * (stop.holding.shard.quoteTicks(stop.side) - stop.limitTicks) > 0;
     }
 
     private boolean isBeyondBackstop(Order stop) {
