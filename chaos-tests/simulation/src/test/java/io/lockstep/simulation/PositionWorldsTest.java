@@ -100,7 +100,8 @@ final class PositionWorldsTest {
                 32_901_669,
                 33_000_194,
                 33_102_526,
-                33_102_719
+                33_102_719,
+                33_300_320
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

@@ -35,6 +35,15 @@ final class Parts {
         }
     }
 
+    /** An exit that waits to be sent may have shrunk to its position without an event (rule 4). Within that range, the reported part counts. */
+    private static long amendedWalletLots(Order order, long lots, long change) {
+        final long leastLots = Math.clamp(order.walletLots + change, 0, lots);
+        final long beyondLots = lots - order.holding.shard.inSteps(order.heldLots());
+        return order.isArmed() || order.liveLots > 0
+                ? leastLots
+                : Math.clamp(order.terms.extraLots(), leastLots, Math.max(leastLots, beyondLots));
+    }
+
     /** A manual spot exit that waits for its price is divided again. Otherwise an existing entry or wallet part takes the change. */
     static void amend(Order order, long lots) {
         final long change = lots - order.wantedLots();
@@ -48,7 +57,7 @@ final class Parts {
             order.promisedLots = Math.min(lots, order.promisedLots); // a due stop has shrunk with its position (rule 4)
             order.entryLots = lots - order.promisedLots;
         } else {
-            order.walletLots = order.walletLots == 0 ? 0 : Math.clamp(order.walletLots + change, 0, lots);
+            order.walletLots = order.walletLots == 0 ? 0 : amendedWalletLots(order, lots, change);
             order.entryLots = order.entryLots == 0 ? 0 : Math.clamp(order.entryLots + change, 0, lots);
             order.promisedLots = lots - order.entryLots - order.walletLots;
         }
