@@ -101,7 +101,8 @@ final class PositionWorldsTest {
                 33_000_194,
                 33_102_526,
                 33_102_719,
-                33_300_320
+                33_300_320,
+                33_405_037
             })
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)

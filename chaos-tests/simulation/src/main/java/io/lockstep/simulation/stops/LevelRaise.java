@@ -60,6 +60,8 @@ final class LevelRaise {
                 order.walletLots = order.terms.extraLots();
                 order.promisedLots = Math.max(0, order.wantedLots() - order.walletLots);
             }
+            // A halt at level 8 can make a stop reduce-only, which has already ended its wallet part.
+            order.walletLots = order.terms.isReduceOnly() ? 0 : order.walletLots;
             order.sellsWallet = order.walletLots > 0 && order.promisedLots == 0;
         }
     }
