@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,86 +25,7 @@ final class PositionWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            longs = {
-                17,
-                75,
-                89,
-                93,
-                116,
-                169,
-                284,
-                400,
-                431,
-                475,
-                596,
-                1311,
-                1718,
-                1946,
-                9_000_083,
-                9_000_477,
-                9_000_907,
-                10_000_717,
-                10_001_959,
-                10_002_676,
-                10_005_030,
-                13_001_014,
-                14_000_834,
-                14_006_103,
-                14_009_078,
-                16_001_920,
-                16_003_055,
-                17_000_115,
-                20_002_564,
-                21_004_377,
-                21_004_848,
-                23_000_008,
-                23_000_834,
-                25_000_102,
-                27_000_079,
-                27_000_319,
-                29_104_558,
-                29_202_695,
-                29_303_197,
-                29_400_237,
-                30_000_214,
-                30_000_942,
-                30_100_346,
-                30_100_757,
-                30_101_207,
-                30_207_627,
-                30_207_775,
-                30_207_789,
-                31_000_069,
-                31_100_238,
-                31_200_844,
-                31_303_326,
-                31_404_691,
-                31_500_527,
-                31_502_697,
-                31_503_238,
-                31_508_254,
-                31_600_071,
-                31_700_127,
-                31_804_135,
-                31_908_587,
-                32_000_319,
-                32_103_161,
-                32_200_014,
-                32_300_966,
-                32_401_271,
-                32_503_329,
-                32_602_390,
-                32_602_510,
-                32_700_148,
-                32_808_137,
-                32_901_669,
-                33_000_194,
-                33_102_526,
-                33_102_719,
-                33_300_320,
-                33_405_037
-            })
+    @CsvFileSource(resources = "/position-seeds.txt")
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
                         .violations())

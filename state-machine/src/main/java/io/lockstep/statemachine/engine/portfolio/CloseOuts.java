@@ -13,6 +13,11 @@ final class CloseOuts {
         }
     }
 
+    /** Whether an operator's close is pending that no halt, rejection or change of the strategy's state may end. */
+    static boolean isLasting(PortfolioLeg leg) {
+        return leg.target().isManual() && leg.shard().owners().areSeparate();
+    }
+
     static boolean isClosingOut(StrategyPortfolio portfolio) {
         for (PortfolioLeg leg : portfolio.legs()) {
             if (leg.target().isClosingOut()) {

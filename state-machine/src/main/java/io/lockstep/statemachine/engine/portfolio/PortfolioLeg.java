@@ -50,7 +50,7 @@ public final class PortfolioLeg {
                 && ((kind == Target.Kind.WEIGHT && value != 0) || Math.abs(value) >= Math.abs(target.value()))) {
             return; // a strategy that repeats its target must not undo an operator's close
         }
-        if (hasLastingClose()) {
+        if (CloseOuts.isLasting(this)) {
             // A halt drops a strategy's target, and the operator's close must not go with it.
             if (Long.signum(value) * lots() >= 0) {
                 reduceManually(value);
@@ -142,11 +142,6 @@ public final class PortfolioLeg {
         target.setFailures(0);
         target.setRetryNs(0);
         markChanged();
-    }
-
-    /** Whether an operator's close is pending that no halt, rejection or change of the strategy's state may end. */
-    boolean hasLastingClose() {
-        return target.isManual() && shard.owners().areSeparate();
     }
 
     void reduceManually(long keptLots) {

@@ -359,7 +359,7 @@ public final class Rebalancer {
         backOff(leg, isUrgent || isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
         final boolean isHopeless = reason == RejectReason.HALTED || (!isReduction && !isTemporary(reason));
         if (isHopeless
-                && !leg.hasLastingClose()
+                && !CloseOuts.isLasting(leg)
                 && target.owns(proposal.orderId())) { // onRejected may have set another target
             target.drop();
         }

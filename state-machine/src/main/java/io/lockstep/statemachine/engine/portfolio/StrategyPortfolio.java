@@ -284,7 +284,7 @@ public final class StrategyPortfolio {
     /** The strategy was stopped, paused or faulted: its targets lapse, but its exits and an operator's close go on working. */
     public void onInactive() {
         for (PortfolioLeg leg : legs) {
-            if (!leg.hasLastingClose()) {
+            if (!CloseOuts.isLasting(leg)) {
                 leg.target().drop();
             }
             if (leg.target().isForcedOut() && !leg.shard().owners().areSeparate()) {
