@@ -71,7 +71,7 @@ record Ownership(CellRecord cell, Division division) {
         }
     }
 
-    /** What the correction takes from a position, its entry's fill has not added, so that entry's exits need not cover it. */
+    /** Corrects rounding remainders, and deducts any decrease from the quantity that the filled entry's exits must cover. */
     private void correctRemainders(ShardRecord shard, @Nullable Order filled, long filledLots, UserView view) {
         final long countedLots = filled == null ? 0 : filled.holding.against(-filled.side);
         division.compare(shard, view.positions(shard.id));
