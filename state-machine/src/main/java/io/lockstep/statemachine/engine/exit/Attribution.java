@@ -262,9 +262,8 @@ final class Attribution implements ExitPolicy.Trades {
         if (order.partnerId() != SyntheticOrder.NONE) {
             links.onFill(order, lots);
         }
-        if (order.role().isExit() && Holdings.hasWalletPart(order)) {
-            links.onUnownedSale(
-                    order, lots, lots - bookedUnits / shard.instrument().unitsPerLot());
+        if (order.role().isExit()) {
+            links.onUnownedSale(order, lots, unbookedLots(shard, lots));
         }
         if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
             links.cover(order, openedLots);
@@ -277,6 +276,11 @@ final class Attribution implements ExitPolicy.Trades {
         } else if (isSignalExit(order)) {
             links.shrinkBrackets(shard, order.ownerId(), order.side(), lots);
         }
+    }
+
+    /** The part of the current fill that has changed no position. */
+    private long unbookedLots(Shard shard, long lots) {
+        return lots - bookedUnits / shard.instrument().unitsPerLot();
     }
 
     /** Whether a portfolio's reduction has opened a position that its target does not ask for, and that has no stop. */
@@ -314,6 +318,7 @@ final class Attribution implements ExitPolicy.Trades {
                 && order.role().isExit()
                 && !order.isEnded()
                 && !shard.owners().isExit(order)) {
+            links.shrinkWalletParts(order, unbookedLots(shard, filledLots));
             links.shrink(order, filledLots);
         } else if (order != null) {
             lost.reportStop(shard, Protection.ownerOf(order), order.side());

@@ -74,10 +74,14 @@ final class Links {
 
     /** Unowned coins that an exit has sold in place of its position count against its wallet part, and against its partner's. */
     void onUnownedSale(SyntheticOrder exit, long lots, long unownedLots) {
-        final long earlyLots = unownedLots - ofExtraPart(exit, lots);
-        if (earlyLots > 0) {
-            shrinkWalletPart(exit, earlyLots);
-            shrinkWalletPart(open(exit.partnerId()), earlyLots);
+        shrinkWalletParts(exit, unownedLots - ofExtraPart(exit, lots));
+    }
+
+    /** Takes a quantity of unowned coins from an exit and its partner. */
+    void shrinkWalletParts(SyntheticOrder exit, long lots) {
+        if (lots > 0 && Holdings.hasWalletPart(exit)) {
+            shrinkWalletPart(exit, lots);
+            shrinkWalletPart(open(exit.partnerId()), lots);
         }
     }
 
