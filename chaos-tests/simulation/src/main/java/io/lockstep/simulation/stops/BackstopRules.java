@@ -90,13 +90,17 @@ record BackstopRules(CellRecord cell) {
         if (shard.hasKillFile) {
             cell.verdicts.fail(
                     Checker.BACKSTOPPED, backstop + " is cancelled for an exit that a kill file blocks (rule 9)");
-        } else if (!backstop.isDisplaced
-                && !isPassed(stops.getFirst(), ppm)
+        } else if (!isPassed(stops.getFirst(), ppm)
                 && shard.orders()
                         .filter(each -> each.side == backstop.side && (each.isDue() || !each.isExit()))
                         .allMatch(ExitRules::isLimitPassed)) {
-            cell.verdicts.fail(
-                    Checker.BACKSTOPPED, backstop + " is cancelled for a limit that the market has passed (rule 9)");
+            if (backstop.isDisplaced) {
+                cell.verdicts.exempt(Exemption.BACKSTOP_REPLACED_BY_EXIT);
+            } else {
+                cell.verdicts.fail(
+                        Checker.BACKSTOPPED,
+                        backstop + " is cancelled for a limit that the market has passed (rule 9)");
+            }
         }
     }
 

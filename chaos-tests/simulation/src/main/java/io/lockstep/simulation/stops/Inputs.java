@@ -114,12 +114,6 @@ final class Inputs {
     }
 
     private void onCancelAll(CancelAllDecoder request) {
-        if (request.scopeKind() == io.lockstep.codecs.log.Scope.STRATEGY) {
-            cell.shards.stream()
-                    .flatMap(ShardRecord::orders)
-                    .filter(order -> order.sender == request.scopeId())
-                    .forEach(Inputs::release);
-        }
         cell.holdings()
                 .filter(Restrictions.Area.of(request.scopeKind(), request.scopeId())::covers)
                 .forEach(holding -> {

@@ -75,9 +75,6 @@ record NewOrders(CellRecord cell) {
                         ? Role.CLOSE
                         : role(terms.type(), terms.parentId() != 0 || terms.partnerId() != 0 || terms.isReduceOnly());
         final Order order = cell.add(new Order(event.orderId(), side, role, holding, terms));
-        if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing()) {
-            order.sender = event.strategyId();
-        }
         if (order.isArmed()) {
             order.triggerBy = terms.triggerBy();
         }

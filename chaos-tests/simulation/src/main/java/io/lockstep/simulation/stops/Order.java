@@ -26,9 +26,6 @@ final class Order {
     UserView.Terms terms;
 
     // From the request.
-    /** The strategy that placed it before level 9. The raise can give it to another owner. */
-    int sender = Holding.OPERATOR;
-
     TriggerBy triggerBy = TriggerBy.QUOTE;
     long triggerTicks;
     long trailingPpm;

@@ -54,6 +54,18 @@ final class Lifetimes {
         if (openingLots > 0 && Claims.leavesLots(order) - heldLots < openingLots) {
             setOpeningLots(order, Math.max(0, Claims.leavesLots(order) - heldLots));
         }
+        if (order.strategyId() != order.ownerId() && order.strategyId() != Owner.OPERATOR && order.isStop()) {
+            detachFromSender(order);
+        }
+    }
+
+    /** A level raise can give a strategy's stop to another owner. That strategy must then be unable to cancel or suspend it. */
+    private void detachFromSender(SyntheticOrder stop) {
+        if (stop.isArmed() || stop.isReady()) {
+            exits.reissue(stop, Owner.OPERATOR, RejectReason.REDUCE_ONLY);
+        } else {
+            worker.withdraw(stop);
+        }
     }
 
     /** A target that no longer opens anything returns to the venue as reduce-only. */

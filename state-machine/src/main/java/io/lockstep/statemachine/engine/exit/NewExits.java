@@ -77,17 +77,17 @@ final class NewExits {
         worker.resize(exit, exit.filledLots() + exit.purpose().extraLots());
     }
 
-    private SyntheticOrder copy(SyntheticOrder due, int senderId, long lots) {
+    private SyntheticOrder copy(SyntheticOrder old, int senderId, long lots) {
         final SyntheticOrder exit = orders.add(orders.newOrderId());
-        exit.begin(due.shard(), senderId, due.terms());
-        exit.purpose().setOwnerId(due.ownerId());
+        exit.begin(old.shard(), senderId, old.terms());
+        exit.purpose().setOwnerId(old.ownerId());
         OrderEdits.setQuantityLots(exit, lots);
-        OrderEdits.setRetriesLeft(exit, due.retriesLeft()); // a snapshot has only the remaining retries
-        OrderEdits.restoreWaiting(exit, false, true, false, due.extremeTicks(), due.slicesLeft());
+        OrderEdits.setRetriesLeft(exit, old.retriesLeft()); // a snapshot has only the remaining retries
+        OrderEdits.restoreWaiting(exit, false, old.isTriggered(), false, old.extremeTicks(), old.slicesLeft());
         return exit;
     }
 
-    /** Continues a due exit under a new id. A portfolio does that itself. */
+    /** Continues a waiting exit under a new id. A portfolio does that itself. */
     void reissue(SyntheticOrder old, int senderId, RejectReason reason) {
         if (old.shard().owners().find(old.strategyId()) != null) {
             worker.cancel(old, reason);
