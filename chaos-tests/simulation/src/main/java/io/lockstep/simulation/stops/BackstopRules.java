@@ -52,11 +52,25 @@ record BackstopRules(CellRecord cell) {
         }
     }
 
+    /** A stop-limit keeps a limit that the market has passed until the backstop's price. To be called before its terms are updated. */
+    void checkLimit(Order stop, UserView.Terms next) {
+        if (next.type() != OrderType.STOP_MARKET || !ExitRules.isLimitPassed(stop)) {
+            return;
+        }
+        final long ppm = cell.restrictions.limit(RiskLimit.BACKSTOP_PPM, stop.holding);
+        if (ppm == 0 || stop.worstSignedTicks < stop.side * ticks(stop, ppm) - 1) {
+            cell.verdicts.fail(Checker.EXITED, stop + " drops its limit before its backstop's price (rule 9)");
+        }
+    }
+
     private static boolean delaysOrder(Order backstop) {
         return backstop.holding
                 .shard
                 .orders()
-                .anyMatch(each -> each.side == backstop.side && each.isDeferred() && !ExitRules.isLimitPassed(each));
+                .anyMatch(each -> each.side == backstop.side
+                        && each.isDeferred()
+                        && (each.isDue() || !each.isExit())
+                        && !ExitRules.isLimitPassed(each));
     }
 
     /** While an exit for the whole position is due, there may be no price at which to place a smaller backstop. */

@@ -10,6 +10,15 @@ final class LevelRaise {
 
     private LevelRaise() {}
 
+    /** Level 8 changes an order's flags without an event. */
+    static void noteEarlierTerms(CellRecord cell, ShardRecord shard, UserView view) {
+        if (!cell.setup.checksFromStart() && !cell.verdicts.isEnforcing()) {
+            shard.orders()
+                    .forEach(each ->
+                            each.wasReduceOnlyBeforeRaise = view.order(each.id).isReduceOnly());
+        }
+    }
+
     /** Before level 9 the operator and the tick strategies shared a position. The raise divides it, and must keep its stops. */
     static void apply(CellRecord cell, ShardRecord shard, UserView view) {
         view.positions(shard.id).forEach(position -> shard.holding(position.owner()));
@@ -61,7 +70,7 @@ final class LevelRaise {
                 order.promisedLots = Math.max(0, order.wantedLots() - order.walletLots);
             }
             // A halt at level 8 can make a stop reduce-only, which has already ended its wallet part.
-            order.walletLots = order.terms.isReduceOnly() ? 0 : order.walletLots;
+            order.walletLots = order.wasReduceOnlyBeforeRaise ? 0 : order.walletLots;
             order.sellsWallet = order.walletLots > 0 && order.promisedLots == 0;
         }
     }

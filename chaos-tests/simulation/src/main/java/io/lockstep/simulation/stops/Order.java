@@ -37,6 +37,8 @@ final class Order {
 
     /** Whether any price has reached its trigger, including those that need not trigger it. */
     boolean hasSeenTrigger;
+    /** The worst quote since it was placed, negative for a sale. */
+    long worstSignedTicks = Long.MIN_VALUE;
 
     /** Whether its price has passed this stop since its entry ended. */
     boolean isPassedAfterEntry;
@@ -108,6 +110,7 @@ final class Order {
     boolean wasReducing;
 
     boolean wasForWallet;
+    boolean wasReduceOnlyBeforeRaise;
 
     /** Whether the venue lets its attempt only reduce. */
     boolean isSentReduceOnly;
@@ -148,6 +151,7 @@ final class Order {
         isTriggered = ended.isTriggered;
 
         hasSeenTrigger = ended.hasSeenTrigger;
+        worstSignedTicks = ended.worstSignedTicks;
         partner = ended.partner;
         if (partner != null) {
             partner.partner = this;
@@ -341,6 +345,7 @@ final class Order {
     }
 
     void notePrice() {
+        worstSignedTicks = Math.max(worstSignedTicks, side * holding.shard.quoteTicks(side));
         hasSeenTrigger |=
                 (role == Role.STOP ? side : -side) * (holding.shard.ticks(triggerBy, side) - triggerTicks) >= 0;
     }

@@ -38,7 +38,8 @@ final class Parts {
     /** An exit that waits to be sent may have shrunk to its position without an event (rule 4). Within that range, the reported part counts. */
     private static long amendedWalletLots(Order order, long lots, long change) {
         final long leastLots = Math.clamp(order.walletLots + change, 0, lots);
-        final long beyondLots = lots - order.holding.shard.inSteps(order.heldLots());
+        final long coveredLots = order.role == Order.Role.STOP ? order.promisedLots : order.heldLots();
+        final long beyondLots = lots - order.holding.shard.inSteps(coveredLots);
         return order.isArmed() || order.liveLots > 0
                 ? leastLots
                 : Math.clamp(order.terms.extraLots(), leastLots, Math.max(leastLots, beyondLots));

@@ -197,6 +197,7 @@ public final class StopChecker {
 
     private void onOrder(OrderChangedDecoder event, UserView view) {
         final Order order = Objects.requireNonNull(cell.orders.get(event.orderId()));
+        backstops.checkLimit(order, view.order(order.id));
         order.terms = view.order(order.id);
         // Only a stop that has triggered waits with a reason.
         order.isTriggered |= order.role == Role.STOP
@@ -280,6 +281,7 @@ public final class StopChecker {
         for (ShardRecord shard : cell.shards) {
             final List<UserView.Position> listed = view.positions(shard.id);
             ownership.division().compare(shard, listed);
+            LevelRaise.noteEarlierTerms(cell, shard, view);
             for (Holding holding : shard.holdings) {
                 if (holding.units != 0 || !holding.orders.isEmpty()) {
                     holding.coverWithReleasedStops();
