@@ -112,14 +112,17 @@ record NewOrders(CellRecord cell) {
         }
     }
 
-    private static Optional<Order> predecessor(Order next, List<Order> ended, UserView view) {
+    private Optional<Order> predecessor(Order next, List<Order> ended, UserView view) {
         return ended.stream()
                 .filter(each -> each.successor == null)
                 .filter(each -> each.walletLots == 0
                         || next.terms.extraLots() > 0
                         || view.order(each.id).extraLots() == 0)
+                .filter(each -> each.holding.shard == next.holding.shard)
+                // A level raise can have given it to another owner in the same log entry.
                 .filter(each -> each.holding == next.holding
-                        && each.side == next.side
+                        || (!cell.verdicts.isEnforcing() && view.order(each.id).holder() == next.holding.owner))
+                .filter(each -> each.side == next.side
                         && each.role == next.role
                         && next.terms.triggerTicks() == view.order(each.id).triggerTicks())
                 .findFirst();
