@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.Trade;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Rules 1 and 2: whose position a trade changes. */
 final class Attribution implements ExitPolicy.Trades {
     private final Slots<Shard> shards;
+    private final SyntheticOrders orders;
     private final Outputs out;
     private final LostFills lost;
     private final Links links;
@@ -36,10 +38,12 @@ final class Attribution implements ExitPolicy.Trades {
     private long openedLots;
     private long filledLots;
     private long bookedUnits;
+    private boolean mayPrecedeSuspense;
     private @Nullable SyntheticOrder recovered;
 
     Attribution(ExitPolicies.Parts parts, LostFills lost, Links links, NewExits exits, Reconciler reconciler) {
         shards = parts.state().shards();
+        orders = parts.state().orders();
         out = parts.out();
         this.lost = lost;
         this.links = links;
@@ -83,6 +87,8 @@ final class Attribution implements ExitPolicy.Trades {
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
         filledLots = fill.quantityLots();
         bookedUnits = Math.abs(transfers.restUnits());
+        // A fill also looks late if the venue's clock has stepped back.
+        mayPrecedeSuspense = trade.isLate() && !shard.owners().operator().followsSuspenseTrade(fill.orderId());
         final boolean isLost = order == null && LostFills.includes(fill);
         recovered = isLost ? lost.order(shard, fill) : null;
         final SyntheticOrder known = order == null ? recovered : order;
@@ -94,6 +100,9 @@ final class Attribution implements ExitPolicy.Trades {
             attributeUnowned(shard, fill, trade);
         } else {
             attributeOutside(shard, trade.priceTicks(), fill.fillOrigin() != FillOrigin.ORDER);
+        }
+        if (transfers.restUnits() != 0) {
+            shard.owners().operator().onSuspenseTrade(orders.nextOrderId());
         }
         Transfers.finish(shard);
     }
@@ -186,7 +195,7 @@ final class Attribution implements ExitPolicy.Trades {
 
     /** The trade may open a position. */
     private void open(Shard shard, int ownerId, Side side, Trade trade) {
-        if (trade.isLate() || shard.positionSide() != PositionSide.NET) {
+        if (mayPrecedeSuspense || shard.positionSide() != PositionSide.NET) {
             transfers.reduceSuspense(shard); // an outside trade that closed it was reported first
         }
         if (ownerId == Owner.ANY) {

@@ -20,10 +20,11 @@ public final class Owner {
     private static final int BACKSTOP_CANCELLED_NS = FEES + 2;
     private static final int BACKSTOP_PLACED_NS = FEES + 3;
     private static final int BACKSTOP_FAILED = FEES + 4;
+    private static final int FIRST_ID_AFTER_SUSPENSE = FEES + 5;
 
     private final int id;
     private final Shard shard;
-    private final long[] state = new long[BACKSTOP_FAILED + 1];
+    private final long[] state = new long[FIRST_ID_AFTER_SUSPENSE + 1];
     private final OwnPosition own;
     private final Position view;
 
@@ -160,6 +161,16 @@ public final class Owner {
         return backstopCancelledNs() != 0
                 && nowNs - backstopCancelledNs() < BACKSTOP_PAUSE_NS
                 && shard.instrument().kind().isSpot();
+    }
+
+    /** For the operator: a trade has added to the suspense account, before this order id was issued. */
+    public void onSuspenseTrade(long nextOrderId) {
+        state[FIRST_ID_AFTER_SUSPENSE] = nextOrderId;
+    }
+
+    /** Whether an order was placed after the latest such trade was reported. */
+    public boolean followsSuspenseTrade(long orderId) {
+        return state[FIRST_ID_AFTER_SUSPENSE] != 0 && orderId >= state[FIRST_ID_AFTER_SUSPENSE];
     }
 
     /** For snapshots. No decision may depend on whether an owner with only zeroes exists. */
