@@ -51,7 +51,7 @@ final class KeyIsolation {
                     if (RuntimeDirectory.isOfThisUser(gateway) && !RuntimeDirectory.isAbandoned(gateway)) {
                         throw new IOException(
                                 "an order gateway runs as this user, so a bot could read its venue keys: run the"
-                                        + " runner as another user or on another machine. For paper trading, set beside-gateway = true");
+                                        + " runner as another user or on another machine. For paper trading, set runner.beside-gateway = true");
                     }
                 }
             }
