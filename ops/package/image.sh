@@ -50,7 +50,8 @@ add_python() {
     make_readable "$prefix"
 }
 
-# conda-forge keeps each package's license files in its cache, outside the environment.
+# conda-forge keeps each package's license files in its cache, outside the environment. GCC's libraries install theirs,
+# and SQLite ("blessing") is in the public domain.
 add_python_licenses() {
     "$1/bin/python3" -B - "$1" <<'EOF'
 import json, pathlib, shutil, sys
@@ -63,6 +64,8 @@ for file in prefix.glob("conda-meta/*.json"):
         sys.exit(f"lockstep: the license of the conda-forge package {package['name']} is unknown")
     if texts.is_dir():
         shutil.copytree(texts, prefix / "share/licenses" / package["name"], dirs_exist_ok=True)
+    elif package["files"] and package["license"] not in ("GPL-3.0-only WITH GCC-exception-3.1", "blessing"):
+        sys.exit(f"lockstep: the conda-forge package {package['name']} has no text of its license, {package['license']}")
 EOF
     # GCC's runtime libraries bring only their exception to this license.
     cp /usr/share/common-licenses/GPL-3 "$1/share/licenses/"
