@@ -151,6 +151,8 @@ run_long_part() {
             ;;
         month)
             each=lockstep:$version
+            docker compose version >/dev/null 2>&1 ||
+                { echo "lockstep: the part month needs 'docker compose': install Docker's Compose plugin" >&2; return 1; }
             "$home/lockstep" package && "$home/lockstep" package --image && docker load -i "$home/target/lockstep-$version-image.tar" &&
                 "$home/ops/package/check-month" "$each" &&
                 "$home/ops/package/check-month" "$each" "$home"/target/lockstep_trading-*linux*.whl
