@@ -14,6 +14,7 @@ import io.lockstep.commands.validation.Conventions;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.commands.validation.ValidOrder;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Limit;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.protection.Backstop;
@@ -261,5 +262,17 @@ final class CommandValidatorTest {
             assertThat(catchThrowableOfType(InvalidCommandException.class, () -> strict.validate(start)))
                     .hasMessageContaining(", and " + lacking + " would count all of its cash");
         }
+    }
+
+    @Test
+    void shouldNameTheOwnerOfATradeOnlyIfTheCommandDoes() {
+        cell.level = Behaviour.TRADE_MANAGEMENT.level();
+
+        assertThat(validator.validate(new CloseTrade("0", null, "50%", false)).summary())
+                .isEqualTo("closing 50% of the trade on BTCUSDT.spot#0 at market");
+        assertThat(validator.validate(new SetStop("0", null, "59000")).subject())
+                .isEqualTo("stop of the trade on BTCUSDT.spot#0");
+        assertThat(validator.validate(new SetStop("0", "my-own", "59000")).subject())
+                .isEqualTo("stop of the trade on BTCUSDT.spot#0 (my-own)");
     }
 }

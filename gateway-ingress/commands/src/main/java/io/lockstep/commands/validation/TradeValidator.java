@@ -12,7 +12,6 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -90,9 +89,9 @@ final class TradeValidator {
         return directory.shard(name);
     }
 
+    /** Without an owner, the engine chooses between the operator and a tick strategy. */
     private static String name(Directory.Shard shard, @Nullable String owner) {
-        return "the trade on " + shard.name() + " (" + Objects.requireNonNullElse(owner, OwnedPosition.UNASSIGNED)
-                + ")";
+        return "the trade on " + shard.name() + (owner == null ? "" : " (" + owner + ")");
     }
 
     private static ValidCommand command(LogInput input, String subject, String summary) {
