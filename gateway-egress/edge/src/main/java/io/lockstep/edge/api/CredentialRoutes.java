@@ -32,7 +32,7 @@ public final class CredentialRoutes {
             String name,
             @Doc("Comma-separated") String rights,
 
-            @Doc("Whether release 7392738b created the key, which then cannot send commands that were added later")
+            @Doc("Whether release 0.2.0 created the key, which then cannot send commands that were added later")
             boolean isLegacy) {}
 
     record CreateApiKey(
