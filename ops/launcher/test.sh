@@ -8,7 +8,7 @@
 . "$home/ops/launcher/test-selected.sh"
 
 list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
-long_parts=(components cells demos members recovery simulation benchmarks python drills wheels package month upgrade)
+long_parts=(components cells demos members recovery simulation benchmarks python bots drills wheels package month upgrade)
 
 test_usage() {
     cat <<EOF
@@ -137,7 +137,8 @@ run_long_part() {
         members) run_long_classes io/lockstep/chaostests/members ;;
         recovery) run_long_classes io/lockstep/chaostests '!io/lockstep/chaostests/members' ;;
         simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;
-        python) build && "$home/gateway-ingress/python/check" pytest -m 'long and not package' ;;
+        python) build && "$home/gateway-ingress/python/check" pytest -m 'long and not package' --ignore tests/demo_cell ;;
+        bots) build && "$home/gateway-ingress/python/check" pytest -m long tests/demo_cell ;;
         drills)
             for each in 'chaos --scenario '{bot,worker,firm} 'check-feed --fast --for 60s' check-upkeep; do
                 # shellcheck disable=SC2086 # a command with its options
