@@ -48,6 +48,11 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             status.print(lines);
             if (isNew && status.ready() && isStarting(status, true, 0)) {
                 lines.accept("A new bot is stopped until it has loaded its history. It then starts by itself.");
+            } else if (!isNew
+                    && status.ready()
+                    && status.headline().strategies().isEmpty()) {
+                lines.accept(
+                        "The cell has no strategy. If its first start was interrupted, finish it with lockstep apply --start");
             }
             return true;
         }
