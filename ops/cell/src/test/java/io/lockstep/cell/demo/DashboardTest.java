@@ -115,10 +115,12 @@ final class DashboardTest {
         you.page().write("price", "50000");
         you.awaitText("no thousands separator");
         you.page().write("quantity", QUANTITY);
+        // Within the collar, and too far away for the market maker's bid to reach it meanwhile.
         you.page()
                 .write(
                         "price",
-                        you.ask("fetch('/v1/books/0').then((r) => r.json()).then((r) => r.data.asks.at(-1)[0])"));
+                        you.ask(
+                                "fetch('/v1/books/0').then((r) => r.json()).then((r) => Math.round(r.data.bid * 1.005))"));
         you.awaitText("Would pass all");
         you.click("1s");
         you.look("market");
