@@ -142,6 +142,7 @@ final class EdgeKillsTest {
             admin.awaitText("ask its operator to pass it on");
             assertThat(admin.ask("document.body.innerText")).doesNotContain("welcome=");
             assertThat(link("tina").getFragment()).startsWith("welcome=");
+            admin.await("!" + Dashboard.shows("The state of trading is unknown"));
             admin.look("people");
             assertThat(admin.obstacles()).isEmpty();
         }

@@ -28,7 +28,7 @@ export function Positions({ positions, limits }) {
         ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
         <td class="num wide">${exact(each.averagePrice)}${each.margin?.liquidationPrice && html`<div class=${each.margin.isStopBeyondLiquidation ? 'down' : 'dim'}
           title=${`${each.margin.mode} margin, leverage ${each.margin.leverage}`}>liquidation ${exact(each.margin.liquidationPrice)}${each.margin.isStopBeyondLiquidation && ', before the stop'}</div>`}</td>
-        <td class="wide wrap">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner}${each.owners.length > 1 && ` ${exact(one.quantity)}`}: ${stopText(one)}${backstopText(one)}</small></div>`)}</td>
+        <td class="wide wrap">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner === 'unassigned' ? 'Manual' : one.owner}${each.owners.length > 1 && ` ${exact(one.quantity)}`}: ${stopText(one)}${backstopText(one)}</small></div>`)}</td>
         <td class="num"><${Profit} value=${each.open} /></td>
         <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees).map(
           ([asset, fee]) => html`<div><small>excludes fees of ${exact(fee)} ${asset}</small></div>`)}</td>
