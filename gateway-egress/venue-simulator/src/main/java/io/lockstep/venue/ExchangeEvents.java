@@ -3,20 +3,30 @@ package io.lockstep.venue;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.server.VenueHandlers;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Ordinary events at an exchange, on request. They are not stored, so a restart of the venue ends them. */
-public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
+public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<SyntheticSource.Frames> market) {
     private static final Pattern EVENT = Pattern.compile("([a-z-]+)=([a-z0-9.]+)(?:&symbol=(spot|usdm):([^&]+))?");
     private static final String FORMS =
-            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, quantity-step=N"
+            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, price-level=N, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, quantity-step=N"
                     + " and price-step=N followed by &symbol=spot:NAME or &symbol=usdm:NAME";
+
+    private static final long MIN_LEVEL_PPB = 500_000_000;
+    private static final long MAX_LEVEL_PPB = 2_000_000_000;
+
+    /** For a venue without a synthetic market. */
+    public ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
+        this(venue, handlers, Optional.empty());
+    }
 
     /**
      * To be called on the venue's thread.
@@ -32,12 +42,22 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers) {
         switch (event.group(1) + (event.group(3) == null ? "" : " of a symbol")) {
             case "maintenance" -> handlers.setMaintenance(isOn(value, query));
             case "fee-coin of a symbol" -> venue.payFeesIn(isOn(value, query) ? listing(event) : null);
+            case "price-level" -> movePrices(value);
             case "keys-expire-in" -> venue.expireKeysIn(delayNs(value));
             case "delist-in of a symbol" -> delist(listing(event), delayNs(value));
             case "quantity-step of a symbol" -> changeStep(listing(event), value, false);
             case "price-step of a symbol" -> changeStep(listing(event), value, true);
             default -> throw invalid(query);
         }
+    }
+
+    private void movePrices(String level) {
+        final long ppb = Decimals.parse(level, -9);
+        if (ppb < MIN_LEVEL_PPB || ppb > MAX_LEVEL_PPB) {
+            throw new IllegalArgumentException("price-level must be 0.5 to 2, but is " + level);
+        }
+        market.orElseThrow(() -> new IllegalArgumentException("price-level needs the source synthetic"))
+                .movePrices(ppb);
     }
 
     private static boolean isOn(String value, String query) {

@@ -3,11 +3,13 @@ package io.lockstep.venue;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.Speed;
+import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.server.MarketStreams;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -105,6 +107,11 @@ final class MarketPlayer implements Player {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public Optional<SyntheticSource.Frames> synthetic() {
+        return source instanceof SyntheticSource.Frames market ? Optional.of(market) : Optional.empty();
     }
 
     @Override

@@ -109,7 +109,8 @@ public final class VenueProcess implements WorkLoop.Worker {
                 () -> !hardlyAnyRoom.isBelow());
         statusServer.watch(free);
         statusServer.livesWhile(pulse::isFelt);
-        new AdminApi(venue, faults, new ExchangeEvents(venue, handlers), mailbox).addTo(statusServer);
+        new AdminApi(venue, faults, new ExchangeEvents(venue, handlers, player.synthetic()), mailbox)
+                .addTo(statusServer);
         LOG.info(
                 "paper venue started with source {}; status at http://{}:{}/status",
                 config.source(),

@@ -11,6 +11,12 @@ public interface SyntheticSource {
     String NAME = "synthetic";
     int MAX_EXTRA = 200;
 
+    /** A running synthetic market. */
+    interface Frames extends FrameSource {
+        /** Makes all prices jump to a multiple of their {@link #startPrice}, in billionths. */
+        void movePrices(long startMultiplePpb);
+    }
+
     static boolean is(String source) {
         return source.equals(NAME) || source.startsWith(NAME + ":");
     }

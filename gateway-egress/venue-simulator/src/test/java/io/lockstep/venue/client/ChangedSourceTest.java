@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,31 @@ final class ChangedSourceTest {
         try (RunningVenue venue = new RunningVenue(directory, "strangers=true", "source=synthetic:SOLUSDT")) {
             fill(venue, "SOLUSDT", "1");
         }
+    }
+
+    @Test
+    void shouldMoveOnlyASyntheticMarketToAPriceLevel() throws Exception {
+        try (RunningVenue exchange = new RunningVenue(directory.resolve("exchange"));
+                RunningVenue venue = follow(exchange, BITCOIN)) {
+            assertThat(movePrices(venue, "0.9")).contains("needs the source synthetic");
+            for (final String invalid : List.of("0", "0.49", "2.01", "low")) {
+                assertThat(movePrices(exchange, invalid)).contains("must be 0.5 to 2");
+            }
+
+            assertThat(movePrices(exchange, "0.75")).contains("done");
+
+            exchange.await(
+                    "a bid near 45,000",
+                    () -> exchange.get("/api/v3/ticker/bookTicker?symbol=BTCUSDT")
+                            .body()
+                            .matches(".*\"bidPrice\":\"4[45]\\d{3}\\..*"));
+        }
+    }
+
+    private static String movePrices(RunningVenue venue, String level) throws Exception {
+        return venue.ask(HttpRequest.newBuilder(venue.admin("/admin/event?price-level=" + level))
+                        .POST(HttpRequest.BodyPublishers.noBody()))
+                .body();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.feed.binance.synthetic;
 
+import java.util.Arrays;
+
 /**
  * Where the prices want to be: one factor moves the whole market, each coin has a part of its own, and each perpetual a
  * basis to its spot price that it comes back to. Now and then the market runs one way for seconds.
@@ -38,6 +40,7 @@ final class FairPrices {
 
     private int trendPpbPerStep;
     private int stepsUntilChange = 500;
+    private long levelPpb;
 
     FairPrices(SplitMix random, long startNs, int coins) {
         coinPpb = new long[coins];
@@ -77,6 +80,13 @@ final class FairPrices {
         stepsUntilChange = 300 + random.below(600);
     }
 
+    /** All prices continue from this multiple of their start. */
+    void moveTo(long startMultiplePpb) {
+        levelPpb = startMultiplePpb - PPB;
+        marketPpb = 0;
+        Arrays.fill(coinPpb, 0);
+    }
+
     boolean isTrending() {
         return trendPpbPerStep != 0;
     }
@@ -85,6 +95,6 @@ final class FairPrices {
     long ticks(int coin, boolean isPerpetual, long baseTicks) {
         final long ppb =
                 marketPpb * BETA_TENTHS[Math.min(coin, ETH)] / 10 + coinPpb[coin] + (isPerpetual ? basisPpb[coin] : 0);
-        return baseTicks + baseTicks * ppb / PPB;
+        return baseTicks + baseTicks * (levelPpb + ppb) / PPB;
     }
 }

@@ -3,8 +3,8 @@ package io.lockstep.gatewayingress.feed.binance.synthetic;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
-import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
+import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.gatewayingress.feed.binance.BuiltInExchangeInfo;
 import io.lockstep.gatewayingress.feed.binance.ExchangeInfo;
 import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticDesk.Pending;
@@ -24,7 +24,7 @@ import java.util.Queue;
  *
  * <p>It does not wait: times are when the frames would have come, and whoever wants them then must wait for it.
  */
-public final class SyntheticMarket implements FrameSource {
+public final class SyntheticMarket implements SyntheticSource.Frames {
     /** Frames per second on the average. */
     public static final int STANDARD_RATE = 300;
 
@@ -136,6 +136,11 @@ public final class SyntheticMarket implements FrameSource {
         }
         instruments.sort(Comparator.comparingInt(FeedInstrument::instrumentId));
         return instruments;
+    }
+
+    @Override
+    public void movePrices(long startMultiplePpb) {
+        fairPrices.moveTo(startMultiplePpb);
     }
 
     /** There is always a next frame. */
