@@ -9,6 +9,7 @@ import io.lockstep.chaostests.firm.FirmChaos;
 import io.lockstep.chaostests.kubernetes.KubernetesChaos;
 import io.lockstep.chaostests.python.BotChaos;
 import io.lockstep.chaostests.python.WorkerChaos;
+import io.lockstep.chaostests.reference.StoredCell;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,10 +34,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Runs cells in containers (three members, two feeds, two order gateways, ZooKeeper, paper"
-                    + " venue) and injects faults. After recovery it checks that no order was lost, duplicated or"
-                    + " invented, and that all members have the same state. Needs a local Docker engine; the image"
-                    + " is built from ops/docker."
+            "Runs the reference cell in containers, and injects faults. After recovery it checks that no order was lost,"
+                    + " duplicated or invented, that all members have the same state, that each strategy can enter, and that each position's"
+                    + " stop and backstop are there. Then the price crosses the stops. Needs a local Docker engine, and Python with NumPy; the image is built from ops/docker."
         },
         footer = {
             "",
@@ -49,6 +49,12 @@ public final class ChaosMain implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Run only this scenario (default: all in turn). --list shows them.")
     private @Nullable String scenario;
+
+    @Option(
+            names = "--part",
+            paramLabel = "I/N",
+            description = "Run only every Nth scenario, beginning with number I (default: 1/1).")
+    private String part = "1/1";
 
     @Option(
             names = "--seed",
@@ -126,6 +132,9 @@ public final class ChaosMain implements Callable<Integer> {
                 onRequest().forEach(each -> System.out.printf("%-20s %s%n", each.name, each.description));
                 return 0;
             }
+            if (scenario != null && !part.equals("1/1")) {
+                throw new IllegalArgumentException("--scenario and --part exclude each other: use one");
+            }
             for (Named each : onRequest()) {
                 if (each.name.equals(scenario)) {
                     return runOnce(each);
@@ -149,6 +158,7 @@ public final class ChaosMain implements Callable<Integer> {
         return List.of(
                 new Named("connect", ConnectChaos.DESCRIPTION, run -> ConnectChaos.run(run, kills)),
                 new Named("kubernetes", KubernetesChaos.DESCRIPTION, run -> KubernetesChaos.run(run, imageFile)),
+                new Named("stored-cell", StoredCell.DESCRIPTION, StoredCell::run),
                 new Named("bot", BotChaos.DESCRIPTION, BotChaos::run),
                 new Named("worker", WorkerChaos.DESCRIPTION, WorkerChaos::run),
                 new Named(FirmChaos.NAME, FirmChaos.DESCRIPTION, FirmChaos::run));
@@ -177,7 +187,7 @@ public final class ChaosMain implements Callable<Integer> {
     }
 
     private int run() throws IOException {
-        final Scenario only = scenario == null ? null : Scenario.of(scenario);
+        final List<Scenario> selected = scenario == null ? Scenario.part(part) : List.of(Scenario.of(scenario));
         final ResultTable table = record == null ? null : new ResultTable(record, ChaosTotals.HEAD);
         final String image = Images.build(ScenarioRunner.home());
         final Path directory = report == null ? Files.createTempDirectory("lockstep-chaos-") : report;
@@ -185,8 +195,8 @@ public final class ChaosMain implements Callable<Integer> {
         final AtomicBoolean isStopping = new AtomicBoolean();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> isStopping.set(true), "stopping"));
         final long startNs = System.nanoTime();
-        for (int run = 0; isMore(run, startNs, only); run++) {
-            final Scenario next = only == null ? Scenario.values()[run % Scenario.values().length] : only;
+        for (int run = 0; isMore(run, startNs, selected.size()); run++) {
+            final Scenario next = selected.get(run % selected.size());
             final Path runDirectory = directory.resolve(next.word() + "-" + (seed + run));
             System.out.println(next.word() + ", seed " + (seed + run) + ": " + next.what());
             final ScenarioRunner current = new ScenarioRunner(runDirectory, seed + run, System.out::println);
@@ -208,9 +218,9 @@ public final class ChaosMain implements Callable<Integer> {
         return totals.isGood() ? 0 : 1;
     }
 
-    private boolean isMore(int run, long startNs, @Nullable Scenario only) {
+    private boolean isMore(int run, long startNs, int scenarios) {
         if (duration == null) {
-            return run < (only == null ? Scenario.values().length : 1);
+            return run < scenarios;
         }
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) < duration.toMillis();
     }

@@ -5,15 +5,18 @@ import io.lockstep.cell.RestoreDrill;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
+import io.lockstep.chaostests.chaos.containers.ContainerCell.Workload;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.Fault;
 import io.lockstep.chaostests.chaos.faults.FaultKind;
 import io.lockstep.chaostests.chaos.faults.FaultKind.Needs;
+import io.lockstep.chaostests.history.Check;
 import io.lockstep.chaostests.history.Checks;
 import io.lockstep.chaostests.history.Edn;
 import io.lockstep.chaostests.history.History;
 import io.lockstep.chaostests.history.RunReport;
 import io.lockstep.chaostests.history.Verdict;
+import io.lockstep.chaostests.reference.TraderChecks;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
@@ -57,6 +60,7 @@ final class ChaosRun {
     private boolean hasDisks;
     private boolean hasClocks;
     private boolean isOfRelease;
+    private Workload workload = Workload.REFERENCE;
 
     ChaosRun(Scenario scenario, Duration duration, String image, ScenarioRunner run) {
         this.scenario = scenario;
@@ -105,30 +109,47 @@ final class ChaosRun {
 
     private Checks trade(ContainerCell cell) throws IOException {
         withClients(cell);
+        final List<Check> ofTrader = judgeAsTrader(cell);
         final CellReport report = cell.finish();
         leaderChanges = report.leaderChanges();
         orders = report.ordersSent();
         fills = report.fills();
         noteHungStops(cell); // now all were asked to
         Files.writeString(run.directory().resolve("report.json"), report.json());
-        return RunChecks.of(findings, report, history, run.directory());
+        final Checks checks = RunChecks.of(findings, report, history, cell.cell());
+        ofTrader.forEach(checks::add);
+        return checks;
+    }
+
+    private List<Check> judgeAsTrader(ContainerCell cell) throws IOException {
+        if (workload == Workload.OLD_DEFAULTS) {
+            return List.of();
+        }
+        try (TraderChecks trader = new TraderChecks(cell.cell(), () -> cell.hold(Duration.ZERO), run::report)) {
+            cell.awaitEdge();
+            final List<Check> checks = trader.run();
+            noteExits(cell, Set.of());
+            return checks;
+        }
     }
 
     /** A restore loses acknowledged inputs on purpose, so only the venue's ledger judges it. */
     private Checks restore(ContainerCell cell) throws IOException {
-        final RestoreDrill drill = new RestoreDrill(cell.cell(), () -> cell.hold(Duration.ZERO));
+        final RestoreDrill drill = new RestoreDrill(cell.cell(), () -> cell.hold(Duration.ZERO), TraderChecks::isEntry);
         noteDataLoss("all members are restored from a stale backup");
         final List<String> violations = new ArrayList<>(drill.restore(false));
         noteDataLoss("the same backup is restored again, without the send journals");
         violations.addAll(drill.restore(true));
         noteDataLoss("the gateways start with empty send journals");
         violations.addAll(drill.loseJournals());
-        noteExits(cell, Set.of());
+        final List<Check> ofTrader = judgeAsTrader(cell);
         final List<VenueLedgerFile.Line> ledger =
                 VenueLedgerFile.read(cell.cell().ledger());
         orders = ledger.stream().filter(VenueLedgerFile.Line::isOrder).count();
         fills = ledger.stream().filter(VenueLedgerFile.Line::isFill).count();
-        return RunChecks.ofRecovery(findings, violations);
+        final Checks checks = RunChecks.ofRecovery(findings, violations);
+        ofTrader.forEach(checks::add);
+        return checks;
     }
 
     private void noteDataLoss(String what) {
@@ -217,14 +238,18 @@ final class ChaosRun {
         isOfRelease = scenario.needs(Needs.RELEASE) && !scenario.isByLot();
         final ReleasedBuild released =
                 isOfRelease ? ReleasedBuild.of(ScenarioRunner.home(), ReleasedBuild.FIRST) : null;
-        memberSettings.add(hasDisks ? "durability=forced" : "durability=replicated");
+        if (isOfRelease) {
+            workload = Workload.OLD_DEFAULTS;
+        } else if (scenario.needs(Needs.ZOOKEEPER)) {
+            workload = Workload.REFERENCE_WITH_ZOOKEEPER;
+        }
         return new ContainerCell.Settings(
-                image, run.seed(), memberSettings, hasDisks, hasClocks, scenario.ages(), released);
+                workload, image, run.seed(), memberSettings, hasDisks, hasClocks, scenario.ages(), released);
     }
 
     private boolean isPossible(FaultKind kind) {
         return switch (kind.needs()) {
-            case NOTHING -> true;
+            case NOTHING, ZOOKEEPER -> true;
             case CLOCKS -> hasClocks;
             case DISKS -> hasDisks;
             case RELEASE -> isOfRelease;

@@ -87,8 +87,15 @@ public final class PowerLoss {
             Consumer<String> people)
             throws IOException {
         final History history = new History();
-        final var settings =
-                new ContainerCell.Settings(image, seed, List.of("durability=" + durability), true, false, false, null);
+        final var settings = new ContainerCell.Settings(
+                ContainerCell.Workload.OLD_DEFAULTS,
+                image,
+                seed,
+                List.of("durability=" + durability),
+                true,
+                false,
+                false,
+                null);
         try (ContainerCell cell = new ContainerCell(directory, settings, people);
                 ChaosClients clients = new ChaosClients(cell.cell(), history, seed)) {
             cell.hold(trades);

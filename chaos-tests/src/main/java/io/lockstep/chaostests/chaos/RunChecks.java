@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** What is looked at when a run is over and all processes have stopped. */
 final class RunChecks {
@@ -43,16 +44,16 @@ final class RunChecks {
      * The demo's audit, each member's log on its disk against the clients' history, and the history by itself.
      *
      * @param findings of the run itself, that are wrong
-     * @param directory the members', where their logs are
      */
-    static Checks of(List<String> findings, CellReport report, History history, Path directory) throws IOException {
+    static Checks of(List<String> findings, CellReport report, History history, Cell cell) throws IOException {
+        final Path directory = cell.directory();
         final Checks checks = new Checks();
         checks.add(ofRun(findings));
         checks.add(Check.of(
                 "orders",
                 "the venue's ledger, the committed log and the members' states",
                 report.isGood() ? List.of() : List.of(report.summary())));
-        final SecretSearch secrets = SecretSearch.ofCell(directory);
+        final SecretSearch secrets = SecretSearch.ofCell(directory, cell.principals(), Map.of());
         checks.add(Check.of("secrets", secrets.files() + " files of the cell", secrets.findings()));
         final List<LogView> logs = new ArrayList<>();
         for (int id = 0; id < Cell.MEMBERS; id++) {

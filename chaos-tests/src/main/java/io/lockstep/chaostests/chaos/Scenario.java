@@ -2,6 +2,8 @@ package io.lockstep.chaostests.chaos;
 
 import static io.lockstep.chaostests.chaos.faults.FaultKind.*;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.ALL_DISKS_FULL;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.KILL_EDGE_AND_NOTIFIER;
+import static io.lockstep.chaostests.chaos.faults.FaultKind.KILL_RUNNERS;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.MEMBER_REPLACED;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.ROLLING_UPGRADE;
 import static io.lockstep.chaostests.chaos.faults.FaultKind.STANDSTILL_OF_ALL;
@@ -13,6 +15,8 @@ import io.lockstep.chaostests.chaos.faults.FaultKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What is done to a cell: faults in this order, again and again, or drawn by lot. */
 enum Scenario {
@@ -28,7 +32,9 @@ enum Scenario {
             KILL_BOTH_GATEWAYS),
     LEADER_AND_GATEWAY("both at once", KILL_LEADER_AND_GATEWAY),
     COMPANIONS(
-            "a feed, venue and ZooKeeper are killed and paused",
+            "a feed, venue and ZooKeeper are killed and paused; runners, edge and notifier are killed",
+            KILL_RUNNERS,
+            KILL_EDGE_AND_NOTIFIER,
             KILL_FEED,
             KILL_ZOOKEEPER,
             KILL_VENUE,
@@ -36,7 +42,13 @@ enum Scenario {
             PAUSE_VENUE,
             PAUSE_ZOOKEEPER),
     ROLLING("all members are restarted, one after the other", ROLLING_RESTART),
-    PARTITION("network partitions between members", ISOLATE_LEADER, ISOLATE_FOLLOWER, CUT_OFF_LEADER, SHATTER),
+    PARTITION(
+            "the leader is killed; then network partitions between members",
+            KILL_LEADER,
+            ISOLATE_LEADER,
+            ISOLATE_FOLLOWER,
+            CUT_OFF_LEADER,
+            SHATTER),
     ASYMMETRIC("one-way and partial partitions", ONE_WAY, BRIDGE),
     CLIENTS(
             "a feed and gateways are partitioned from the cluster and the venue",
@@ -69,7 +81,7 @@ enum Scenario {
             POWER_LOSS_OF_LEADER,
             KILL_MAJORITY),
     UPGRADE(
-            "a cell of release 0.1.0 is upgraded to this build; then members are killed",
+            "a cell of release 0.1.0, on the old defaults, is upgraded to this build; then members are killed",
             ROLLING_UPGRADE,
             KILL_ALL_MEMBERS,
             KILL_LEADER),
@@ -93,6 +105,20 @@ enum Scenario {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--scenario: unknown scenario " + word + "; ./lockstep chaos --list shows all"));
+    }
+
+    /** @param text such as 2/4: every fourth scenario, beginning with the second */
+    static List<Scenario> part(String text) {
+        final Matcher part = Pattern.compile("([1-9][0-9]?)/([1-9][0-9]?)").matcher(text);
+        final int count = part.matches() ? Integer.parseInt(part.group(2)) : 0;
+        if (count == 0 || count > values().length || Integer.parseInt(part.group(1)) > count) {
+            throw new IllegalArgumentException(
+                    "--part must be I/N with 1 ≤ I ≤ N ≤ " + values().length + ", but is \"" + text + '"');
+        }
+        final int first = Integer.parseInt(part.group(1)) - 1;
+        return Arrays.stream(values())
+                .filter(scenario -> scenario.ordinal() % count == first)
+                .toList();
     }
 
     String what() {

@@ -1,11 +1,13 @@
 package io.lockstep.chaostests.chaos;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -53,11 +55,19 @@ public final class SecretSearch {
 
     /** Also searches for these passwords, by their owners. */
     public static SecretSearch ofCell(Path directory, Map<String, String> passwords) throws IOException {
+        return ofCell(directory, directory.resolve("principals"), passwords);
+    }
+
+    /** @param principals a file or a directory of them, with {@code keys} beside it */
+    static SecretSearch ofCell(Path directory, Path principals, Map<String, String> passwords) throws IOException {
         final SecretSearch search = new SecretSearch(directory);
         passwords.forEach((owner, password) -> search.add(owner, password.getBytes(StandardCharsets.UTF_8)));
-        final Path principals = directory.resolve("principals");
-        final Path keys = directory.resolve("keys");
-        search.addPrincipals(principals);
+        final Path keys = principals.resolveSibling("keys");
+        try (Stream<Path> files = Files.walk(principals)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                search.addPrincipals(file);
+            }
+        }
         search.addPrivateKey(keys.resolve("venue.key"));
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile)
@@ -82,7 +92,7 @@ public final class SecretSearch {
 
     private void addPrincipals(Path file) throws IOException {
         for (String line : Files.readAllLines(file)) {
-            if (!line.startsWith("#")) {
+            if (!line.isBlank() && !line.startsWith("#")) {
                 final String[] words = line.split(" ");
                 add(words[0], HexFormat.of().parseHex(words[2]));
             }
@@ -141,10 +151,22 @@ public final class SecretSearch {
         return at;
     }
 
+    /** A runner passes a bot its own secret in a file that only their user can read. */
+    private static boolean isCredentialsOf(String owner, Path file) {
+        try {
+            return owner.startsWith("bot-")
+                    && file.endsWith(Path.of("bots", owner.substring("bot-".length()), "principal"))
+                    && Files.getPosixFilePermissions(file).equals(PosixFilePermissions.fromString("rw-------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void compare(Path file, UnsafeBuffer content, int at, List<Form> found) {
         for (Form form : found) {
             final int length = form.bytes.length;
             if (at + length <= content.capacity()
+                    && !isCredentialsOf(form.owner, file)
                     && new UnsafeBuffer(form.bytes).equals(new UnsafeBuffer(content, at, length))) {
                 findings.add("the secret of " + form.owner + " stands in " + directory.relativize(file) + " at " + at);
             }

@@ -2,6 +2,7 @@ package io.lockstep.chaostests.upgrade;
 
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.cell.deploy.upgrade.Platform;
 import io.lockstep.cell.deploy.upgrade.RollingUpgrade;
 import io.lockstep.codecs.Unit;
@@ -64,19 +65,17 @@ public record CellUpgrade(TradingCell trading, Change change, int someOrders, Co
     @Override
     public void restart(Unit unit) throws IOException {
         awaitOrders();
-        final int id = process(unit).id();
-        change.of(
-                switch (unit.group()) {
-                    case MEMBER -> trading.cell().members().get(id);
-                    case GATEWAY -> trading.cell().gateways().get(id - 1);
-                    case FEED -> trading.cell().feeds().get(id - 1);
-                    case OTHER -> trading.cell().venue();
-                });
+        change.of(trading.cell().process(process(unit)));
     }
 
     @Override
     public boolean isBack(Unit unit) throws IOException {
-        return status(unit).isPresent();
+        if (process(unit).kind() != ProcessKind.EDGE) {
+            return status(unit).isPresent();
+        }
+        try (ProcessProbe probe = new ProcessProbe(trading.cell().deployment())) {
+            return !probe.health(process(unit)).state().isFaulty();
+        }
     }
 
     private void awaitOrders() throws IOException {

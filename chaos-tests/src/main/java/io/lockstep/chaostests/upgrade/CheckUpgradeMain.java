@@ -1,14 +1,20 @@
 package io.lockstep.chaostests.upgrade;
 
 import io.lockstep.cell.Cell;
+import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.scenario.ScenarioRunner;
+import io.lockstep.chaostests.reference.Installation;
+import io.lockstep.chaostests.reference.ReferenceCell;
+import io.lockstep.chaostests.reference.TraderChecks;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +27,8 @@ import picocli.CommandLine.Option;
         description = {
             "Builds a released commit, starts a cell with it, and performs a rolling upgrade to this"
                     + " build while it trades: the members, then gateway, feed and behaviour level. The first member"
-                    + " is also rolled back once. Finally the venue's ledger is compared with the members' logs.",
+                    + " is also rolled back once. Finally the venue's ledger is compared with the members' logs."
+                    + " From release 0.5.0, it is the reference cell, whose stops and backstops must survive; that needs Python with NumPy.",
             "",
             "Exit codes: 0 nothing was lost or sent twice, and all members are equal; 1 otherwise; 2 it could not run."
         })
@@ -48,11 +55,34 @@ public final class CheckUpgradeMain implements Callable<Integer> {
             final ReleasedBuild released = ReleasedBuild.of(ScenarioRunner.home(), from);
             final Path directory = Files.createTempDirectory("lockstep-check-upgrade-");
             return new ScenarioRunner(directory, 1, System.out::println)
-                    .execute(run -> upgrade(run, released))
+                    .execute(
+                            released.hasReferenceCell()
+                                    ? run -> upgradeReferenceCell(run, released)
+                                    : run -> upgrade(run, released))
                     .finish(false);
         } catch (IOException e) {
             System.err.println("lockstep check-upgrade: " + e.getMessage());
             return 2;
+        }
+    }
+
+    /** The release creates the cell, and runs every process except the paper venue. */
+    private static void upgradeReferenceCell(ScenarioRunner run, ReleasedBuild released) throws IOException {
+        final Installation old = new Installation(released.home());
+        final ThisMachine here = ThisMachine.withFreePorts(Cell.logs(ReferenceCell.dataDir(run.directory())));
+        final ReferenceCell reference = new ReferenceCell(run.directory(), old, here, List.of());
+        final ReferenceCell.Processes processes = (name, arguments) -> {
+            final Function<Installation, ChildProcess> of =
+                    build -> new ChildProcess(name, here.logs(), build.command(reference.folder(), arguments));
+            final ChildProcess current = of.apply(Installation.current());
+            return name.equals("venue") ? current : new UpgradedProcess(of.apply(old), current);
+        };
+        try (TradingCell trading = reference.start(processes, run::report);
+                TraderChecks trader = new TraderChecks(trading.cell(), trading::poll, run::report)) {
+            run.started();
+            new CellUpgrade(trading, process -> ((UpgradedProcess) process).change(), SOME_ORDERS, run::report).run();
+            trader.run().forEach(check -> check.findings().forEach(run::violation));
+            run.audit(ReferenceCell.finish(trading));
         }
     }
 

@@ -96,6 +96,11 @@ public final class ReleasedBuild {
         return Files.readString(home.resolve("ops/config/node.conf")).contains("\n  " + name + " = ");
     }
 
+    /** Whether its {@code init} and {@code grow} can create the reference cell, as from release 0.5.0. */
+    boolean hasReferenceCell() {
+        return Files.exists(home.resolve("ops/config/trading.conf"));
+    }
+
     /** Whether processes of this class are upgraded: a paper venue and ZooKeeper are not. */
     public static boolean isUpgraded(String mainClass) {
         return COMMANDS.containsKey(mainClass);

@@ -8,6 +8,7 @@ import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
 import io.lockstep.chaostests.chaos.faults.FaultKind.Needs;
+import io.lockstep.python.Python;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class ChaosTest {
             "election-timeout=2s", "leader-heartbeat-timeout=4s", "startup-canvass-timeout=8s", "session-timeout=8s");
 
     @Test
-    void shouldLoseNothingInPartitions() throws IOException {
+    void shouldKeepOrdersAndStopsThroughTheLeadersLossAndPartitions() throws IOException {
         assertNoViolation(Scenario.PARTITION);
     }
 
@@ -55,6 +56,7 @@ final class ChaosTest {
         assumeTrue(
                 Images.isEngineThere(),
                 "no Docker engine answers: the tests in containers are left out; .ci/run installs one on Debian");
+        assumeTrue(Python.isAvailable(), "the reference cell's bot needs Python with NumPy");
         assumeTrue(
                 !scenario.needs(Needs.DISKS) || LoopDisk.arePossible(),
                 "disks whose power can be cut take root, a loop device, e2fsprogs and xfsprogs: left out");

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -58,6 +60,21 @@ final class SecretSearchTest {
         Files.writeString(cell.resolve("node-0/empty"), "");
         assertFound();
         assertEquals(2, SecretSearch.ofCell(cell).files());
+    }
+
+    @Test
+    void shouldAllowABotOnlyItsOwnSecretInAPrivateFile() throws IOException {
+        final String line = "bot-a BOT " + HexFormat.of().formatHex(bytes(32, 2)) + "\n";
+        Files.writeString(cell.resolve("principals"), "\n" + line, StandardOpenOption.APPEND);
+        final Path file = Files.writeString(
+                Files.createDirectories(cell.resolve("bots/a")).resolve("principal"), line);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        assertFound("the secret of bot-a stands in bots/a/principal at 10");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        assertFound();
+        write("bots/a/principal", 0, SECRET);
+        assertFound("the secret of operator stands in bots/a/principal at 0");
     }
 
     @Test

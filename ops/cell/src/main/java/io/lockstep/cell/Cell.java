@@ -20,12 +20,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cell implements AutoCloseable {
     public static final int MEMBERS = 3;
+
+    private static final String CELL_FILE = "cell.conf";
 
     /** Eight JVMs on a machine that is busy with other things. */
     private static final long START_NS = TimeUnit.SECONDS.toNanos(150);
@@ -47,7 +52,10 @@ public final class Cell implements AutoCloseable {
 
     private final Path directory;
     private final Place place;
-    private final DeploymentWriter writer;
+
+    /** Null if the deployment file is not this class's own. */
+    private final @Nullable DeploymentWriter writer;
+
     private final Deployment deployment;
     private final ProcessGroup group;
     private final @Nullable OwnStrategies own;
@@ -56,6 +64,7 @@ public final class Cell implements AutoCloseable {
     private final List<CellProcess> feeds = new ArrayList<>();
     private final @Nullable CellProcess zooKeeper;
     private final List<CellProcess> gateways = new ArrayList<>();
+    private final List<CellProcess> readers = new ArrayList<>();
     private final StatusClient client = new StatusClient(Duration.ofSeconds(1));
 
     /**
@@ -132,7 +141,7 @@ public final class Cell implements AutoCloseable {
         final CellInstruments market =
                 CellInstruments.of(plan.market().source(), CellFiles.load(plan.strategy(), this.directory));
         final CellInstruments instruments = own == null ? market : own.in(market);
-        Files.writeString(cellFile(), instruments.cellConf());
+        Files.writeString(this.directory.resolve(CELL_FILE), instruments.cellConf());
         writer = new DeploymentWriter(this.directory, place, MEMBERS);
         writer.deployment("strategies=" + Path.of(strategyJars()).toAbsolutePath())
                 .trade(plan, instruments);
@@ -148,6 +157,40 @@ public final class Cell implements AutoCloseable {
         zooKeeper =
                 plan.gateways() > 1 ? group.add(ProcessKind.VENUE, ZooKeeperProcess.of(this.directory, place)) : null;
         deployment.all(ProcessKind.GATEWAY).forEach(gateway -> gateways.add(group.add(deployment, gateway)));
+    }
+
+    /**
+     * The cell of an existing deployment with three members and a paper venue, whose strategy jars are beside its file. Nothing runs yet.
+     *
+     * @param place runs the deployment's ZooKeeper, if it names one
+     */
+    public Cell(Deployment deployment, Place place, Function<DeployedProcess, CellProcess> processes)
+            throws IOException {
+        this.deployment = deployment;
+        this.place = place;
+        directory = deployment.dataDir();
+        writer = null;
+        own = null;
+        group = new ProcessGroup(place);
+        final List<CellProcess> venues = new ArrayList<>();
+        for (DeployedProcess process : deployment.processes()) {
+            final List<CellProcess> ofKind = switch (process.kind()) {
+                case MEMBER -> members;
+                case VENUE -> venues;
+                case FEED -> feeds;
+                case GATEWAY -> gateways;
+                default -> readers;
+            };
+            ofKind.add(group.add(process.kind(), processes.apply(process)));
+        }
+        venue = venues.getFirst();
+        zooKeeper = deployment.zookeeper().isEmpty()
+                ? null
+                : group.add(ProcessKind.VENUE, ZooKeeperProcess.of(directory, place));
+    }
+
+    private DeploymentWriter writer() {
+        return Objects.requireNonNull(writer, "an existing deployment cannot get further processes");
     }
 
     private CellProcess addMember(MemberFactory factory, int id) {
@@ -167,18 +210,18 @@ public final class Cell implements AutoCloseable {
 
     /** Adds another order gateway for the same accounts, without starting it. */
     public CellProcess gatewayProcess(int id) throws IOException {
-        return addLast(writer.gateway(id).write(), ProcessKind.GATEWAY);
+        return addLast(writer().gateway(id).write(), ProcessKind.GATEWAY);
     }
 
     /** Adds a second feed of all instruments to a cell with one feed, without starting it. */
     public CellProcess twinFeed() throws IOException {
-        return addLast(writer.feed(2).write(), ProcessKind.FEED);
+        return addLast(writer().feed(2).write(), ProcessKind.FEED);
     }
 
     /** Adds a continuous backup, without starting it. The plan must have the members' setting {@code backup}. */
     public CellProcess backupProcess() throws IOException {
-        writer.deployment("backup=" + place.address("backup", DeploymentWriter.BACKUP));
-        return addLast(writer.write(), ProcessKind.BACKUP);
+        writer().deployment("backup=" + place.address("backup", DeploymentWriter.BACKUP));
+        return addLast(writer().write(), ProcessKind.BACKUP);
     }
 
     /** As it was first written. Its file is the {@code --config} for any command. */
@@ -213,6 +256,9 @@ public final class Cell implements AutoCloseable {
 
     /** The setting {@code strategies} for a process that replays this cell's log. */
     public String strategyJars() {
+        if (writer == null) {
+            return deployment.file().resolveSibling(".").toString();
+        }
         return own == null ? "strategies" : own.jar().toString();
     }
 
@@ -230,11 +276,11 @@ public final class Cell implements AutoCloseable {
     }
 
     public Path principals() {
-        return directory.resolve("principals");
+        return deployment.secretsDirectory().orElse(directory.resolve("principals"));
     }
 
     public Path cellFile() {
-        return directory.resolve("cell.conf");
+        return writer == null ? deployment.file() : directory.resolve(CELL_FILE);
     }
 
     /** The venue's own ledger. */
@@ -297,6 +343,16 @@ public final class Cell implements AutoCloseable {
         return feeds;
     }
 
+    /** The process that runs an entry of the deployment. */
+    public CellProcess process(DeployedProcess listed) {
+        final String name = deployment.dataDirOf(listed).toFile().getName();
+        return Stream.of(members, List.of(venue), feeds, gateways, readers)
+                .flatMap(List::stream)
+                .filter(process -> process.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public CellProcess venue() {
         return venue;
     }
@@ -331,11 +387,14 @@ public final class Cell implements AutoCloseable {
         await("a leader", members.get(0), () -> status().stream().anyMatch(MemberStatus::isLeader));
     }
 
-    /** Starts the gateways that stand by, when the first is elected for every account: one that dies is not half of two then. */
+    /** Starts the gateways that stand by, when the first is elected for every account: one that dies is not half of two then. The edge, connectors and runners follow. */
     public void startStandbys() throws IOException {
         for (CellProcess standby : gateways.subList(1, gateways.size())) {
             await("the first gateway's election", gateways.getFirst(), () -> isElected(1));
             standby.start();
+        }
+        for (CellProcess reader : readers) {
+            reader.start();
         }
     }
 

@@ -23,7 +23,7 @@ public final class DeploymentWriter {
 
     // Ports, counted from the base port.
     public static final int BACKUP = 30;
-    static final int ZOOKEEPER = 103;
+    public static final int ZOOKEEPER = 103;
     private static final int PORTS_PER_MEMBER = 10;
     private static final int VENUE = 100;
     private static final int GATEWAY = 110;

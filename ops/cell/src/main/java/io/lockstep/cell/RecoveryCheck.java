@@ -40,13 +40,27 @@ public final class RecoveryCheck {
 
     private final Cell cell;
     private final Supervisor supervisor;
-    private final int ordersBefore;
+    private final Predicate<VenueLedgerFile.Line> isEntry;
+    private final long entriesBefore;
 
     /** To be created while the cell cannot trade, before it is started again. */
     public RecoveryCheck(Cell cell, Supervisor supervisor) throws IOException {
+        this(cell, supervisor, _ -> true);
+    }
+
+    /** @param isEntry false for exits and backstops, which work during the halt */
+    RecoveryCheck(Cell cell, Supervisor supervisor, Predicate<VenueLedgerFile.Line> isEntry) throws IOException {
         this.cell = cell;
         this.supervisor = supervisor;
-        ordersBefore = names(cell).size();
+        this.isEntry = isEntry;
+        entriesBefore = entries();
+    }
+
+    private long entries() throws IOException {
+        return VenueLedgerFile.read(cell.ledger()).stream()
+                .filter(VenueLedgerFile.Line::isOrder)
+                .filter(isEntry)
+                .count();
     }
 
     /** The client order ids of all order requests that reached the venue, in their order. */
@@ -85,7 +99,7 @@ public final class RecoveryCheck {
                     state -> state.scopes().total().cause() == cause);
             await("the comparison of all accounts with the venue", observer, RecoveryCheck::isReconciled);
             violations.addAll(observer.ask(host -> otherHalts(host.state())));
-            final int early = names(cell).size() - ordersBefore;
+            final long early = entries() - entriesBefore;
             if (early > 0) {
                 violations.add(early + " orders reached the venue before an operator resumed trading");
             }

@@ -1,5 +1,6 @@
 package io.lockstep.cell;
 
+import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.clusternode.BackupMain;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import picocli.CommandLine;
@@ -17,10 +19,13 @@ public final class RestoreDrill {
 
     private final Cell cell;
     private final RecoveryCheck.Supervisor supervisor;
+    private final Predicate<VenueLedgerFile.Line> isEntry;
     private final Path backup;
 
     /** Takes a backup, and lets the cell trade on so that the backup is stale. */
-    public RestoreDrill(Cell cell, RecoveryCheck.Supervisor supervisor) throws IOException {
+    public RestoreDrill(Cell cell, RecoveryCheck.Supervisor supervisor, Predicate<VenueLedgerFile.Line> isEntry)
+            throws IOException {
+        this.isEntry = isEntry;
         this.cell = cell;
         this.supervisor = supervisor;
         backup = cell.directory().resolve("stale-backup");
@@ -41,7 +46,7 @@ public final class RestoreDrill {
             restore(directory(member));
         }
 
-        final RecoveryCheck check = new RecoveryCheck(cell, supervisor);
+        final RecoveryCheck check = new RecoveryCheck(cell, supervisor, isEntry);
         for (CellProcess process : all.reversed()) {
             process.start();
         }
@@ -52,7 +57,7 @@ public final class RestoreDrill {
     public List<String> loseJournals() throws IOException {
         cell.gateways().forEach(CellProcess::stop);
         deleteJournals();
-        final RecoveryCheck check = new RecoveryCheck(cell, supervisor);
+        final RecoveryCheck check = new RecoveryCheck(cell, supervisor, isEntry);
         for (CellProcess gateway : cell.gateways()) {
             gateway.start();
         }

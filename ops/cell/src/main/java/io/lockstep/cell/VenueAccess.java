@@ -7,7 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 
 /** The protocol and the credentials with which a local cell connects to its paper venue. */
-interface VenueAccess {
+public interface VenueAccess {
     /** The venue's side of the key. */
     String venueSetting(int accounts);
 

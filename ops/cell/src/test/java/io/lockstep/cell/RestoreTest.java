@@ -24,7 +24,7 @@ final class RestoreTest {
                 new Cell.Plan(new Cell.Market("synthetic", "0.25", 11), null, 1),
                 (_, settings) -> new InProcessMember(settings));
         try (TradingCell _ = new TradingCell(cell, _ -> {})) {
-            final RestoreDrill drill = new RestoreDrill(cell, () -> {});
+            final RestoreDrill drill = new RestoreDrill(cell, () -> {}, _ -> true);
             assertThat(drill.restore(false)).isEmpty();
             assertThat(drill.restore(true)).isEmpty();
             assertThat(drill.loseJournals()).isEmpty();

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What must be mounted into a container so that it can run what this JVM runs, under the same names. */
 final class ClassPath {
@@ -49,6 +50,20 @@ final class ClassPath {
         }
         folders.addAll(folders(jars, cell));
         return folders;
+    }
+
+    /** All of a tree except the cell's directory, for the same reason. */
+    static List<Path> around(Path tree, Path cell) {
+        if (!cell.startsWith(tree)) {
+            return List.of(tree);
+        }
+        try (Stream<Path> entries = Files.list(tree)) {
+            return entries.filter(entry -> !entry.equals(cell))
+                    .flatMap(entry -> around(entry, cell).stream())
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** An incremental build links its jars. */

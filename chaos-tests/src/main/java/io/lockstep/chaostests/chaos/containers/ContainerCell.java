@@ -1,14 +1,19 @@
 package io.lockstep.chaostests.chaos.containers;
 
+import com.typesafe.config.ConfigUtil;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.chaostests.reference.Installation;
+import io.lockstep.chaostests.reference.ReferenceCell;
 import io.lockstep.chaostests.upgrade.CellUpgrade;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /** A cell in containers that trades, and the hands that may be laid on it. Used by one thread. */
@@ -42,6 +48,15 @@ public final class ContainerCell implements AutoCloseable {
     private static final List<String> AGING = List.of(
             "log-term-length=64K", "segment-length=64K", "snapshots.every=4s", "retain.days=0", "retain.snapshots=2");
 
+    /** What runs in the containers. */
+    public enum Workload {
+        /** The {@link ReferenceCell}. */
+        REFERENCE,
+        REFERENCE_WITH_ZOOKEEPER,
+        /** Tick strategies and ZooKeeper on the built-in defaults, as in a cell of the first release. */
+        OLD_DEFAULTS
+    }
+
     /**
      * What kind of cell.
      *
@@ -54,6 +69,7 @@ public final class ContainerCell implements AutoCloseable {
      * @param released whose processes it begins with; null is this build alone
      */
     public record Settings(
+            Workload workload,
             String image,
             long seed,
             List<String> memberSettings,
@@ -64,6 +80,7 @@ public final class ContainerCell implements AutoCloseable {
 
     private final ContainerPlace place;
     private final Cell cell;
+    private final boolean isReference;
     private final TradingCell trading;
     private final Consumer<String> events;
     private @Nullable Thread poller;
@@ -81,27 +98,19 @@ public final class ContainerCell implements AutoCloseable {
      */
     public ContainerCell(Path directory, Settings settings, Consumer<String> events) throws IOException {
         this.events = events;
-        final ReleasedBuild released = settings.released();
-        place = new ContainerPlace(directory, settings.image(), settings.hasClocks(), released);
+
+        isReference = settings.workload() != Workload.OLD_DEFAULTS;
+        place = new ContainerPlace(
+                isReference ? ReferenceCell.dataDir(directory) : directory,
+                settings.image(),
+                settings.hasClocks(),
+                settings.released());
         try {
             if (settings.hasDisks()) {
                 Runtime.getRuntime().addShutdownHook(hook);
-                makeDisks(directory);
             }
-            cell = new Cell(
-                    directory,
-                    new Cell.Plan(
-                            new Cell.Market("synthetic", SPEED, settings.seed()),
-                            null,
-                            FEEDS,
-                            GATEWAYS,
-                            List.of(),
-                            memberSettings(settings)),
-                    place,
-                    null);
-            trading = released == null
-                    ? new TradingCell(cell, events)
-                    : new TradingCell(cell, events, true, null, released.operator(cell));
+            trading = isReference ? startReference(directory, settings) : startOnOldDefaults(directory, settings);
+            cell = trading.cell();
             takeSession();
         } catch (IOException | RuntimeException e) {
             place.close();
@@ -110,20 +119,67 @@ public final class ContainerCell implements AutoCloseable {
         }
     }
 
+    private TradingCell startReference(Path directory, Settings settings) throws IOException {
+        final Path data = ReferenceCell.dataDir(directory);
+        final List<String> lines = new ArrayList<>(List.of("venue.seed = " + settings.seed()));
+        memberSettings(settings).forEach(setting -> lines.add("node." + setting));
+        // The first member starts on its disk, because it would take a copy of its directory for a restored backup.
+        mountDisks(data, settings, 0);
+        events.accept("creating the reference cell with init and grow …");
+        final Installation installation = Installation.current();
+        final ReferenceCell reference = new ReferenceCell(directory, installation, place, lines);
+        mountDisks(data, settings, 1, 2);
+        if (settings.workload() == Workload.REFERENCE_WITH_ZOOKEEPER) {
+            reference.addZooKeeper();
+        }
+        return reference.start(
+                (name, arguments) -> place.process(name, installation, reference.folder(), arguments), events);
+    }
+
+    private TradingCell startOnOldDefaults(Path directory, Settings settings) throws IOException {
+        mountDisks(directory, settings, 0, 1, 2);
+        final Cell old = new Cell(
+                directory,
+                new Cell.Plan(
+                        new Cell.Market("synthetic", SPEED, settings.seed()),
+                        null,
+                        FEEDS,
+                        GATEWAYS,
+                        List.of(),
+                        memberSettings(settings)),
+                place,
+                null);
+        final ReleasedBuild released = settings.released();
+        return released == null
+                ? new TradingCell(old, events)
+                : new TradingCell(old, events, true, null, released.operator(old));
+    }
+
     private List<String> memberSettings(Settings settings) {
         final List<String> all = new ArrayList<>(settings.memberSettings());
-        all.add("idle=sleep");
+        if (settings.workload() == Workload.OLD_DEFAULTS) {
+            all.add("idle=sleep");
+        }
         if (settings.ages()) {
             all.addAll(AGING);
-            all.add("retain.cold-dir=" + place.coldCopies());
+            all.add("retain.cold-dir="
+                    + ConfigUtil.quoteString(place.coldCopies().toString()));
         }
         return all;
     }
 
-    private void makeDisks(Path directory) throws IOException {
-        for (int id = 0; id < Cell.MEMBERS; id++) {
+    private void mountDisks(Path directory, Settings settings, int... memberIds) throws IOException {
+        if (!settings.hasDisks()) {
+            return;
+        }
+        for (int id : memberIds) {
             final String name = "node-" + id;
-            disks.put(name, new LoopDisk(directory.resolve(name + ".disk"), directory.resolve(name)));
+            final Path member = Files.createDirectories(directory.resolve(name));
+            final Path content = Files.move(member, directory.resolve(name + ".content"));
+            disks.put(name, new LoopDisk(directory.resolve(name + ".disk"), member));
+            HostCommands.run("cp", "-a", "--sparse=always", content + "/.", member.toString());
+            HostCommands.run("sync", "--file-system", member.toString());
+            IoUtil.delete(content.toFile(), false);
         }
     }
 
@@ -337,6 +393,21 @@ public final class ContainerCell implements AutoCloseable {
         });
     }
 
+    /** Without a certificate, the edge listens only in its own container, where {@code status} cannot reach it. */
+    public void awaitEdge() throws IOException {
+        final int port =
+                cell.deployment().all(ProcessKind.EDGE).getFirst().address().port();
+        final String request =
+                "import urllib.request as r; print(r.urlopen('http://127.0.0.1:%d/health', timeout=5).status)"
+                        .formatted(port);
+        await("a healthy edge", () -> {
+            lookForExits();
+            return process("edge")
+                    .shell("python3 -c \"" + request + "\" || true")
+                    .startsWith("200");
+        });
+    }
+
     /** One leads, and nobody is behind what the slowest had a moment ago. */
     private boolean isTogether() {
         final List<Cell.MemberStatus> members = cell.status();
@@ -353,7 +424,7 @@ public final class ContainerCell implements AutoCloseable {
     /** Stops it in good order, and reads what is left. */
     public CellReport finish() throws IOException {
         leaveSession();
-        return trading.finish();
+        return isReference ? ReferenceCell.finish(trading) : trading.finish();
     }
 
     /** Containers and network are removed where this is not called, too: Testcontainers does so when the JVM ends. */

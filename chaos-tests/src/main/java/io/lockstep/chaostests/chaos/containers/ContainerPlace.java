@@ -10,6 +10,7 @@ import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.CoreClassPath;
 import io.lockstep.cell.DeploymentWriter;
 import io.lockstep.cell.Place;
+import io.lockstep.chaostests.reference.Installation;
 import io.lockstep.chaostests.upgrade.ReleasedBuild;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
@@ -89,8 +91,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
 
     @Override
     public CellProcess process(String name, String mainClass, String heap, List<String> arguments) {
-        final Path log = Cell.logs(directory).resolve(name + ".log");
-        final List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >>\"$0\" 2>&1", log.toString()));
+        final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ChildProcess.jvmArguments(heap));
         command.removeIf(option -> option.startsWith(CoreClassPath.AOT_CACHE_OPTION)); // the cache is not mounted
@@ -98,6 +99,29 @@ public final class ContainerPlace implements Place, AutoCloseable {
         command.addAll(classPath(name, mainClass));
         command.add(mainClass);
         command.addAll(builds == null ? arguments : builds.released().arguments(mainClass, arguments));
+        final List<Path> visible = new ArrayList<>(ClassPath.foldersOf(mainClass, directory));
+        Stream.of("principals", "cell.conf", "keys", DeploymentWriter.FILE)
+                .map(directory::resolve)
+                .filter(Files::exists)
+                .forEach(visible::add);
+        return process(name, command, visible);
+    }
+
+    /** Describes {@code lockstep ARGUMENTS} in a deployment's folder. */
+    CellProcess process(String name, Installation installation, Path folder, List<String> arguments) {
+        final List<Path> visible = new ArrayList<>(ClassPath.around(installation.home(), directory));
+        visible.addAll(List.of(Path.of(System.getProperty("java.home")), folder));
+        return process(
+                name,
+                installation.command(folder, arguments),
+                visible.stream().distinct().toList());
+    }
+
+    /** @param visible mounted read-only */
+    private CellProcess process(String name, List<String> program, List<Path> visible) {
+        final Path log = Cell.logs(directory).resolve(name + ".log");
+        final List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >>\"$0\" 2>&1", log.toString()));
+        command.addAll(program);
         final GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image))
                 .withImagePullPolicy(wanted -> false)
                 .withNetwork(network.network())
@@ -108,7 +132,7 @@ public final class ContainerPlace implements Place, AutoCloseable {
         // Testcontainers' own way to bind files tries it first, with an image from a registry.
         container.withCreateContainerCmdModifier(create -> Objects.requireNonNull(
                         create.withIpv4Address(host(name)).getHostConfig())
-                .withBinds(binds(name, mainClass))
+                .withBinds(binds(name, visible))
                 .withCapAdd(Capability.NET_ADMIN, Capability.SYS_PTRACE));
         final ContainerProcess process = new ContainerProcess(name, host(name), log, container);
         processes.put(name, process);
@@ -137,15 +161,13 @@ public final class ContainerPlace implements Place, AutoCloseable {
         return directory.resolve("cold");
     }
 
-    private List<Bind> binds(String name, String mainClass) {
+    private List<Bind> binds(String name, List<Path> visible) {
         final List<Bind> binds = new ArrayList<>();
-        ClassPath.foldersOf(mainClass, directory).forEach(folder -> binds.add(bind(folder, AccessMode.ro)));
+        visible.forEach(folder -> binds.add(bind(folder, AccessMode.ro)));
         try {
             binds.add(bind(Files.createDirectories(directory.resolve(name)), AccessMode.rw));
             binds.add(bind(Cell.logs(directory), AccessMode.rw));
-            for (String shared : List.of("principals", "cell.conf", "keys", DeploymentWriter.FILE)) {
-                binds.add(bind(directory.resolve(shared), AccessMode.ro));
-            }
+
             if (name.startsWith("node-")) {
                 binds.add(bind(Files.createDirectories(coldCopies()), AccessMode.rw));
             }

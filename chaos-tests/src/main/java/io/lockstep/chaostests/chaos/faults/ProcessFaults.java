@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Processes that die, stand still, or are stopped and started. */
 final class ProcessFaults {
@@ -29,8 +30,8 @@ final class ProcessFaults {
 
     private ProcessFaults() {}
 
-    static Choice named(String name) {
-        return (cell, random) -> List.of(cell.process(name));
+    static Choice named(String... names) {
+        return (cell, random) -> Stream.of(names).map(cell::process).toList();
     }
 
     /** kill -9, all at once; they start again when it is over. */

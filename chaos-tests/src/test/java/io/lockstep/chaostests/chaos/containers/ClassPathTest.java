@@ -39,6 +39,16 @@ final class ClassPathTest {
         assertEquals(withJdk(lib, home.resolve("a")), ClassPath.folders(lib + "/*", home.resolve("cell")));
     }
 
+    @Test
+    void shouldGiveAllOfATreeExceptTheCell() throws IOException {
+        classPath("a/one.jar", "a/cell/disk", "b/two.jar");
+
+        assertEquals(
+                Set.of(home.resolve("a/one.jar"), home.resolve("b")),
+                Set.copyOf(ClassPath.around(home, home.resolve("a/cell"))));
+        assertEquals(List.of(home.resolve("b")), ClassPath.around(home.resolve("b"), home.resolve("a/cell")));
+    }
+
     private String classPath(String... jars) throws IOException {
         for (String jar : jars) {
             Files.createDirectories(home.resolve(jar).getParent());

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 
 /** Rewrites a ledger so that a conditional order, together with the order that it triggers, reads as one ordinary order. */
-final class ConditionalLines {
+public final class ConditionalLines {
     private ConditionalLines() {}
 
-    static List<Line> fold(List<Line> ledger) {
+    public static List<Line> fold(List<Line> ledger) {
         final Map<String, String> orderIds = new HashMap<>();
         ledger.stream()
                 .filter(line -> isEnd(line) && line.hasNumber("orderId") && line.orderId() != 0)
