@@ -9,11 +9,15 @@ from pathlib import Path
 
 import pytest
 
+import lockstep
 from candles import write_folder
+from lockstep.freqtrade.imports import INDICATORS, NAMES
 from manual import ROOT
 
 RELEASED = ROOT / "ops/compatibility/src/test/resources/released/python.txt"
 NEEDS = " needs "
+# The engine creates the objects of the other classes.
+CREATED_BY_USERS = ("Client", "Param", "Parameter", "Limit", "TradeRules")
 
 
 def describe_parameters(name, function):
@@ -29,11 +33,14 @@ def describe_parameters(name, function):
 
 def describe(name, value):
     yield name
-    if inspect.isfunction(value):
+    if inspect.isfunction(value) or inspect.ismethod(value):
         yield from describe_parameters(name, value)
+    elif inspect.ismodule(value):
+        for member, each in vars(value).items():
+            if not member.startswith("_") and getattr(each, "__module__", "") == value.__name__:
+                yield from describe(f"{name}.{member}", each)
     elif inspect.isclass(value):
-        # Users create only these; the engine creates the others.
-        if name in ("Client", "AsyncClient", "Param"):
+        if name.endswith(CREATED_BY_USERS):
             yield from describe_parameters(name, value.__init__)
         own = [base for base in value.__mro__ if base.__module__.startswith("lockstep")]
         for member in {member for base in own for member in (*vars(base), *inspect.get_annotations(base))}:
@@ -43,12 +50,17 @@ def describe(name, value):
 
 def test_the_api_only_grows():
     modules = map(importlib.import_module, ["lockstep", "lockstep.client"])
-    today = {item for module in modules for name in module.__all__ for item in describe(name, getattr(module, name))}
-    heading, *released = RELEASED.read_text().splitlines()
+    public = {name: getattr(module, name) for module in modules for name in module.__all__}
+    public |= {f"freqtrade.{name}": value for name, value in NAMES.items()}
+    public |= {f"qtpylib.{name}": value for name, value in INDICATORS.items()}
+    today = {item for name, value in public.items() for item in describe(name, value)}
+    heading, versions, *released = RELEASED.read_text().splitlines()
     assert [item for item in released if NEEDS not in item and item not in today] == []
     assert [item for item in today.difference(released) if NEEDS in item and item.split(NEEDS)[0] in released] == []
     if "LOCKSTEP_REWRITE" in os.environ:
-        RELEASED.write_text("\n".join([heading, *sorted(today.union(released)), ""]))
+        if lockstep.__version__ not in versions.split():
+            versions += f" {lockstep.__version__}"
+        RELEASED.write_text("\n".join([heading, versions, *sorted(today.union(released)), ""]))
 
 
 @pytest.mark.slow

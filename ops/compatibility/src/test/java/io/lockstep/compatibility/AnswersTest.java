@@ -168,6 +168,7 @@ final class AnswersTest {
                 today.add(item);
             }
         }
+        today.removeIf(item -> item.contains(" diskDaysLeft: ")); // null unless the run takes over a minute
         released.check(today);
     }
 }

@@ -2,11 +2,13 @@ package io.lockstep.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,25 +19,35 @@ import java.util.TreeSet;
  *
  * <p>A line like {@code archive log needs --data-dir} is a demand and not an offer: it may go, and what is released gets no
  * new one.
+ *
+ * <p>The line {@code # Releases:} names the versions whose items the list contains.
  */
 final class ReleasedList {
     private static final Path FOLDER = Path.of("src/test/resources/released");
     private static final String NEEDS = " needs ";
+    private static final String RELEASES = "# Releases: ";
 
     private final Path file;
     private final List<String> heading = new ArrayList<>();
+    private final Set<String> versions = new LinkedHashSet<>();
     private final Set<String> released = new TreeSet<>();
 
     /** @param name of the file, without its ending */
     ReleasedList(String name) throws IOException {
         file = FOLDER.resolve(name + ".txt");
         for (String line : Files.readAllLines(file)) {
-            if (line.startsWith("#")) {
+            if (line.startsWith(RELEASES)) {
+                versions.addAll(List.of(line.substring(RELEASES.length()).split(" ")));
+            } else if (line.startsWith("#")) {
                 heading.add(line);
             } else {
                 released.add(line);
             }
         }
+    }
+
+    Set<String> versions() {
+        return versions;
     }
 
     /** The items, in their order. */
@@ -70,7 +82,9 @@ final class ReleasedList {
     /** Writes the list with these items as well. */
     void add(Collection<String> items) throws IOException {
         released.addAll(items);
+        versions.add(Release.VERSION);
         final List<String> lines = new ArrayList<>(heading);
+        lines.add(RELEASES + String.join(" ", versions));
         lines.addAll(released);
         Files.write(file, lines);
     }

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.connect.ConnectConfig;
 import io.lockstep.edge.EdgeConfig;
 import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -20,6 +21,7 @@ import io.lockstep.gatewayingress.record.RecordConfig;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +42,25 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each "given" adds another setting, without which it would be refused.
  */
 final class SettingsTest {
-    private static final List<String> FILES =
-            List.of("cell", "edge", "feed", "gateway", "node", "operator", "record", "venue");
+    private static final List<String> FILES = List.of(
+            "calc",
+            "cell",
+            "connect",
+            "edge",
+            "feed",
+            "gateway",
+            "node",
+            "offsite",
+            "operator",
+            "record",
+            "runner",
+            "venue");
+
+    /** Loading does not show their effect: they are read on first use, or name a certificate or secret that must exist. */
+    private static final Pattern PATH_ONLY = Pattern.compile(
+            "\\w+\\.vault\\..*|connect\\.(notify\\..*|traces\\.certificates|kafka\\.(properties-file|orders\\.require-authentication))"
+                    + "|operator\\.(cell-name|firm|strategies|zookeeper|require-.*)");
+
     private static final String IS = " = ";
     private static final String GIVEN = " given ";
 
@@ -64,7 +84,7 @@ final class SettingsTest {
         final int equals = settings[0].indexOf('=') + 1;
         for (ConfigList less : withoutOneField(settings[0].substring(equals))) {
             final String setting = settings[0].substring(0, equals) + less.render(ConfigRenderOptions.concise());
-            assertThat(isMissed(file, setting, with))
+            assertThat(isMissed(file, others, setting, with))
                     .as("a field is no longer read: %s is the same as %s", item, setting)
                     .isTrue();
         }
@@ -120,7 +140,8 @@ final class SettingsTest {
             for (String file : FILES) {
                 ConfigFiles.load(file, null, List.of()).entrySet().forEach(entry -> {
                     final String setting = file + "." + entry.getKey() + IS;
-                    if (list.items().stream().noneMatch(item -> item.startsWith(setting))) {
+                    if (!PATH_ONLY.matcher(file + "." + entry.getKey()).matches()
+                            && list.items().stream().noneMatch(item -> item.startsWith(setting))) {
                         unlisted.add(setting + entry.getValue().unwrapped());
                     }
                 });
@@ -139,6 +160,10 @@ final class SettingsTest {
     private static String load(String file, List<String> settings) {
         return Described.text(
                 switch (file) {
+                    case "calc" -> loadPackagePrivate("io.lockstep.bots.calc.CalcConfig", settings);
+                    case "connect" -> ConnectConfig.load(null, settings);
+                    case "offsite" -> loadPackagePrivate("io.lockstep.offsite.OffsiteConfig", settings);
+                    case "runner" -> loadPackagePrivate("io.lockstep.bots.runner.RunnerConfig", settings);
                     case "cell" -> CellConfig.load(null, settings);
                     case "edge" -> EdgeConfig.load(null, settings);
                     case "feed" -> FeedConfig.load(null, settings);
@@ -155,10 +180,20 @@ final class SettingsTest {
                 });
     }
 
-    /** Whether a process is told that something is missing, or makes something else of it. */
-    private static boolean isMissed(String file, String setting, String whole) {
+    private static Object loadPackagePrivate(String type, List<String> settings) {
         try {
-            return !load(file, List.of(setting)).equals(whole);
+            final Method load = Class.forName(type).getDeclaredMethod("load", Path.class, List.class);
+            load.setAccessible(true);
+            return load.invoke(null, null, settings);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Whether a process is told that something is missing, or makes something else of it. */
+    private static boolean isMissed(String file, List<String> others, String setting, String whole) {
+        try {
+            return !load(file, others, setting).equals(whole);
         } catch (RuntimeException e) {
             return true;
         }

@@ -10,9 +10,13 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.codecs.segment.CompressedSegment;
+import io.lockstep.services.Await;
+import io.lockstep.statemachine.engine.protection.BackstopState;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +39,16 @@ final class StoredCellsTest {
 
     @TestFactory
     Stream<DynamicTest> shouldOpenWhole() throws IOException {
-        return StoredFolder.releases().stream().flatMap(this::tests);
+        final Path last = StoredFolder.lastRelease();
+        return StoredFolder.releases().stream()
+                .filter(release -> !release.equals(last))
+                .flatMap(this::tests);
+    }
+
+    /** Needs only a JDK. */
+    @TestFactory
+    Stream<DynamicTest> shouldOpenTheLastReleaseWhole() throws IOException {
+        return tests(StoredFolder.lastRelease());
     }
 
     @ParameterizedTest
@@ -96,7 +109,42 @@ final class StoredCellsTest {
                     assertThat(Programs.archive(0, "wire", "--data-dir", cell.resolve("gateway-1")))
                             .contains(" ORDERS SENT ");
                 }),
-                dynamicTest(cell.getFileName() + ": it trades on", () -> tradeOn(cell)));
+                dynamicTest(cell.getFileName() + ": it trades on", () -> {
+                    if (StoredDeployment.isIn(release)) {
+                        tradeOnWithItsStops(release, cell);
+                    } else {
+                        tradeOn(cell);
+                    }
+                }));
+    }
+
+    /** An unpacked cell is a restored backup, so it halts until it has been compared with the venue and an operator resumes it. */
+    private static void tradeOnWithItsStops(Path release, Path data) throws Exception {
+        try (StoredDeployment cell = new StoredDeployment(release, data)) {
+            final List<OwnedPosition> stored = cell.positionsWithStops();
+            assertThat(stored).isNotEmpty().allMatch(each -> each.backstop().state() == BackstopState.CONFIRMED);
+
+            cell.start();
+            Await.until("the comparison with the venue", () -> {
+                final String state = cell.command("show");
+                return state.contains("holdings compared with the venue") && !state.contains("NOT YET");
+            });
+            cell.command("unkill", "--yes");
+            cell.awaitStrategies();
+            Await.until("the stops " + stored, () -> cell.positionsWithStops().containsAll(stored));
+            assertThat(cell.command("show")).contains("halts: none");
+
+            final long fills = cell.venueFills();
+            cell.flatten();
+            assertThat(cell.venueFills() - fills)
+                    .isGreaterThanOrEqualTo(stored.stream()
+                            .map(OwnedPosition::shardId)
+                            .distinct()
+                            .count());
+            cell.command("snapshot");
+        }
+        final CellReport report = CellReport.of(data, List.of(), List.of());
+        assertThat(report.isGood()).as(report.summary()).isTrue();
     }
 
     /**

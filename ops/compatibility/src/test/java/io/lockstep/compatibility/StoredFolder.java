@@ -2,12 +2,18 @@ package io.lockstep.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tukaani.xz.XZInputStream;
 
 /** The cells and files that each release wrote, in {@code src/test/stored}. Its README lists them. */
 final class StoredFolder {
@@ -15,6 +21,20 @@ final class StoredFolder {
             Path.of(System.getProperty("lockstep.root", "../.."), "ops/compatibility/src/test/stored");
 
     private StoredFolder() {}
+
+    /** The commit of each release by its version, oldest first. */
+    static SequencedMap<String, String> commits() throws IOException {
+        final SequencedMap<String, String> commits = new LinkedHashMap<>();
+        Files.readAllLines(STORED.resolve("../../../releases.txt")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split(" ", 2))
+                .forEach(fields -> commits.put(fields[0], fields[1]));
+        return commits;
+    }
+
+    static Path lastRelease() throws IOException {
+        return file(commits().sequencedValues().getLast());
+    }
 
     /** The folders that have a complete cell. */
     static List<Path> releases() throws IOException {
@@ -40,9 +60,15 @@ final class StoredFolder {
 
     static void extract(Path archive, Path to) throws IOException, InterruptedException {
         Files.createDirectories(to);
-        final Process tar = new ProcessBuilder("tar", "-xf", archive.toString(), "-C", to.toString())
+        final Process tar = new ProcessBuilder("tar", "-xf", "-", "-C", to.toString())
                 .inheritIO()
+                .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .start();
+        // GNU tar would need the program xz, which minimal systems lack.
+        try (OutputStream input = tar.getOutputStream();
+                InputStream content = new XZInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
+            content.transferTo(input);
+        }
         assertThat(tar.waitFor(1, TimeUnit.MINUTES) && tar.exitValue() == 0)
                 .as("tar unpacks " + archive)
                 .isTrue();
