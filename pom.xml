@@ -115,6 +115,7 @@
 
     <!-- Most tests are too short for the optimising compiler to pay off. A module whose tests compute for long overrides this. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <check-web.skip>false</check-web.skip>
     <test.timeout>2 m</test.timeout>
     <!-- ./lockstep test runs these with its option "long". -->
     <excludedGroups>long</excludedGroups>

@@ -9,6 +9,7 @@
   <description>Starts real Kafka, PostgreSQL and Valkey servers, and Chromium, for tests, chaos runs and benchmarks.</description>
 
   <dependencies>
+    <dependency><groupId>io.lockstep</groupId><artifactId>codecs</artifactId></dependency>
     <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

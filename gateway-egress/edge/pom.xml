@@ -50,7 +50,7 @@
             <id>check-web</id>
             <phase>verify</phase>
             <goals><goal>exec</goal></goals>
-            <configuration><executable>${project.basedir}/check-web</executable></configuration>
+            <configuration><executable>${project.basedir}/check-web</executable><skip>${check-web.skip}</skip></configuration>
           </execution>
         </executions>
       </plugin>

@@ -19,5 +19,6 @@
     <dependency><groupId>io.lockstep</groupId><artifactId>benchmarks</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>offsite</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lockstep</groupId><artifactId>connect</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>1.12</version><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -2,13 +2,16 @@
 # The static checks of ./lockstep test: Error Prone, NullAway, the format, and that the SBOM can be generated. Sourced by test.sh.
 # shellcheck disable=SC2154
 
+java_sources=(':(glob)'{'*','*/*'}'/src/*/java/**/*.java')
+
 # Needs a finished build, and runs at the lowest priority.
 lint_java() (
     cd "$home" || return
     sh -c 'renice -n 19 -p $PPID' >/dev/null 2>&1 || true
     local files released='' goals=(spotless:check) status=0 tools=ops/lint/target
     # A longer list would not fit into one argument.
-    if [ -n "$is_quick" ] && files=$(changed_java_files "$(upstream_commit)") && [ ${#files} -lt 100000 ]; then
+    if [ -n "$is_quick$is_default" ] && files=$(changed_java_files "$(upstream_commit)") && [ ${#files} -lt 100000 ]; then
+        [ -z "$is_default" ] || files=$({ echo "$files" && recent_java_files; } | sort -u | sed '/^$/d')
         [ -n "$files" ] || return 0
         goals+=("-DspotlessFiles=.*/(${files//$'\n'/|})")
     else
@@ -24,6 +27,18 @@ lint_java() (
     "$jdk/bin/java" @.mvn/jvm.config -XX:TieredStopAtLevel=1 -cp "$tools/classes:$(cat "$tools/test-class-path.txt")" \
         io.lockstep.lint.JavaLint target/{linted,released}-files.txt && return "$status"
 )
+
+# The most recently committed files. Their number is fixed, because linting all takes over ten minutes.
+recent_java_files() {
+    git log -n 200 --format= --name-only --relative --no-renames -- "${java_sources[@]}" | awk 'NF && !seen[$0]++ && ++count <= 100' | existing_files
+}
+
+existing_files() {
+    local file
+    while read -r file; do
+        [ ! -f "$file" ] || echo "$file"
+    done
+}
 
 last_release() {
     awk 'END { print $2 }' "$home/ops/compatibility/releases.txt"
@@ -43,9 +58,5 @@ changed_files() {
 
 # changed_java_files COMMIT   leaves out deleted files.
 changed_java_files() {
-    local files file
-    files=$(changed_files "$1" ':(glob)'{'*','*/*'}'/src/*/java/**/*.java') || return
-    for file in $files; do
-        [ ! -f "$file" ] || echo "$file"
-    done
+    changed_files "$1" "${java_sources[@]}" | existing_files
 }

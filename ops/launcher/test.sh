@@ -10,17 +10,29 @@
 list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
 long_parts=(components cells demos members recovery simulation benchmarks python bots drills wheels package month upgrade)
 
+# The slow tests of the default run. They must need nothing but the JDK.
+default_slow_tests=(
+    'SimulationTest#shouldHoldInEveryWorldThatFoundSomething'
+    'PositionWorldsTest#shouldProtectAndClosePositions'
+    'StoredCellsTest#should*LastRelease*'
+    StopAfterFailoverTest
+)
+unit_options=('-DexcludedGroups=slow,long' -Dtest.jit=-XX:TieredStopAtLevel=1)
+
 test_usage() {
     cat <<EOF
-Usage: lockstep test [CLASS... | --changed | --quick | --long [PART]] [MAVEN_OPTIONS...]
-Builds everything, runs the linters and tests, and lists the slowest and the skipped test classes. Options that select modules or
-tests leave out Python and Error Prone. See ops/docs/development/testing.md.
+Usage: lockstep test [CLASS... | --changed | --quick | --all | --long [PART]] [MAVEN_OPTIONS...]
+Builds everything, and runs the Java linters, the unit tests, some simulated worlds, the last release's stored cell, and one real cell
+with a stop and a leader kill. Needs only a JDK and Maven, and ends with a list of what it left out. Maven options that select modules
+or tests run all of those, without Python and Error Prone. See ops/docs/development/testing.md.
 
   CLASS          Compiles what has changed, and runs only this class: StoryTest, 'TimersTest#should*', or a source file.
   --changed      Like --quick, but only for the modules that differ from the upstream branch and those that depend on them. Also
                  runs the slow test classes that have changed themselves.
   --quick        Leaves out the tests that are tagged slow, and runs Error Prone and the format check only on the Java files that
                  differ from the upstream branch.
+  --all          The suite of CI: also Python, JavaScript, and all slow tests, with servers, a browser and containers. Skips those
+                 whose tools are missing.
   --long [PART]  Instead, runs repetitions and drills. PART is all (the default), or one of:
                  ${long_parts[*]}
   --list         Lists those parts.
@@ -30,11 +42,12 @@ EOF
 }
 
 test_command() {
-    local is_quick='' is_changed='' part='' classes=() options=() status=0
+    local is_default='' is_all='' is_quick='' is_changed='' part='' classes=() options=() status=0
     while [ $# -gt 0 ]; do
         case $1 in
             --help | -h) test_usage; return ;;
             --list) printf '%s\n' "${long_parts[@]}"; return ;;
+            --all) is_all=1 ;;
             --quick) is_quick=1 ;;
             --changed) is_quick=1 is_changed=1 ;;
             --long) part=all; [[ ${2:--} = -* ]] || { part=$2; shift; } ;;
@@ -44,7 +57,7 @@ test_command() {
         shift
     done
     [[ -z $part || " all ${long_parts[*]} " = *" $part "* ]] || fail "test --long has no part $part. Its parts: ${long_parts[*]}"
-    [[ ${part:+1}$is_quick${classes[0]:+1} != 11* ]] || fail "test takes only one of CLASS, --changed, --quick and --long"
+    [[ ${part:+1}$is_all$is_quick${classes[0]:+1} != 11* ]] || fail "test takes only one of CLASS, --changed, --quick, --all and --long"
     require_maven
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" # the build is too short for the optimising compiler to pay off
     # Members and gateways that tests start run on the class path that they have in production.
@@ -60,27 +73,58 @@ test_command() {
         run_regular_tests
     fi || status=1
     print_test_summary || status=1
+    [ -z "$is_default" ] || print_left_out
+    if [ "$status" = 0 ]; then echo Passed; else echo "FAILED: see the errors above"; fi
     return "$status"
 }
 
 run_regular_tests() {
     local given=" ${options[*]:-} "
     [[ $given != *' -Dtest='* ]] || options+=(-DexcludedGroups=) # a named test runs even if it is tagged long
-    [ -z "$is_quick" ] || options+=('-DexcludedGroups=slow,long' -Dcyclonedx.skip -Dtest.jit=-XX:TieredStopAtLevel=1)
+    [ -z "$is_quick" ] || options+=("${unit_options[@]}" -Dcyclonedx.skip)
     if [[ $given =~ \ (-pl|--projects|-Dtest=) ]]; then
         run_maven verify -T 3
         return
     fi
+    [[ -n $is_all$is_quick || $given = *' -DskipTests'* ]] || is_default=1
     echo Building
-    run_maven -q -T 2 verify -DskipTests -Dspotless.check.skip -Dcyclonedx.skip "${list_class_paths[@]}" || return
+    run_maven -q -T 2 verify -DskipTests -Dspotless.check.skip -Dcyclonedx.skip ${is_default:+-Dcheck-web.skip} \
+        "${list_class_paths[@]}" || return
     if [[ $given = *' -DskipTests'* ]]; then
         lint_java
     elif [ -n "$is_quick" ]; then
         beside lint_java beside check_python test_packages io/lockstep
+    elif [ -n "$is_default" ]; then
+        beside lint_java test_default
     else
         # Tests of whole cells take turns, because their members must not starve. The linters use the time in which they wait.
         beside lint_java test_stages
     fi
+}
+
+test_default() {
+    local each status=0
+    echo "Running the unit tests"
+    test_built "$(select_packages io/lockstep)" "${unit_options[@]}" || status=1
+    echo "Testing simulated worlds, the last release's stored cell, and a real cell"
+    test_built "-Dtest=$(printf '%s,' "${default_slow_tests[@]}")" || return
+    for each in "${default_slow_tests[@]}"; do
+        grep -qs '<testcase ' "$home"/{*,*/*}/target/surefire-reports/TEST-*."${each%#*}".xml ||
+            { echo "lockstep: no test matches $each. Correct the list in ops/launcher/test.sh" >&2 && status=1; }
+    done
+    return "$status"
+}
+
+print_left_out() {
+    cat <<EOF
+Left out, and run by ./lockstep test --all:
+  Python: pytest, ruff and mypy
+  the dashboard's JavaScript checks and browser tests
+  tests with servers, such as Kafka and PostgreSQL, and chaos scenarios in Docker
+  the other slow tests: cells, backtests, venue clients, simulated worlds and earlier releases
+  the Java linters on files without a recent change
+Left out, and run by ./lockstep test --long: repetitions and drills
+EOF
 }
 
 test_stages() {
@@ -121,9 +165,13 @@ select_packages() {
     printf '%s/**/*Test,' "$@"
 }
 
-# test_packages PACKAGE…   tests the last build without changing it: jar:jar only tells Maven where the modules' jars are.
 test_packages() {
-    run_maven jar:jar surefire:test "$(select_packages "$@")" -Dsurefire.failIfNoSpecifiedTests=false -T 3
+    test_built "$(select_packages "$@")"
+}
+
+# test_built MAVEN_OPTION…   tests the last build without changing it: jar:jar only tells Maven where the modules' jars are.
+test_built() {
+    run_maven jar:jar surefire:test "$@" -Dsurefire.failIfNoSpecifiedTests=false -T 3
 }
 
 run_long_part() {

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import random
 import re
 import shutil
 import signal
@@ -20,7 +19,7 @@ from typing import Any
 
 import pytest
 
-from demo_cell.running_demo import Demo, background, wait_for
+from demo_cell.running_demo import Demo, background, reserve_ports, wait_for
 from manual import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
@@ -96,7 +95,7 @@ class Deployment:
         self.run = engine.run
         self.launcher = engine.launcher
         self.processes = processes
-        self.base = random.randrange(10_000, 19_000, 200)
+        self.base = reserve_ports()
         self.run("init", f"--base-port={self.base}")
         with Path("lockstep.conf").open("a") as file:
             file.write(CELL.replace("BASE", str(self.base)))

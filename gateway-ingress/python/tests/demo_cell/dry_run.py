@@ -6,7 +6,6 @@ import json
 import os
 import re
 import signal
-import socket
 import subprocess
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -16,21 +15,14 @@ from pathlib import Path
 from typing import Any
 
 from conftest import Engine
-from demo_cell.running_demo import background, wait_for
+from demo_cell.running_demo import background, reserve_ports, wait_for
 
 DATA = Path("data/paper")
 
 
-def _free_ports() -> int:
-    """The first of 200, below the ephemeral range."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return 22_000 + int(probe.getsockname()[1]) % 40 * 200
-
-
 class DryRun:
     def __init__(self, engine: Engine, bot: str, settings: str, *init_options: str, members: int = 1) -> None:
-        self._launcher, self._base = str(engine.launcher), _free_ports()
+        self._launcher, self._base = str(engine.launcher), reserve_ports()
         addresses = [f"127.0.0.1:{self._base + 10 * each}" for each in range(members)]
         options = f"--base-port={self._base} --exchange=binance:http://127.0.0.1:{self._base + 195}"
         engine.run("init", f"--bot={bot}", "--param=capital=5000", "--wallet=10000", *options.split(), *init_options)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import atexit
 import json
 import os
 import re
 import signal
+import socket
 import subprocess
-import threading
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
@@ -19,12 +20,24 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 
+def reserve_ports() -> int:
+    """The first of a block of 200 ports. Its last port stays open, which reserves the block as FreePorts.java does."""
+    for base in range(20_000, 30_000, 200):
+        with suppress(OSError):
+            atexit.register(socket.create_server(("127.0.0.1", base + 199)).close)
+            for port in range(base, base + 199):
+                with socket.create_server(("127.0.0.1", port)), socket.socket(type=socket.SOCK_DGRAM) as udp:
+                    udp.bind(("127.0.0.1", port))
+            return base
+    raise OSError("no free ports between 20000 and 30000: stop the processes that use them")
+
+
 def wait_for(condition: Callable[[], T | None], seconds: float = 120, pause_seconds: float = 0.1) -> T:
     """Polls until the condition returns something true."""
     deadline = time.monotonic() + seconds
     while not (result := condition()):
         assert time.monotonic() < deadline, f"timeout after {seconds} s"
-        threading.Event().wait(pause_seconds)
+        time.sleep(pause_seconds)
     return result
 
 

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.services.Await;
@@ -132,7 +133,7 @@ final class KeyRotationTest {
                         "data-dir=" + folder.resolve("gateway"),
                         "kill-file=" + folder.resolve("kill"),
                         "principals=" + folder.resolve("principals"),
-                        "members=[\"127.0.0.1:" + Server.freePort() + "\"]",
+                        "members=[\"127.0.0.1:" + FreePorts.reserve(10) + "\"]",
                         "venue-url=http://127.0.0.1:" + venuePort,
                         "http-port=" + statusPort,
                         "key-refresh=200ms",

@@ -3,6 +3,7 @@ package io.lockstep.archivetools.recorded;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.ClusterAddress;
@@ -40,7 +41,7 @@ final class OneMember implements AutoCloseable {
             Principals.create(secrets, NAMES);
         }
         principals = Principals.read(secrets);
-        final String here = "127.0.0.1:" + FreePorts.find();
+        final String here = "127.0.0.1:" + FreePorts.reserve(10);
         address = new ClusterAddress(List.of(here), "127.0.0.1");
         member = new Member(NodeConfig.load(
                 null,

@@ -1,5 +1,6 @@
 package io.lockstep.services;
 
+import io.lockstep.codecs.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ public abstract class Server implements AutoCloseable {
 
     /** Returns a free loopback port, which no other test gets. */
     public static int freePort() throws IOException {
-        return TestPorts.reserve();
+        return FreePorts.reserve(1);
     }
 
     protected abstract List<String> command();

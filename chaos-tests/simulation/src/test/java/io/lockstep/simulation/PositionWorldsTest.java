@@ -26,6 +26,7 @@ final class PositionWorldsTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "/position-seeds.txt")
+    @Tag("long")
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
         assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
                         .violations())

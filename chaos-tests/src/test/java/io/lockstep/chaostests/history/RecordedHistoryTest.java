@@ -3,9 +3,9 @@ package io.lockstep.chaostests.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.driver.MediaDriver;
-import io.lockstep.cell.FreePorts;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.RiskLimit;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +72,7 @@ final class RecordedHistoryTest {
         final Path secrets = directory.resolve("principals");
         Principals.create(secrets, List.of("member-0", "operator", "operator-2"));
         final Principals principals = Principals.read(secrets);
-        final String here = "127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
+        final String here = "127.0.0.1:" + FreePorts.reserve(10);
         final ClusterAddress address = new ClusterAddress(List.of(here), "127.0.0.1");
         final NodeConfig config = NodeConfig.load(
                 null,

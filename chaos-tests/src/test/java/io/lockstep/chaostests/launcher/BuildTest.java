@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.services.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +55,10 @@ final class BuildTest {
         Files.writeString(jar, "old");
         script("jdk/bin/java", "cat '" + jar + "'");
         script("jdk/bin/javac", "");
-        script("path/mvn", "echo >>'" + home.resolve("builds") + "'; sleep 1; echo new >'" + jar + "'");
+        script(
+                "path/mvn",
+                "echo >>'" + home.resolve("builds") + "'; until [ ! -e '" + home.resolve("hold")
+                        + "' ] || ((SECONDS > 90)); do sleep 0.05; done; echo new >'" + jar + "'");
     }
 
     private void script(String file, String text) throws IOException {
@@ -90,10 +94,17 @@ final class BuildTest {
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "flock"))),
                 "nothing to wait with is installed");
+        final Path hold = Files.createFile(home.resolve("hold"));
         final List<Process> processes = new ArrayList<>();
         for (int i = 0; i < TOGETHER; i++) {
             processes.add(start());
         }
+        for (Process process : processes) {
+            Await.until(
+                    "its report that it builds or waits",
+                    () -> process.getInputStream().available() > 0);
+        }
+        Files.delete(hold);
         for (Process process : processes) {
             assertThat(end(process)).endsWith("new\n");
         }

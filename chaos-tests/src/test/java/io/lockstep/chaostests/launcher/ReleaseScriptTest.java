@@ -2,6 +2,7 @@ package io.lockstep.chaostests.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.services.Programs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ final class ReleaseScriptTest {
 
     @BeforeEach
     void install(@TempDir Path directory) throws Exception {
+        Programs.require("xz");
         repository = new StubRepository(directory);
         repository.copy("ops/package/release");
         repository.write("pom.xml", "  <version>0.9.0</version>\n");

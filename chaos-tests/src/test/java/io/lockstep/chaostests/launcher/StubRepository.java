@@ -2,6 +2,7 @@ package io.lockstep.chaostests.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.services.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ record StubRepository(Path home) {
     }
 
     void commit() throws IOException, InterruptedException {
+        Programs.require("git");
         write(".gitignore", "target/\n");
         run(
                 0,

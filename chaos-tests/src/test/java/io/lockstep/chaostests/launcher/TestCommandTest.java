@@ -26,7 +26,9 @@ final class TestCommandTest {
         repository.stub("bin/mvn", """
             echo mvn "$@"
             mkdir -p engine/target/surefire-reports
-            [[ $* = *missing* ]] || echo '<testcase />' >engine/target/surefire-reports/TEST-.xml
+            for class in $(grep -oE '[A-Za-z]+Test' <<<"$*"); do
+                [[ $* = *missing* ]] || echo '<testcase />' >engine/target/surefire-reports/TEST-io.$class.xml
+            done
             [[ $* != *failing* ]]""");
         repository.stub("gateway-ingress/python/check", "echo python $*");
         repository.write("pom.xml", "  <version>1.0.0</version>\n<module>engine</module>\n<module>ops/user</module>\n");
@@ -84,10 +86,46 @@ final class TestCommandTest {
     }
 
     @Test
-    void shouldRunEveryStageByDefault() throws Exception {
-        assertThat(repository.run(0, "./lockstep test"))
+    void shouldRunEveryStageWithAll() throws Exception {
+        assertThat(repository.run(2, "./lockstep test --all --quick")).contains("takes only one of");
+        assertThat(repository.run(0, "./lockstep test --all"))
+                .doesNotContain("Left out", "check-web.skip")
                 .contains("verify -DskipTests", "dependency:build-classpath", "JavaLint", "python\n", "TestSummary")
                 .contains(
                         "io/lockstep/simulation/**", "-Dtest=io/lockstep/cell/**", "-Dtest=io/lockstep/chaostests/**");
+    }
+
+    @Test
+    void shouldNeedOnlyJavaByDefaultAndNameWhatItLeftOut() throws Exception {
+        assertThat(repository.run(0, "./lockstep test"))
+                .containsSubsequence(
+                        "-Dcheck-web.skip",
+                        "-DexcludedGroups=slow,long",
+                        "StopAfterFailoverTest",
+                        "Linting 4 Java files",
+                        "JavaLint",
+                        "Left out",
+                        "Python",
+                        "Passed")
+                .doesNotContain("python", "io/lockstep/cell/**");
+        assertThat(repository.run(1, "./lockstep test -Dmissing"))
+                .contains("no test matches StoredCellsTest", "FAILED");
+    }
+
+    @Test
+    void shouldRunAllInCiWithTheDataBesideTheClone() throws Exception {
+        repository.copy(".ci/run");
+        repository.stub("bin/id", "echo 1000"); // only root installs packages
+        repository.stub("clone/.ci/install-services", "echo services");
+        repository.stub("clone/lockstep", "echo \"$* [$LOCKSTEP_DATA]\"");
+        repository.run(0, "mv .ci/run clone/.ci");
+        final String ci = "env -u LOCKSTEP_DATA clone/.ci/run";
+
+        assertThat(repository.run(0, ci)).isEqualTo("test --all []\n");
+        assertThat(repository.run(0, ci + " -o")).isEqualTo("test --all -o []\n");
+        assertThat(repository.run(0, ci + " io.UserTest")).isEqualTo("test io.UserTest []\n");
+        repository.write("shared/data/README.md", "");
+        assertThat(repository.run(0, ci + " --long cells"))
+                .isEqualTo("test --long cells [" + repository.home() + "/shared/data]\n");
     }
 }

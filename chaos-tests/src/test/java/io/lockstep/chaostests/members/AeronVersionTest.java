@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.VoteDecoder;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
@@ -96,13 +97,14 @@ final class AeronVersionTest {
 
     /** Only the candidate hears the other, so only it is nominated. After the vote it receives nothing. */
     private void winWithoutMajority(MemberUnderTest candidate, MemberUnderTest voter) {
+        cluster.network().forgetDeliveries();
         cluster.members().forEach(member -> member.settableClock().drift(SLOW_PPM));
         cluster.network().join(candidate.id(), voter.id());
         cluster.network().cutStream(candidate.id(), voter.id(), FaultyNetwork.CONSENSUS);
         cluster.await("a candidate", () -> candidate.isIn(ElectionState.CANDIDATE_BALLOT));
         cluster.network().join(candidate.id(), voter.id());
         cluster.await("a vote", () -> voter.isIn(ElectionState.FOLLOWER_BALLOT));
-        cluster.pass(DELIVERY_NS);
+        cluster.awaitMessage(voter, candidate, VoteDecoder.TEMPLATE_ID);
         cluster.network().cutStream(voter.id(), candidate.id(), FaultyNetwork.CONSENSUS);
         candidate.settableClock().step(EXPIRY_NS);
         runClocks();

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.archivetools.verify.Verification;
-import io.lockstep.cell.FreePorts;
 import io.lockstep.clusternode.BackupMain;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.backup.Backup;
+import io.lockstep.codecs.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +38,7 @@ final class BackupTest {
     /** Not among the {@link Ports} of clusters: one that begins later could choose the same. */
     @BeforeEach
     void findPorts() throws IOException {
-        address = "backup=127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
+        address = "backup=127.0.0.1:" + FreePorts.reserve(10);
     }
 
     private Backup follow(MemberCluster cluster, String name) throws IOException {

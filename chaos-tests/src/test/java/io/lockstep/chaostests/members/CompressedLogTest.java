@@ -3,9 +3,9 @@ package io.lockstep.chaostests.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.archivetools.verify.Verification;
-import io.lockstep.cell.FreePorts;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.backup.Backup;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +94,7 @@ final class CompressedLogTest {
 
     private void backUp(MemberCluster cluster) throws IOException {
         final List<String> settings = new ArrayList<>(cluster.member(0).settings());
-        settings.add("backup=127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray()));
+        settings.add("backup=127.0.0.1:" + FreePorts.reserve(10));
         settings.add("data-dir=" + elsewhere);
         try (Backup backup = new Backup(NodeConfig.load(null, settings))) {
             BackupTest.await(

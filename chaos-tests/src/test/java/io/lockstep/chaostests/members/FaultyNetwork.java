@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -47,6 +48,9 @@ final class FaultyNetwork {
         static final Weather FAIR = new Weather(0, 0, 0);
     }
 
+    private record Delivery(int from, int to, int templateId) {}
+
+    private final Set<Delivery> deliveries = ConcurrentHashMap.newKeySet();
     private final Ports ports;
     private final long seed;
     private final List<Cut> cuts = new CopyOnWriteArrayList<>();
@@ -85,6 +89,19 @@ final class FaultyNetwork {
     /** @param position of a data packet in its stream */
     boolean fallsIntoGap(int from, int to, int stream, long position) {
         return gaps.stream().anyMatch(gap -> gap.drops(from, to, stream, position));
+    }
+
+    void onDelivered(int from, int to, int templateId) {
+        deliveries.add(new Delivery(from, to, templateId));
+    }
+
+    /** Whether such a consensus message has arrived since {@link #forgetDeliveries}. Refused votes do not count. */
+    boolean hasDelivered(int from, int to, int templateId) {
+        return deliveries.contains(new Delivery(from, to, templateId));
+    }
+
+    void forgetDeliveries() {
+        deliveries.clear();
     }
 
     Gap openGap(int from, int to, int stream) {

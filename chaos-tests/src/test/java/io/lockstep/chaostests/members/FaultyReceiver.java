@@ -41,7 +41,12 @@ final class FaultyReceiver extends CheckedReceiver {
         final boolean isHeartbeat = DataHeaderFlyweight.isHeartbeat(buffer, length);
         final FaultyNetwork.Kind kind = isHeartbeat ? FaultyNetwork.Kind.HEARTBEAT : FaultyNetwork.Kind.DATA;
         switch (arrivals.fate(from, header, kind)) {
-            case ARRIVES -> bytes = super.onDataPacket(header, buffer, length, from, transport);
+            case ARRIVES -> {
+                bytes = super.onDataPacket(header, buffer, length, from, transport);
+                if (bytes > 0 && header.streamId() == FaultyNetwork.CONSENSUS) {
+                    arrivals.onConsensusPacket(from, buffer, length);
+                }
+            }
             case TWICE -> {
                 bytes = super.onDataPacket(header, buffer, length, from, transport);
                 bytes += super.onDataPacket(header, buffer, length, from, transport);

@@ -1,6 +1,8 @@
 package io.lockstep.chaostests.members;
 
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.VoteDecoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,9 +21,6 @@ final class InterruptedElectionTest {
 
     /** Longer than a member that starts waits for all others, than a ballot, and than a vote counts as a sign of life. */
     private static final long OVER_NS = TimeUnit.SECONDS.toNanos(2);
-
-    /** By then a message has arrived. */
-    private static final long HEARD_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private record Ballot(MemberUnderTest candidate, MemberUnderTest voter) {}
 
@@ -90,7 +89,8 @@ final class InterruptedElectionTest {
                 ballot(others.getFirst(), others.getLast()).candidate();
         cluster.network().deafen(winner.id());
         endBallot(winner);
-        cluster.pass(HEARD_NS);
+        cluster.awaitMessage(
+                winner, others.get(others.getFirst() == winner ? 1 : 0), NewLeadershipTermDecoder.TEMPLATE_ID);
         winner.kill();
 
         first.start();
@@ -107,6 +107,7 @@ final class InterruptedElectionTest {
 
     /** Two members start. One has the vote of the other, and waits for that of the third. */
     private Ballot ballot(MemberUnderTest one, MemberUnderTest other) throws IOException {
+        cluster.network().forgetDeliveries();
         final List<MemberUnderTest> both = List.of(one, other);
         for (MemberUnderTest member : both) {
             member.settableClock().drift(SLOW_PPM);
@@ -116,7 +117,7 @@ final class InterruptedElectionTest {
         cluster.members().forEach(member -> member.settableClock().step(OVER_NS));
         cluster.await("a vote", () -> both.stream().anyMatch(member -> member.isIn(ElectionState.FOLLOWER_BALLOT)));
         final Ballot ballot = one.isIn(ElectionState.FOLLOWER_BALLOT) ? new Ballot(other, one) : new Ballot(one, other);
-        cluster.pass(HEARD_NS);
+        cluster.awaitMessage(ballot.voter(), ballot.candidate(), VoteDecoder.TEMPLATE_ID);
         return ballot;
     }
 

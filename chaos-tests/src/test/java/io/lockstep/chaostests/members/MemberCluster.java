@@ -170,7 +170,14 @@ final class MemberCluster implements AutoCloseable {
                 () -> members.stream().allMatch(member -> member.recordedPosition() == leader.recordedPosition()));
     }
 
-    /** The load goes on for so long, whatever becomes of it. */
+    /** Waits until {@link FaultyNetwork#hasDelivered} a consensus message. */
+    void awaitMessage(MemberUnderTest from, MemberUnderTest to, int templateId) {
+        await(
+                "message " + templateId + " from member " + from.id() + " at member " + to.id(),
+                () -> network.hasDelivered(from.id(), to.id(), templateId));
+    }
+
+    /** For the duration of a fault, or a period in which something must not happen. To wait for an event, use {@link #await}. */
     void pass(long ns) {
         pass(ns, () -> false);
     }

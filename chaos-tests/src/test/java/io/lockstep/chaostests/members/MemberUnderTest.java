@@ -22,8 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +29,6 @@ import picocli.CommandLine;
 
 /** A member as it runs in production, in surroundings that do as they are told. Used by one thread. */
 final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
-    /** What was sent has arrived by then. */
-    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
-
     private final List<String> settings;
     private final NodeConfig config;
     private final FaultyNetwork network;
@@ -143,7 +138,6 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
             return;
         }
         network.isolate(id());
-        LockSupport.parkNanos(QUIET_NS);
         final Path left = directory().resolveSibling(directory().getFileName() + "-left");
         FrozenCopy.of(directory(), left);
         isCrashing = true;

@@ -3,6 +3,7 @@ package io.lockstep.chaostests.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +26,8 @@ final class OldTailTest {
     private static final int PIECES_OF_JUNK = 8;
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** By then a member that starts has told the others of its log many times. */
-    private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(3);
+    /** How long the test watches for a commit that must not happen. */
+    private static final long WATCH_NS = TimeUnit.SECONDS.toNanos(3);
 
     /** A reported position counts for one heartbeat timeout; on slow clocks that outlasts the test's steps. */
     private static final long SLOW_PPM = -900_000;
@@ -46,7 +47,6 @@ final class OldTailTest {
             leaveTail(cluster, first, others);
             final MemberUnderTest second = cluster.awaitLeaderOtherThan(List.of(first));
             final MemberUnderTest third = others.get(others.get(0) == second ? 1 : 0);
-            cluster.await("all acknowledged", cluster.client()::isDone);
 
             final long before = acknowledgedByOne(cluster, second, third);
             tellOfTail(cluster, first, second, third);
@@ -80,12 +80,13 @@ final class OldTailTest {
             cluster.network().part(others.get(0).id(), others.get(1).id());
             leaveTail(cluster, first, others);
             cluster.await("two who miss the leader", () -> others.stream().allMatch(MemberUnderTest::isInElection));
+            cluster.network().forgetDeliveries();
             first.start();
             others.forEach(other -> other.settableClock().drift(SLOW_PPM));
             cluster.network().join(others.get(0).id(), others.get(1).id());
             others.forEach(other -> cluster.network().cutStream(other.id(), first.id(), FaultyNetwork.ANY));
             cluster.await("a vote", () -> others.stream().anyMatch(other -> other.isIn(ElectionState.FOLLOWER_BALLOT)));
-            cluster.pass(SOON_NS);
+            others.forEach(other -> cluster.awaitMessage(first, other, CanvassPositionDecoder.TEMPLATE_ID));
             cluster.network().isolate(first.id());
 
             final MemberUnderTest second = cluster.awaitLeaderOtherThan(List.of(first));
@@ -98,8 +99,8 @@ final class OldTailTest {
     }
 
     private static long acknowledgedByOne(MemberCluster cluster, MemberUnderTest leader, MemberUnderTest lagging) {
+        cluster.await("all acknowledged", cluster.client()::isDone);
         cluster.network().cutStream(leader.id(), lagging.id(), FaultyNetwork.LOG);
-        cluster.pass(SOON_NS);
         final long before = cluster.client().acknowledged();
         cluster.client().load(true);
         cluster.pass(SOON_NS);
@@ -115,8 +116,10 @@ final class OldTailTest {
             throws IOException {
         cluster.network().cutStream(leader.id(), back.id(), FaultyNetwork.ANY);
         cluster.network().part(back.id(), other.id());
+        cluster.network().forgetDeliveries();
         back.start();
-        cluster.pass(HEARD_NS);
+        cluster.awaitMessage(back, leader, CanvassPositionDecoder.TEMPLATE_ID);
+        cluster.pass(WATCH_NS);
     }
 
     /** The leader takes what nobody else gets, and dies. */

@@ -2,19 +2,16 @@ package io.lockstep.chaostests.members;
 
 import io.aeron.driver.media.PortManager;
 import io.aeron.driver.media.UdpChannel;
+import io.lockstep.codecs.FreePorts;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /**
- * A block of ports for each place of a cluster, so that a packet's port tells whose it is. They lie above those that the
- * system gives out by itself, where nobody else looks for one.
+ * A block of ports for each place of a cluster, so that a packet's port tells whose it is.
  */
 final class Ports {
     /** The fourth place, behind the members': the clients. */
@@ -22,15 +19,13 @@ final class Ports {
 
     static final int PLACES = 4;
 
-    private static final int FIRST = 61_000;
-    private static final int LAST = 65_500;
-    private static final int PER_PLACE = 80;
-    private static final int PER_CLUSTER = PLACES * PER_PLACE;
+    private static final int PER_PLACE = 100;
+
+    /** The remaining ports of a place include the one with which {@link FreePorts} reserves a block. */
+    private static final int USED = 80;
 
     /** A member's own, by {@code Members}; the others are for what has no port of its own. */
     private static final int FIXED = 10;
-
-    private static final int TRIES = 50;
 
     private final int base;
 
@@ -40,26 +35,9 @@ final class Ports {
 
     /** A block where nobody is now. */
     static Ports find() throws IOException {
-        for (int i = 0; i < TRIES; i++) {
-            final int base = ThreadLocalRandom.current().nextInt(FIRST, LAST - PER_CLUSTER);
-            if (isFree(base)) {
-                return new Ports(base);
-            }
-        }
-        throw new IOException("no free ports between " + FIRST + " and " + LAST + ": stop what uses them");
-    }
-
-    private static boolean isFree(int base) {
-        final InetAddress here = InetAddress.getLoopbackAddress();
-        for (int port = base; port < base + PER_CLUSTER; port++) {
-            try (DatagramSocket udp = new DatagramSocket(port, here);
-                    ServerSocket tcp = new ServerSocket()) {
-                tcp.bind(new InetSocketAddress(here, udp.getLocalPort()));
-            } catch (IOException e) {
-                return false;
-            }
-        }
-        return true;
+        return new Ports(FreePorts.find(IntStream.range(0, PLACES * PER_PLACE)
+                .filter(offset -> offset % PER_PLACE < USED)
+                .toArray()));
     }
 
     int base(int place) {
@@ -74,7 +52,7 @@ final class Ports {
 
     /** Gives out a place's ports to its driver. */
     PortManager manager(int place) {
-        return new Block(base(place) + FIXED, base(place) + PER_PLACE);
+        return new Block(base(place) + FIXED, base(place) + USED);
     }
 
     /** Used by the driver's thread alone. */

@@ -3,6 +3,8 @@ package io.lockstep.chaostests.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.VoteDecoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,8 +24,8 @@ final class VotesTest {
     /** A tenth of the speed, so that the test sees a ballot before it ends. */
     private static final long SLOW_PPM = -900_000;
 
-    /** By then the candidate has the vote, and its ballot goes on. */
-    private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How long the test watches for a commit that must not happen. */
+    private static final long WATCH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long REJOIN_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -88,7 +90,7 @@ final class VotesTest {
 
             final long before = cluster.client().acknowledged();
             cluster.client().load(true);
-            cluster.pass(HEARD_NS);
+            cluster.pass(WATCH_NS);
             assertThat(cluster.client().acknowledged())
                     .as("committed by the old leader")
                     .isEqualTo(before);
@@ -104,10 +106,11 @@ final class VotesTest {
     /** Both followers time out, and the leader answers their canvass behind a gap. Returns the one that votes. */
     private static MemberUnderTest voteBehindGaps(
             MemberCluster cluster, MemberUnderTest old, List<MemberUnderTest> others) {
+        cluster.network().forgetDeliveries();
         others.forEach(other -> cluster.network().openGap(old.id(), other.id(), FaultyNetwork.CONSENSUS));
         cluster.network().part(others.get(0).id(), others.get(1).id());
         cluster.await("two who miss the leader", () -> others.stream().allMatch(MemberUnderTest::isInElection));
-        cluster.pass(HEARD_NS);
+        others.forEach(other -> cluster.awaitMessage(old, other, NewLeadershipTermDecoder.TEMPLATE_ID));
         others.forEach(other -> cluster.network().cutStream(other.id(), old.id(), FaultyNetwork.CONSENSUS));
         return holdBallot(cluster, others);
     }
@@ -115,11 +118,13 @@ final class VotesTest {
     /** Connects two members, and stops their clocks when one has voted, so that the ballot stays open. Returns the voter. */
     private static MemberUnderTest holdBallot(MemberCluster cluster, List<MemberUnderTest> both) {
         both.forEach(member -> member.settableClock().drift(SLOW_PPM));
+        cluster.network().forgetDeliveries();
         cluster.network().join(both.get(0).id(), both.get(1).id());
         cluster.await("a vote", () -> both.stream().anyMatch(member -> member.isIn(ElectionState.FOLLOWER_BALLOT)));
         both.forEach(member -> member.settableClock().stop());
-        cluster.pass(HEARD_NS);
-        return both.get(both.getFirst().isIn(ElectionState.FOLLOWER_BALLOT) ? 0 : 1);
+        final int voter = both.getFirst().isIn(ElectionState.FOLLOWER_BALLOT) ? 0 : 1;
+        cluster.awaitMessage(both.get(voter), both.get(1 - voter), VoteDecoder.TEMPLATE_ID);
+        return both.get(voter);
     }
 
     /** The step ends the ballot, and is short enough for the voter's position to count still. */

@@ -8,15 +8,10 @@ import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.services.Await;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,15 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Tag("long")
 final class BackstopDrillTest {
-    private static final String SNAPSHOT = """
-            $time {"lastUpdateId":$id,"E":$time,"T":$time,"bids":[["$bid","9"]],"asks":[["$bid.1","9"]]}
-            """;
-    private static final String FRAMES = """
-            $time {"stream":"$stream@depth@0ms","data":{"e":"depthUpdate",$head,"U":$id,"u":$id,"pu":$previous,"b":[["$bid","$id"]],"a":[]}}
-            $time {"stream":"$stream@bookTicker","data":{"e":"bookTicker",$head,"u":$id,"b":"$bid","B":"$id","a":"$bid.1","A":"9"}}
-            $time {"stream":"$stream@trade","data":{"e":"trade",$head,"t":$id,"p":"$bid","q":"0.01","X":"MARKET","m":true}}
-            """;
-
     @TempDir
     private Path directory;
 
@@ -49,8 +35,8 @@ final class BackstopDrillTest {
     })
     void shouldClosePositionsAtTheVenueAndBookThemOnce(
             String exchange, String venue, String suffix, String btc, String eth) throws Exception {
-        record("BTCUSDT", 60_000);
-        record("ETHUSDT", 3_000);
+        FlatMarket.record(market, "BTCUSDT", 60_000);
+        FlatMarket.record(market, "ETHUSDT", 3_000);
         try (DeployedCell cell =
                 new DeployedCell(directory, "-Xmx512m", port -> settings(port, exchange, venue, suffix))) {
             cell.up();
@@ -61,8 +47,8 @@ final class BackstopDrillTest {
 
             // The paper venue takes other prices only at a restart, and keeps its orders.
             cell.killWithVenue();
-            record("BTCUSDT", 58_000);
-            record("ETHUSDT", 3_100);
+            FlatMarket.record(market, "BTCUSDT", 58_000);
+            FlatMarket.record(market, "ETHUSDT", 3_100);
             cell.start("venue", List.of(), "venue-simulator", "--config=" + cell.file());
             Await.until("the fills of both backstops", () -> cell.filledOrders().size() == 4);
             cell.killWithVenue();
@@ -101,24 +87,5 @@ final class BackstopDrillTest {
         return VenueLedgerFile.read(CellReport.ledgerIn(directory.resolve("data"))).stream()
                 .filter(line -> line.fields().getOrDefault("fact", "").matches(facts))
                 .count();
-    }
-
-    /** Writes ten minutes of a perpetual's market at one price. */
-    private void record(String symbol, int bid) throws IOException {
-        final String stream = symbol.toLowerCase(Locale.ROOT);
-        try (OutputStream file =
-                new GZIPOutputStream(Files.newOutputStream(market.resolve("usdm_" + stream + "_20260101.gz")))) {
-            final long startMs = System.currentTimeMillis();
-            for (int id = 1; id <= 1_200; id++) {
-                file.write(((id == 1 ? SNAPSHOT : "") + FRAMES)
-                        .replace("$head", "\"E\":$time,\"T\":$time,\"s\":\"" + symbol + "\"")
-                        .replace("$time", Long.toString(startMs + 500L * id))
-                        .replace("$stream", stream)
-                        .replace("$id", Integer.toString(id))
-                        .replace("$previous", Integer.toString(id - 1))
-                        .replace("$bid", Integer.toString(bid))
-                        .getBytes(StandardCharsets.UTF_8));
-            }
-        }
     }
 }

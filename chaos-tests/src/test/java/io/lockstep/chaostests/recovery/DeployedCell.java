@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.backtest.project.StrategyMain;
 import io.lockstep.cell.ChildProcess;
-import io.lockstep.cell.FreePorts;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.status.StatusMain;
 import io.lockstep.cli.LockstepMain;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.gatewayingress.command.CommandMain;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -23,13 +23,13 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -161,9 +161,8 @@ final class DeployedCell implements AutoCloseable {
     void awaitShown(String... patterns) throws Exception {
         final StringBuilder shown = new StringBuilder();
         try {
-            Await.until(List.of(patterns).toString(), () -> {
+            Await.until(List.of(patterns).toString(), Duration.ofSeconds(1), () -> {
                 shown.replace(0, shown.length(), run(new CommandMain(), "show").output());
-                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
                 return Stream.of(patterns)
                         .allMatch(pattern ->
                                 Pattern.compile(pattern).matcher(shown).find());

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -31,8 +32,16 @@ final class MethodLengths {
         void on(Path file, String name, int length);
     }
 
-    /** All in one task: a compiler takes longer to begin than to read a file. */
     private static void scan(Collection<Path> paths, Found found) throws IOException {
+        parse(
+                paths,
+                (unit, positions) ->
+                        new Scanner(positions, Path.of(unit.getSourceFile().toUri()), found).scan(unit, unit));
+    }
+
+    /** All in one task: a compiler takes longer to begin than to read a file. */
+    static void parse(Collection<Path> paths, BiConsumer<CompilationUnitTree, SourcePositions> reader)
+            throws IOException {
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             final JavacTask task = (JavacTask) compiler.getTask(
@@ -44,7 +53,7 @@ final class MethodLengths {
                     files.getJavaFileObjectsFromPaths(paths));
             final SourcePositions positions = Trees.instance(task).getSourcePositions();
             for (final CompilationUnitTree unit : task.parse()) {
-                new Scanner(positions, Path.of(unit.getSourceFile().toUri()), found).scan(unit, unit);
+                reader.accept(unit, positions);
             }
         }
     }

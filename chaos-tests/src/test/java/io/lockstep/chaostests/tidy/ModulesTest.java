@@ -56,7 +56,7 @@ final class ModulesTest {
          market-files observer process python state-machine strategies venue-simulator
         chaos-tests: archive-tools cell cluster-node codecs connect events firm-risk gateway-egress gateway-ingress process\
          services state-machine venue-simulator
-        chaos-tests/services:
+        chaos-tests/services: codecs
         chaos-tests/simulation: cell codecs commands events firm-risk gateway-egress gateway-ingress observer process state-machine strategies\
          venue-simulator
         chaos-tests/benchmarks: archive-tools backtest cell chaos-tests cluster-node codecs commands connect edge events\

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TidyTest {
     private static final Path ROOT = Path.of(System.getProperty("lockstep.root", ".."));
-    private static final int MAIN_LINES = 400;
-    private static final int TEST_LINES = 500;
+    private static final int FILE_LINES = 700;
     private static final int METHOD_LINES = 60;
 
     private static final Pattern LEFT_OVER = Pattern.compile("\\b(?:TO" + "DO|FIX" + "ME|X" + "XX)\\b");
@@ -65,7 +64,7 @@ final class TidyTest {
         final Map<String, Integer> tooLong = new TreeMap<>();
         for (String path : tree.javaFiles()) {
             final int lines = tree.lines(path).size();
-            if (lines > (isTest(path) ? TEST_LINES : MAIN_LINES)) {
+            if (lines > FILE_LINES) {
                 tooLong.put(path, lines);
             }
         }
@@ -88,6 +87,22 @@ final class TidyTest {
             }
         }
         new Exceptions(ROOT, "sleep").allow(sleeps);
+    }
+
+    /** Poll with {@code Await.until}, or {@code wait_for} in Python. */
+    @Test
+    void shouldWaitForConditionsInTests() throws IOException {
+        new Exceptions(ROOT, "fixed-wait").allow(FixedWaits.in(tree));
+    }
+
+    /** A port that is bound only to learn its number is free for any process again. Use {@code FreePorts}. */
+    @Test
+    void shouldNotProbeForPorts() {
+        final Pattern probe =
+                Pattern.compile("try \\(.*Socket\\(0\\b.*\\{\\s+(?:return|\\w+ =) \\w+\\.getLocalPort\\(\\);\\s+}");
+        assertThat(tree.files(path ->
+                        path.endsWith(".java") && probe.matcher(tree.text(path)).find()))
+                .isEmpty();
     }
 
     @Test

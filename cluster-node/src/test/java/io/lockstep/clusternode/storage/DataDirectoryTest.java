@@ -67,8 +67,12 @@ final class DataDirectoryTest {
         new DataDirectory(path).close();
         try (FileChannel channel = FileChannel.open(path.resolve("lock"), StandardOpenOption.READ)) {
             final FileLock look = channel.lock(0, Long.MAX_VALUE, true);
+            final Thread opener = Thread.currentThread();
             final CompletableFuture<Void> end = CompletableFuture.runAsync(() -> {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+                // The opener pauses after a failed attempt. If it gives up, the channel is closed.
+                while (opener.getState() == Thread.State.RUNNABLE && look.isValid()) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+                }
                 release(look);
             });
             new DataDirectory(path).close();

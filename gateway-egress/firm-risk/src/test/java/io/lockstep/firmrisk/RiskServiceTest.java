@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.firmrisk.budget.FirmLimit;
 import io.lockstep.firmrisk.budget.FirmPolicy;
@@ -16,7 +17,6 @@ import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.services.Await;
-import io.lockstep.services.Server;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The service between a real member and the paper venue, while each of them fails. */
 @Tag("slow")
 final class RiskServiceTest {
-    private final int memberPort = Server.freePort();
+    private final int memberPort = FreePorts.reserve(10);
     private final int venuePort = memberPort + 10;
     private final int statusPort = memberPort + 11;
 

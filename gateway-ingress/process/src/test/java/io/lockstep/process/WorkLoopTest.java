@@ -3,6 +3,7 @@ package io.lockstep.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.process.net.AddressBans;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.VenueBodies;
@@ -12,7 +13,6 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ class WorkLoopTest {
 
     @Test
     void waitsForAVenueThatIsNotStartedYet() throws IOException {
-        final int port = freePort();
+        final int port = FreePorts.reserve(1);
         final int exit = WorkLoop.run(
                 "feed",
                 () -> {
@@ -70,7 +70,7 @@ class WorkLoopTest {
 
     @Test
     void waitsForAVenueThatIsBusy() throws IOException {
-        final int port = freePort();
+        final int port = FreePorts.reserve(1);
         startVenue(port, 429, 503, 200);
         final int exit = WorkLoop.run("feed", () -> new OneRound(bodies.get(venue(port), "/")), running);
         assertThat(exit).isZero();
@@ -78,7 +78,7 @@ class WorkLoopTest {
 
     @Test
     void doesNotWaitForAnAnswerThatWillNotChange() throws IOException {
-        final int port = freePort();
+        final int port = FreePorts.reserve(1);
         startVenue(port, 404);
         final int exit = WorkLoop.run("feed", () -> new OneRound(bodies.get(venue(port), "/")), running);
         assertThat(exit).isEqualTo(2);
@@ -98,12 +98,6 @@ class WorkLoopTest {
 
     private static URI venue(int port) {
         return URI.create("http://localhost:" + port);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** Answers with these statuses, one after the other. */

@@ -1,5 +1,6 @@
 package io.lockstep.cell;
 
+import io.lockstep.codecs.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.clusternode.Member;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeEnvironment;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
@@ -38,6 +40,7 @@ import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.StatusPages;
 import io.lockstep.process.secrets.PrincipalsSource;
+import io.lockstep.services.Await;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -46,13 +49,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -95,7 +99,7 @@ final class OneMemberTest {
     @BeforeAll
     static void start() throws IOException {
         Principals.create(directory.resolve("principals"), List.of("member-0", "operator", "feed"));
-        here = "127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
+        here = "127.0.0.1:" + FreePorts.reserve(10);
         member = startMember();
     }
 
@@ -140,7 +144,7 @@ final class OneMemberTest {
 
     @Test
     void snapshotOfAMemberThatIsAwayIsNotTakenForDone() throws IOException {
-        final String away = "127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray());
+        final String away = "127.0.0.1:" + FreePorts.reserve(10);
         try (OperatorDesk desk = desk(List.of(here, away), TimeUnit.SECONDS.toNanos(10))) {
             assertThatThrownBy(desk::takeSnapshot).hasMessageContaining("have not confirmed it: 1 (http://");
         }
@@ -172,7 +176,7 @@ final class OneMemberTest {
 
     /** A client that is not heard for too long is closed for good: the next one goes on with the numbers of the first. */
     @Test
-    void clientThatStoodStillGoesOn() throws IOException {
+    void clientThatStoodStillGoesOn() throws Exception {
         try (RuntimeDirectory runtime = new RuntimeDirectory("paused-client");
                 MediaDriver driver = MediaDriver.launch(EmbeddedDriver.context(runtime)
                         .timerIntervalNs(PATIENCE_NS / 10)
@@ -180,7 +184,9 @@ final class OneMemberTest {
                 Client client = new Client(driver, "operator", 201)) {
             client.carryOut(1);
             client.writer.commit(client.writer.begin(new CheckpointRequestEncoder()));
-            LockSupport.parkNanos(2 * PATIENCE_NS);
+            final AtomicCounter timeouts =
+                    driver.context().systemCounters().get(SystemCounterDescriptor.CLIENT_TIMEOUTS);
+            Await.until("the driver to time the client out", () -> timeouts.get() > 0);
             client.carryOut(3);
             assertThat(client.writer.rejections()).isZero();
             assertThat(client.sessions).isGreaterThan(1);
@@ -304,8 +310,7 @@ final class OneMemberTest {
     @Test
     void commandSaidAgainIsCarriedOutOnce() throws Exception {
         final ClusterAddress cluster = new ClusterAddress(List.of(here), "127.0.0.1");
-        final ClusterAddress away = new ClusterAddress(
-                List.of("127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray())), "127.0.0.1");
+        final ClusterAddress away = new ClusterAddress(List.of("127.0.0.1:" + FreePorts.reserve(10)), "127.0.0.1");
         final LogInput command = CommandEncoder.checkpoint();
         final CellHistory first = new CellHistory(EDGE);
         final CellHistory second = new CellHistory(EDGE);
@@ -318,15 +323,17 @@ final class OneMemberTest {
             first.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
 
             final AtomicReference<LiveEventStream> latest = new AtomicReference<>(notReading);
+            final AtomicInteger questions = new AtomicInteger();
             final Replica replica = new Replica() {
                 @Override
                 public <T extends @Nullable Object> T ask(Function<EngineHost, T> question) {
+                    questions.incrementAndGet();
                     return latest.get().ask(question);
                 }
             };
             try (ClusterDesk other = desk(cluster, driver, second, replica)) {
                 other.submit("operator", KEY, command, false);
-                LockSupport.parkNanos(PATIENCE_NS);
+                Await.until("the desk to ask the lagging replica again", () -> questions.get() > 1);
                 try (LiveEventStream caughtUp = observer(cluster, driver, second)) {
                     latest.set(caughtUp);
                     second.outcomes().of(KEY).get(LIMIT_NS, TimeUnit.NANOSECONDS);
@@ -344,8 +351,7 @@ final class OneMemberTest {
     @Test
     void urgentCommandIsCarriedOutBeforeTheLogIsRead() throws Exception {
         final ClusterAddress cluster = new ClusterAddress(List.of(here), "127.0.0.1");
-        final ClusterAddress away = new ClusterAddress(
-                List.of("127.0.0.1:" + FreePorts.find(IntStream.range(0, 10).toArray())), "127.0.0.1");
+        final ClusterAddress away = new ClusterAddress(List.of("127.0.0.1:" + FreePorts.reserve(10)), "127.0.0.1");
         final LogInput command = CommandEncoder.checkpoint();
         final CellHistory first = new CellHistory(ANOTHER_EDGE);
         final CellHistory second = new CellHistory(ANOTHER_EDGE);

@@ -214,11 +214,11 @@ final class LauncherTest {
         assertThat(lockstep(2, "test", "--long", "sells")).contains("no part sells", "cells");
 
         script("gateway-ingress/python/check", "echo checked Python; exit 1");
-        assertThat(lockstep(1, "test")).contains("compatibility/**/*Test", "checked Python");
+        assertThat(lockstep(1, "test", "--all")).contains("compatibility/**/*Test", "checked Python");
 
         script("jdk/bin/mvn", "exit 1");
         lockstep(1, "test", "--long", "cells");
-        assertThat(lockstep(1, "test")).contains("TestSummary.java").doesNotContain("checked Python");
+        assertThat(lockstep(1, "test", "--all")).contains("TestSummary.java").doesNotContain("checked Python");
     }
 
     @Test
@@ -243,14 +243,14 @@ final class LauncherTest {
                 .contains("-pl codecs")
                 .doesNotContain("checked Python");
 
-        assertThat(lockstep(0, "test"))
+        assertThat(lockstep(0, "test", "--all"))
                 .doesNotContain("excludedGroups", "spotlessFiles")
                 .contains("JavaLint", "checked Python");
         assertThat(linted).content().contains("Old.java", "New.java");
 
         touch("ops/compatibility/releases.txt");
         Files.writeString(home.resolve("ops/compatibility/releases.txt"), "0.1.0 HEAD\n");
-        lockstep(0, "test");
+        lockstep(0, "test", "--all");
         assertThat(linted).content().contains("New.java").doesNotContain("codecs/src/main/java/Old.java");
         assertThat(home.resolve("target/released-files.txt"))
                 .content()
@@ -271,6 +271,6 @@ final class LauncherTest {
         installSourceTree();
         script("jdk/bin/" + program, "[[ $* != *'" + argument + "'* ]]");
 
-        assertThat(lockstep(1, "test")).contains("Testing cell", "checked Python");
+        assertThat(lockstep(1, "test", "--all")).contains("Testing cell", "checked Python");
     }
 }

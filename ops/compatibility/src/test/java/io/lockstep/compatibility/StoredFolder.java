@@ -2,12 +2,16 @@ package io.lockstep.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tukaani.xz.XZInputStream;
 
 /** The cells and files that each release wrote, in {@code src/test/stored}. Its README lists them. */
 final class StoredFolder {
@@ -40,9 +44,15 @@ final class StoredFolder {
 
     static void extract(Path archive, Path to) throws IOException, InterruptedException {
         Files.createDirectories(to);
-        final Process tar = new ProcessBuilder("tar", "-xf", archive.toString(), "-C", to.toString())
+        final Process tar = new ProcessBuilder("tar", "-xf", "-", "-C", to.toString())
                 .inheritIO()
+                .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .start();
+        // GNU tar would need the program xz, which minimal systems lack.
+        try (OutputStream input = tar.getOutputStream();
+                InputStream content = new XZInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
+            content.transferTo(input);
+        }
         assertThat(tar.waitFor(1, TimeUnit.MINUTES) && tar.exitValue() == 0)
                 .as("tar unpacks " + archive)
                 .isTrue();

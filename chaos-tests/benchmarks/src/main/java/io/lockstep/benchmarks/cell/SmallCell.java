@@ -1,9 +1,9 @@
 package io.lockstep.benchmarks.cell;
 
 import io.lockstep.benchmarks.measure.Figures;
-import io.lockstep.cell.FreePorts;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.up.Launcher;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;

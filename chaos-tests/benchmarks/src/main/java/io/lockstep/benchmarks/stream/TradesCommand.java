@@ -4,6 +4,7 @@ import io.lockstep.benchmarks.measure.BenchOptions;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.benchmarks.measure.Median;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.Edge;
 import io.lockstep.edge.EdgeConfig;
@@ -12,7 +13,6 @@ import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.services.Chromium;
-import io.lockstep.services.Server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class TradesCommand implements Callable<Integer> {
         final int open = options.quick() ? 10 : 200;
         final TradesCell cell = new TradesCell(open, options.quick() ? 100 : 100_000);
         final EdgeConfig config = EdgeConfig.local(
-                new ClusterAddress(List.of("127.0.0.1:" + Server.freePort()), "127.0.0.1"),
+                new ClusterAddress(List.of("127.0.0.1:" + FreePorts.reserve(10)), "127.0.0.1"),
                 Path.of("none"),
                 TradesCell.SOURCE,
                 null);

@@ -111,7 +111,11 @@ final class Dashboard {
     /** Looks for what keeps people from using the page as it is now; with {@code -Drewrite=true} it is in the manual. */
     void look(String name) throws IOException {
         if (Boolean.getBoolean("rewrite")) {
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2)); // until charts are drawn
+            // A chart's grid is grey, so a coloured pixel shows that its data is drawn.
+            await("""
+                    [...document.querySelectorAll('.candles')].map((box) => box.querySelector('canvas')).every((canvas) =>
+                      canvas?.width && canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data
+                        .some((red, i, pixels) => i % 4 === 0 && Math.abs(red - pixels[i + 1]) > 50))""");
             page.screenshot(ROOT.resolve("ops/docs/images/dashboard-" + name + ".webp"));
         }
         if (!Files.exists(AXE)) {

@@ -42,7 +42,7 @@ final class DashboardTest {
             + " const field = document.querySelector('input[name=price]');"
             + " field.value = (await (await fetch('/v1/books/0')).json()).data.bids[0][0];"
             + " field.dispatchEvent(new Event('input', { bubbles: true }));"
-            + " await new Promise((drawn) => setTimeout(drawn, 50));"
+            + " await new Promise(queueMicrotask);" // Preact renders in a microtask
             + " document.querySelector('button.send').click(); })()";
 
     private static final String QUANTITY = "0.35";
@@ -205,9 +205,10 @@ final class DashboardTest {
         you.page().write("value", "25");
         // People take their time and look at other things, and the page is drawn anew meanwhile.
         you.ask("document.querySelector('button.halt').focus()");
-        you.await("new Promise((later) => setTimeout(later, 1000)).then(() =>"
-                + " document.querySelector('input[name=value]').value === '25'"
-                + " && document.activeElement.className === 'halt')");
+        you.ask("new MutationObserver(() => window.isRedrawn = true)"
+                + ".observe(document.body, { subtree: true, childList: true, characterData: true }) ?? ''");
+        you.await("window.isRedrawn && document.querySelector('input[name=value]').value === '25'"
+                + " && document.activeElement.className === 'halt'");
         you.click("Set");
         you.await(spread + "25 \"]')");
         you.await("document.activeElement.className === 'value'");

@@ -6,9 +6,9 @@ import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.TradingCell;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.services.Chromium;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -56,10 +56,7 @@ final class EdgeKillsTest {
     void start() throws IOException {
         final Cell.Market market = new Cell.Market("synthetic", "2", 7); // most of the time is spent waiting for fills
         trading = new TradingCell(new Cell(directory, new Cell.Plan(market, null, 1)), event -> {});
-        final int port;
-        try (ServerSocket any = new ServerSocket(0)) {
-            port = any.getLocalPort();
-        }
+        final int port = FreePorts.reserve(1);
         final List<String> arguments = new ArrayList<>();
         for (final String setting : List.of(
                 "members=[\"" + String.join("\",\"", trading.cell().address().members()) + "\"]",

@@ -2,7 +2,7 @@ package io.lockstep.cell.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lockstep.cell.FreePorts;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,8 +3,8 @@ package io.lockstep.cell.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.cell.FreePorts;
 import io.lockstep.cell.deploy.doctor.Doctor;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.firmrisk.budget.FirmPolicy;
 import io.lockstep.gatewayegress.GatewayConfig;

@@ -97,7 +97,7 @@ final class AlertsRunbookTest {
         cell.run(access + "lockstep bot push broken.py --no-check");
         cell.awaitOutput("curl -s -b cookies " + edge + "/v1/runners", "\"runner\"");
         cell.run(access + "lockstep bot start broken");
-        cell.awaitOutput("sleep 3; " + access + page.command("bot logs", "NAME", "broken"), "the model is missing");
+        cell.awaitOutput(access + page.command("bot logs", "NAME", "broken"), "the model is missing");
         cell.run(access + "lockstep bot stop broken");
     }
 
@@ -115,6 +115,6 @@ final class AlertsRunbookTest {
         cell.run("lockstep principals secrets/risk-1 --names risk-1");
         cell.configure("deployment.risk { 1 = \"" + HOST + ":20180\" }, risk.limits.assets.BTC = 2000000");
         cell.spawn("risk", "lockstep risk");
-        cell.awaitOutput("sleep 3; " + page.command("risk status"), "(?s)USED +UNMANAGED.*BTC +2000000");
+        cell.awaitOutput(page.command("risk status"), "(?s)USED +UNMANAGED.*BTC +2000000");
     }
 }

@@ -13,7 +13,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /** The servers of the connectors that keep a cursor, and what they have received. */
 record Connectors(PostgresServer postgres, KafkaServer kafka) {
@@ -37,10 +36,7 @@ record Connectors(PostgresServer postgres, KafkaServer kafka) {
     }
 
     void awaitCount(String rows, long atLeast) throws Exception {
-        Await.until(atLeast + " rows of " + rows, () -> {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            return count(rows) >= atLeast;
-        });
+        Await.until(atLeast + " rows of " + rows, Duration.ofSeconds(1), () -> count(rows) >= atLeast);
     }
 
     /** The cell must have stopped trading. */

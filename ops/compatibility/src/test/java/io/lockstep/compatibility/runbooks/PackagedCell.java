@@ -155,9 +155,8 @@ final class PackagedCell implements AutoCloseable {
     void awaitOutput(String line, String regex) throws Exception {
         Await.until(
                 regex + " from " + line,
-                () -> Pattern.compile(regex)
-                        .matcher(attempt("sleep 0.5; " + line).output())
-                        .find());
+                Duration.ofSeconds(1),
+                () -> Pattern.compile(regex).matcher(attempt(line).output()).find());
     }
 
     /** Requests a change that needs four-eyes approval, and returns its number. */

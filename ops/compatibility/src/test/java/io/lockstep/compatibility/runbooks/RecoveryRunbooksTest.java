@@ -85,8 +85,8 @@ final class RecoveryRunbooksTest {
         final String venue = " --status-url http://" + PackagedCell.host(1) + ":20102";
         cell.run(page.command("simulator deposit") + venue);
         cell.run(page.command("simulator withdraw") + venue);
-        cell.awaitOutput("sleep 3; lockstep command show", "cause DIFFERENCE");
-        cell.awaitOutput("sleep 3; " + page.command("command ledger"), "(?s)BTC +\\S+ +-2 .*USDT +\\S+ +500 ");
+        cell.awaitOutput("lockstep command show", "cause DIFFERENCE");
+        cell.awaitOutput(page.command("command ledger"), "(?s)BTC +\\S+ +-2 .*USDT +\\S+ +500 ");
         cell.run(page.command("archive log"));
         cell.run("lockstep command drop " + cell.request(page.command("accept-balances")));
         approve(cell, page, "approve 7", page.command("correct --account"));

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
-import io.lockstep.cell.FreePorts;
 import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cell.deploy.GoLiveMain;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.doctor.Doctor;
+import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.command.CellConfig;
