@@ -60,6 +60,9 @@ record Knobs(
     private static final int UPGRADE = 7;
     private static final Set<Long> RECOVERIES = Set.of(4L, 6L);
 
+    /** The last two digits of a tenth of the seeds. No seed that was recorded with varied settings ends in them. */
+    private static final Set<Long> INIT_DEFAULTS = Set.of(12L, 24L, 39L, 51L, 62L, 72L, 74L, 86L, 98L, 99L);
+
     static boolean hasRecovery(long seed) {
         return RECOVERIES.contains(Math.abs(seed % 10));
     }
@@ -155,6 +158,21 @@ record Knobs(
                 broken,
                 actions,
                 level < Levels.NEWEST);
+    }
+
+    /** Gives some position worlds at the newest level the settings and limits of {@code init}. */
+    Knobs withDefaultsOf(long seed) {
+        return world.hasPositions() && !world.isUpgradable() && INIT_DEFAULTS.contains(Math.abs(seed % 100))
+                ? new Knobs(
+                        world.withPositions(world.rules().withInitDefaults()),
+                        attackMs,
+                        isLossy,
+                        venueFaults,
+                        faults,
+                        broken,
+                        actions,
+                        isLevelFixed)
+                : this;
     }
 
     Knobs withActions(List<Action> newActions) {

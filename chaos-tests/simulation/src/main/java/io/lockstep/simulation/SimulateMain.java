@@ -248,7 +248,7 @@ public final class SimulateMain implements Callable<Integer> {
 
     private Knobs knobs(long ofSeed, boolean isPositionWorld) {
         final Knobs drawn = Knobs.of(ofSeed, isPositionWorld);
-        final Knobs knobs = level == null ? drawn : drawn.atLevel(level);
+        final Knobs knobs = (level == null ? drawn : drawn.atLevel(level)).withDefaultsOf(ofSeed);
         return venue == null ? knobs.atExchangeOf(ofSeed) : knobs.at(VenueRegistry.named(venue));
     }
 

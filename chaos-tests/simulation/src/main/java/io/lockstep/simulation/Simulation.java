@@ -147,7 +147,8 @@ final class Simulation implements ClusterObserver {
     }
 
     private void live() throws IOException {
-        final boolean hasBackstops = positions != null && Knobs.hasBackstops(seed);
+        final boolean hasInitDefaults = knobs.world().rules().hasInitDefaults();
+        final boolean hasBackstops = hasInitDefaults || (positions != null && Knobs.hasBackstops(seed));
 
         world.start();
         if (positions != null) {
@@ -155,12 +156,14 @@ final class Simulation implements ClusterObserver {
                     + knobs.world().firstLevel() + ", " + knobs.world().rules() + (hasBackstops ? ", backstops" : "")
                     + (world.market().isHedged() ? ", hedge mode" : ""));
         }
-        if (hasBackstops) {
+        if (hasInitDefaults) {
+            world.prepareForBackstops();
+        } else if (hasBackstops) {
             world.useBackstops(new SplittableRandom(seed).nextLong(200, 10_000));
         }
         isRunning = true;
         if (positions != null) {
-            positions.start(random.split(), Knobs.hasRestingEntries(seed));
+            positions.start(random.split(), !hasInitDefaults && Knobs.hasRestingEntries(seed));
         }
         nemesis.begin();
         for (final Fault fault : knobs.venueFaults()) {

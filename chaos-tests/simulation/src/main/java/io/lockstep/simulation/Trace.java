@@ -20,7 +20,7 @@ import java.util.Set;
 
 /**
  * What was decided about a world, as JSON: the seed says how the world is made and where its smaller chances come from; what
- * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, attackMs, isLossy, broken, venueFaults} (their
+ * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, initDefaults, attackMs, isLossy, broken, venueFaults} (their
  * words), {@code faults} (each {@code atMs, kind, target, forMs}), {@code level, isLevelFixed} and {@code actions} (each
  * {@code "atMs kind shard seed"}).
  */
@@ -32,6 +32,7 @@ record Trace(long seed, Knobs knobs) {
             json.writeNumberField("seed", seed);
             json.writeStringField("venue", knobs.world().exchange().name());
             json.writeBooleanField("positions", knobs.world().hasPositions());
+            json.writeBooleanField("initDefaults", knobs.world().rules().hasInitDefaults());
             json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
@@ -69,6 +70,7 @@ record Trace(long seed, Knobs knobs) {
             long seed = 0;
             Exchange exchange = VenueRegistry.DEFAULT;
             boolean hasPositions = false;
+            boolean hasInitDefaults = false;
             long attackMs = 0;
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
@@ -84,6 +86,7 @@ record Trace(long seed, Knobs knobs) {
                     case "seed" -> seed = json.getLongValue();
                     case "venue" -> exchange = VenueRegistry.named(json.getText());
                     case "positions" -> hasPositions = json.getBooleanValue();
+                    case "initDefaults" -> hasInitDefaults = json.getBooleanValue();
                     case "attackMs" -> attackMs = json.getLongValue();
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
@@ -96,7 +99,8 @@ record Trace(long seed, Knobs knobs) {
                 }
             }
             require(level >= 0 && level <= Levels.NEWEST, "unknown level " + level);
-            final Knobs drawn = Knobs.of(seed, hasPositions).at(exchange);
+            final Knobs varied = Knobs.of(seed, hasPositions).at(exchange);
+            final Knobs drawn = hasInitDefaults ? varied.withDefaultsOf(seed) : varied;
             return new Trace(
                     seed,
                     new Knobs(

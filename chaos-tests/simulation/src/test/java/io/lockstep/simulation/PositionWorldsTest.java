@@ -27,7 +27,11 @@ final class PositionWorldsTest {
     @ParameterizedTest
     @CsvFileSource(resources = "/position-seeds.txt")
     void shouldHoldOnTheExchangeOfTheSeed(long seed) {
-        assertThat(Campaign.run(new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed)), null)
+        assertThat(Campaign.run(
+                                new Trace(
+                                        seed,
+                                        Knobs.of(seed, true).atExchangeOf(seed).withDefaultsOf(seed)),
+                                null)
                         .violations())
                 .isEmpty();
     }
@@ -56,6 +60,23 @@ final class PositionWorldsTest {
     void shouldCatchAPlantedDefect(Mutant mutant) {
         assertThat(MutantRun.seek(mutant, 1, 100, EnumSet.of(mutant.checker())).by())
                 .containsExactly(mutant.checker());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {12, 24, 39})
+    void shouldHoldWithTheDefaultsOfInit(long seed) throws IOException {
+        final Trace trace =
+                new Trace(seed, Knobs.of(seed, true).atExchangeOf(seed).withDefaultsOf(seed));
+        final Story story = new Story(1_000_000);
+
+        final Outcome outcome = Campaign.run(trace, story);
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(outcome.fills()).isPositive();
+        assertThat(story.lines())
+                .anyMatch(line -> line.endsWith("limit=BACKSTOP_PPM value=1%"))
+                .anyMatch(line -> line.endsWith("limit=DAILY_LOSS_UNITS value=100"));
+        assertThat(Trace.parse(trace.json())).isEqualTo(trace);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lockstep.chaostests.connect;
 
 import io.aeron.driver.MediaDriver;
 import io.lockstep.cell.Cell;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.connect.ConnectMain;
@@ -53,8 +54,9 @@ final class ConnectedCell implements AutoCloseable {
             progress.accept("starting Valkey, PostgreSQL and Kafka …");
             servers = new ConnectServers();
             resources.add(servers);
-            final Cell cell =
-                    new Cell(directory, new Cell.Plan(new Cell.Market("synthetic", MARKET_SPEED, seed), null, 1));
+            final Cell cell = new Cell(
+                    directory,
+                    new Cell.Plan(new Cell.Market("synthetic", MARKET_SPEED, seed), null, 1).with(Harness.LOCAL));
             trading = new TradingCell(cell, progress);
             resources.add(trading);
             trading.commands().tell(STRATEGY_ON_INTENT_SHARD, StrategyAction.STOP);

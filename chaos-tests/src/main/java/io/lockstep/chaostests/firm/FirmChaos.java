@@ -2,12 +2,12 @@ package io.lockstep.chaostests.firm;
 
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.Place;
 import io.lockstep.cell.firm.FirmReport;
 import io.lockstep.cell.firm.LocalFirm;
 import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.HostCommands;
-import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.firmrisk.budget.FirmStatus;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -64,8 +64,7 @@ public final class FirmChaos {
         HostCommands.run("ip", "link", "set", "lo", "up");
         final List<String> settings = List.of(
                 "venue.seed = " + run.seed(),
-                "risk.limits { assets { BTC = 3000, ETH = 3000 }, venues { " + VenueRegistry.DEFAULT.name()
-                        + " = 5000 } }",
+                Harness.FIRM_CHAOS.text(),
                 "cells.cell-2.risk.egress-host = \"" + RISK_FOR_SECOND_CELL + "\"");
         try (LocalFirm firm =
                 new LocalFirm(run.directory(), List.of(Place.LOOPBACK, SECOND_CELL), settings, run::report)) {

@@ -4,6 +4,7 @@ import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellFiles;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.cell.PythonService;
 import io.lockstep.cell.TradingCell;
@@ -45,16 +46,7 @@ final class PythonChaos implements AutoCloseable {
         this.run = run;
         final Path directory = run.directory();
         final CellConfig standard = CellFiles.load(null, directory);
-        final CellConfig.Limits usual = standard.shards().getFirst().limits();
-        final CellConfig.Limits limits = new CellConfig.Limits(
-                "100",
-                "1000000",
-                usual.priceCollarPpm(),
-                "100",
-                usual.maxOrders(),
-                usual.windowNs(),
-                usual.staleAfterNs(),
-                usual.placeWithinNs());
+        final CellConfig.Limits limits = Harness.LOCAL.pairLimits(Harness.wallet(List.of()));
         final CellConfig config = new CellConfig(
                 List.of(standard.instruments().getFirst()), List.of(new CellConfig.Shard(0, 0, 0, limits)), List.of());
         cell = new Cell(
@@ -66,7 +58,8 @@ final class PythonChaos implements AutoCloseable {
                         1,
                         1,
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        Harness.LOCAL));
         trading = new TradingCell(cell, run::report, false);
         run.started();
     }

@@ -3,6 +3,7 @@ package io.lockstep.chaostests.upkeep;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.DeploymentWriter;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.scenario.ScenarioRunner;
@@ -28,15 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class UpkeepCheck {
     private static final long LEAST_REST_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MOST_REST_NS = TimeUnit.SECONDS.toNanos(8);
-
-    /** A snapshot counts as a sign of life of every session: dead ones must have time to end between two. */
-    private static final List<String> YEARS_IN_MINUTES = List.of(
-            "log-term-length=256K",
-            "segment-length=1M",
-            "session-timeout=1500ms",
-            "snapshots.every=2s",
-            "retain.days=0",
-            "retain.snapshots=3");
 
     /**
      * What is to happen.
@@ -77,13 +69,15 @@ final class UpkeepCheck {
         final Cell.Market market = new Cell.Market("synthetic", Integer.toString(plan.speed()), run.seed());
         return new Cell(
                 directory,
-                new Cell.Plan(market, null, 1, 1, List.of(), memberSettings(here)),
+                new Cell.Plan(market, null, 1, 1, List.of(), memberSettings(here))
+                        .with(released == null ? Harness.UPKEEP : Harness.OLD_DEFAULTS),
                 released == null ? here : new UpgradingPlace(here, released),
                 null);
     }
 
     private List<String> memberSettings(ThisMachine here) {
-        final List<String> settings = new ArrayList<>(YEARS_IN_MINUTES);
+        // A cell on the old defaults needs these too.
+        final List<String> settings = new ArrayList<>(Harness.UPKEEP.deviations("node"));
         settings.add("retain.cold-dir=" + coldCopies());
         if (hasBackup()) {
             settings.add("backup=" + here.address("backup", DeploymentWriter.BACKUP));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.backtest.project.StrategyMain;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.FreePorts;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.status.StatusMain;
@@ -76,12 +77,11 @@ final class DeployedCell implements AutoCloseable {
         this.heap = heap;
         final int basePort = FreePorts.find(IntStream.rangeClosed(0, 180).toArray());
         execute(new InitMain(), directory.toString(), "--base-port=" + basePort).succeeded();
+        append(Harness.RECOVERY_DRILL.text());
         append("""
             venue.speed = "0.1"
-            node { session-timeout = 10s, strategies = "%s/data/uploads" }
-            operator.timeout = 60s
+            node.strategies = "%s/data/uploads"
             cell {
-              btc { stale-after = 60s, place-within = 10s }
               instruments = [{ id = 0, venue = BINANCE_USDM, symbol = BTCUSDT }, { id = 1, venue = BINANCE_USDM, symbol = ETHUSDT }]
               shards = [{ id = 0, account = 1, instrument = 0, limits = ${cell.btc} }, { id = 1, account = 1, instrument = 1, limits = ${cell.btc} }]
               strategies = []

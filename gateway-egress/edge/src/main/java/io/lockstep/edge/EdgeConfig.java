@@ -63,6 +63,11 @@ public record EdgeConfig(
 
     /** An edge on a free loopback port, which keeps its users in memory. */
     public static EdgeConfig local(ClusterAddress cluster, Path principals, int sourceId, @Nullable Path dataDir) {
+        return local(cluster, principals, sourceId, dataDir, false);
+    }
+
+    public static EdgeConfig local(
+            ClusterAddress cluster, Path principals, int sourceId, @Nullable Path dataDir, boolean isStrict) {
         return new EdgeConfig(
                 cluster,
                 LOOPBACK,
@@ -70,7 +75,7 @@ public record EdgeConfig(
                 null,
                 null,
                 "PAPER",
-                false,
+                isStrict,
                 PrincipalsSource.inFile(principals),
                 null,
                 sourceId,

@@ -201,25 +201,29 @@ public record CellConfig(
     }
 
     private static Shard shard(Config config) {
-        final Config limits = config.getConfig("limits");
         return new Shard(
                 config.getInt("id"),
                 config.getInt("account"),
                 config.getInt("instrument"),
-                new Limits(
-                        limits.getString("max-order"),
-                        limits.getString("max-order-notional"),
-                        ppm(limits, "price-collar-ppm"),
-                        limits.getString("max-position"),
-                        limits.getLong("max-orders"),
-                        durationNs(limits, "window"),
-                        durationNs(limits, "stale-after"),
-                        durationNs(limits, "place-within"),
-                        limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : ""),
+                shardLimits(config.getConfig("limits")),
                 config.hasPath("position-side")
                         ? config.getEnum(PositionSide.class, "position-side")
                         : PositionSide.NET,
                 leverage(config));
+    }
+
+    /** Reads the object {@code limits} of a shard. */
+    public static Limits shardLimits(Config limits) {
+        return new Limits(
+                limits.getString("max-order"),
+                limits.getString("max-order-notional"),
+                ppm(limits, "price-collar-ppm"),
+                limits.getString("max-position"),
+                limits.getLong("max-orders"),
+                durationNs(limits, "window"),
+                durationNs(limits, "stale-after"),
+                durationNs(limits, "place-within"),
+                limits.hasPath("max-position-notional") ? limits.getString("max-position-notional") : "");
     }
 
     private static @Nullable SetLeverage leverage(Config shard) {

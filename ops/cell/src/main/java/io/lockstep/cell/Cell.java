@@ -1,5 +1,6 @@
 package io.lockstep.cell;
 
+import com.typesafe.config.ConfigFactory;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.HostPort;
@@ -82,6 +83,7 @@ public final class Cell implements AutoCloseable {
      * @param gateways 1, or 2 with a ZooKeeper
      * @param venueSettings for the paper venue, PATH=VALUE
      * @param memberSettings for each member, PATH=VALUE
+     * @param harness selects the deviations from the settings and limits of {@code init}
      */
     public record Plan(
             Market market,
@@ -90,7 +92,19 @@ public final class Cell implements AutoCloseable {
             int feeds,
             int gateways,
             List<String> venueSettings,
-            List<String> memberSettings) {
+            List<String> memberSettings,
+            Harness harness) {
+        public Plan(
+                Market market,
+                @Nullable String strategy,
+                @Nullable OwnStrategies own,
+                int feeds,
+                int gateways,
+                List<String> venueSettings,
+                List<String> memberSettings) {
+            this(market, strategy, own, feeds, gateways, venueSettings, memberSettings, Harness.TWO_OPERATORS);
+        }
+
         public Plan(
                 Market market,
                 @Nullable String strategy,
@@ -103,6 +117,10 @@ public final class Cell implements AutoCloseable {
 
         public Plan(Market market, @Nullable String strategy, int gateways) {
             this(market, strategy, 1, gateways, List.of(), List.of());
+        }
+
+        public Plan with(Harness other) {
+            return new Plan(market, strategy, own, feeds, gateways, venueSettings, memberSettings, other);
         }
     }
 
@@ -131,11 +149,13 @@ public final class Cell implements AutoCloseable {
         own = plan.own();
         final CellInstruments market =
                 CellInstruments.of(plan.market().source(), CellFiles.load(plan.strategy(), this.directory));
-        final CellInstruments instruments = own == null ? market : own.in(market);
+        final Harness harness = hasOldDefaults() ? Harness.OLD_DEFAULTS : plan.harness();
+        final CellInstruments instruments = (own == null ? market : own.in(market))
+                .withDefaultLimits(harness.cellLimits(Harness.wallet(plan.venueSettings())));
         Files.writeString(cellFile(), instruments.cellConf());
         writer = new DeploymentWriter(this.directory, place, MEMBERS);
         writer.deployment("strategies=" + Path.of(strategyJars()).toAbsolutePath())
-                .trade(plan, instruments);
+                .trade(plan.with(harness), instruments);
         deployment = writer.write();
         group = new ProcessGroup(place);
         for (DeployedProcess member : deployment.all(ProcessKind.MEMBER)) {
@@ -148,6 +168,12 @@ public final class Cell implements AutoCloseable {
         zooKeeper =
                 plan.gateways() > 1 ? group.add(ProcessKind.VENUE, ZooKeeperProcess.of(this.directory, place)) : null;
         deployment.all(ProcessKind.GATEWAY).forEach(gateway -> gateways.add(group.add(deployment, gateway)));
+    }
+
+    /** A cell that has traded without the defaults of {@code init} continues without them, as it does after an upgrade. */
+    private boolean hasOldDefaults() {
+        return Files.exists(ledger())
+                && !ConfigFactory.parseFile(cellFile().toFile()).hasPath("cell.backstop");
     }
 
     private CellProcess addMember(MemberFactory factory, int id) {

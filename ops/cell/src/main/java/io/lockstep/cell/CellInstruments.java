@@ -2,6 +2,7 @@ package io.lockstep.cell;
 
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
@@ -10,6 +11,8 @@ import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.venue.FrontEnd;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Which of the cell's instruments a source has, and the cell that trades just those. */
@@ -107,7 +110,25 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
                 .map(CellInstruments::strategy)
                 .collect(Collectors.joining("\n"));
         return "cell {\n  instruments = [\n" + instrumentLines + "\n  ]\n  shards = [\n" + shardLines
-                + "\n  ]\n  strategies = [\n" + strategyLines + "\n  ]\n}\n";
+                + "\n  ]\n  strategies = [\n" + strategyLines + "\n  ]\n" + cellLimits() + "}\n";
+    }
+
+    /** Adds the limits that the cell file does not set. */
+    CellInstruments withDefaultLimits(Map<String, SetLimit> defaults) {
+        final Map<String, SetLimit> limits = new TreeMap<>(defaults);
+        limits.putAll(cell.limits());
+        return new CellInstruments(
+                new CellConfig(cell.instruments(), cell.shards(), cell.strategies(), limits), instruments);
+    }
+
+    private String cellLimits() {
+        return cell.limits().entrySet().stream()
+                .map(each -> "  " + each.getKey() + " = " + value(each.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String value(SetLimit limit) {
+        return limit.limit().isPermission() ? Boolean.toString("1".equals(limit.value())) : "\"" + limit.value() + "\"";
     }
 
     private static boolean has(List<CellConfig.Shard> shards, int shardId) {
@@ -118,7 +139,11 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
         return "{ max-order = \"" + limits.maxOrder() + "\", max-order-notional = \"" + limits.maxOrderNotional()
                 + "\", price-collar-ppm = " + limits.priceCollarPpm() + ", max-position = \"" + limits.maxPosition()
                 + "\", max-orders = " + limits.maxOrders() + ", window = " + limits.windowNs() + "ns, stale-after = "
-                + limits.staleAfterNs() + "ns, place-within = " + limits.placeWithinNs() + "ns }";
+                + limits.staleAfterNs() + "ns, place-within = " + limits.placeWithinNs() + "ns"
+                + (limits.maxPositionNotional().isEmpty()
+                        ? ""
+                        : ", max-position-notional = \"" + limits.maxPositionNotional() + "\"")
+                + " }";
     }
 
     /** Older releases, whose operators can also read this file, know only the first two forms. */

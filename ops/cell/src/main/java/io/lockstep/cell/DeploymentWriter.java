@@ -44,7 +44,8 @@ public final class DeploymentWriter {
         final List<String> addresses = IntStream.range(0, members)
                 .mapToObj(id -> ConfigUtil.quoteString(place.address("node-" + id, PORTS_PER_MEMBER * id)))
                 .toList();
-        deployment("data-dir=.", "secrets=file:" + principals, "announce=false", "members=" + addresses);
+        deployment("data-dir=.", "secrets=file:" + principals, "members=" + addresses);
+        set(Deployment.SECTION, Harness.LOCAL.deviations(Deployment.SECTION));
     }
 
     /** @param settings each {@code path=value} */
@@ -65,7 +66,7 @@ public final class DeploymentWriter {
         return deployment("gateways." + id + "=" + place.address("gateway-" + id, GATEWAY + id));
     }
 
-    /** Adds the paper venue, feeds, gateways and the section {@code cell}. Creates the venue's key, unless the directory has one. */
+    /** Adds the paper venue, feeds, gateways, the section {@code cell} and the harness's settings. Creates the venue's key, unless the directory has one. */
     void trade(Cell.Plan plan, CellInstruments instruments) throws IOException {
         final VenueAccess access = VenueAccess.in(directory.resolve("keys"), instruments.exchange());
         final String venue = place.address("venue", VENUE);
@@ -88,11 +89,20 @@ public final class DeploymentWriter {
                         access.venueSetting(instruments.accounts())));
         set("venue", plan.venueSettings());
         set("feed", List.of("principal=feed", "source=" + access.feedSource(URI.create("http://" + venue))));
-        set("gateway", List.of("absence-margin=1s", access.gatewaySetting(instruments.accounts())));
+        set("gateway", List.of(access.gatewaySetting(instruments.accounts())));
         if (plan.gateways() > 1) { // only for the election: service discovery would slow down every process's start
             set("gateway", List.of("zookeeper=" + place.address("zookeeper", ZOOKEEPER)));
         }
-        content = content.withFallback(ConfigFactory.parseString(instruments.cellConf()));
+        final Config settings = plan.harness().settings(Harness.wallet(plan.venueSettings()));
+        settings.entrySet().forEach(each -> requireUnchanged(each.getKey(), settings));
+        content = content.withFallback(ConfigFactory.parseString(instruments.cellConf()))
+                .withFallback(settings);
+    }
+
+    private void requireUnchanged(String path, Config settings) {
+        if (content.hasPath(path) && !content.getString(path).equals(settings.getString(path))) {
+            throw new IllegalArgumentException("the plan overrides " + path + ": list this deviation in Harness");
+        }
     }
 
     /** Writes the file, and loads it as every process will. */

@@ -43,7 +43,8 @@ public record OwnStrategies(Path jar, StrategyJars kinds, Map<String, String> pa
         final List<CellConfig.Strategy> strategies = cell.strategies().stream().anyMatch(this::isOwn)
                 ? cell.strategies().stream().map(this::withParameters).toList()
                 : onShards(market.shardIds());
-        return new CellInstruments(new CellConfig(cell.instruments(), cell.shards(), strategies), market.instruments());
+        return new CellInstruments(
+                new CellConfig(cell.instruments(), cell.shards(), strategies, cell.limits()), market.instruments());
     }
 
     private boolean isOwn(CellConfig.Strategy strategy) {

@@ -7,6 +7,7 @@ import io.lockstep.benchmarks.measure.Machine;
 import io.lockstep.benchmarks.measure.Median;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.codecs.Release;
@@ -68,7 +69,9 @@ public final class BackstopCommand implements Callable<Integer> {
         final Path directory = Files.createTempDirectory("lockstep-bench-");
 
         final Cell cell = new Cell(
-                directory, new Cell.Plan(new Cell.Market("synthetic", "1", 1), null, 1, 1, List.of(), List.of()));
+                directory,
+                new Cell.Plan(new Cell.Market("synthetic", "1", 1), null, 1, 1, List.of(), List.of())
+                        .with(Harness.OLD_DEFAULTS));
         Files.writeString(
                 cell.cellFile(), "\ncell { strategies = [], backstop = \"1%\" }\n", StandardOpenOption.APPEND);
         try (TradingCell trading = new TradingCell(cell, spec.commandLine().getErr()::println, false)) {

@@ -7,6 +7,7 @@ import io.lockstep.benchmarks.measure.CpuUsage;
 import io.lockstep.benchmarks.measure.ResourceUsage;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.TickToOrder;
 import io.lockstep.process.ProcessClock;
@@ -80,7 +81,8 @@ final class CellRun {
      * @param length seconds
      */
     static Outcome run(Pace pace, Path directory, int warmUp, int length) throws IOException {
-        final Cell.Plan plan = new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1);
+        final Cell.Plan plan =
+                new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1).with(Harness.OLD_DEFAULTS);
         return run(new Cell(directory, plan), pace == Pace.USUAL, warmUp, length);
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellFiles;
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedFactory;
@@ -51,7 +52,8 @@ final class DiskPerDay {
 
     CellRun.Outcome run(Path directory, int seconds, Figures figures) throws IOException {
         final String name = CellFiles.save(config(), Files.createDirectories(directory));
-        final Cell cell = new Cell(directory, new Cell.Plan(new Cell.Market(source, "1", 1), name, 1));
+        final Cell cell =
+                new Cell(directory, new Cell.Plan(new Cell.Market(source, "1", 1), name, 1).with(Harness.OLD_DEFAULTS));
         Files.writeString(cell.deployment().file(), "feed.full-recording = false\n", StandardOpenOption.APPEND);
         final CellRun.Outcome outcome = CellRun.run(cell, false, 0, seconds);
         requireLength(outcome.startSeconds() + seconds);

@@ -3,6 +3,7 @@ package io.lockstep.benchmarks.cell;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.audit.Failover;
 import io.lockstep.cell.audit.LeaderTerms;
@@ -74,12 +75,13 @@ final class FailoverBench {
                 new Cell(
                         plan.directory(),
                         new Cell.Plan(
-                                new Cell.Market("synthetic", plan.speed(), plan.seed()),
-                                null,
-                                1,
-                                1,
-                                List.of(),
-                                plan.settings())),
+                                        new Cell.Market("synthetic", plan.speed(), plan.seed()),
+                                        null,
+                                        1,
+                                        1,
+                                        List.of(),
+                                        plan.settings())
+                                .with(Harness.OLD_DEFAULTS)),
                 progress);
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.benchmarks.cell;
 
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellFiles;
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import java.io.IOException;
@@ -32,7 +33,7 @@ record ScaleCell(int instruments, int accounts) {
         final String recordings =
                 EncodedMarket.write(source, rate, START_SECONDS + seconds, directory.resolve("market"));
         final String name = CellFiles.save(config(coins), Files.createDirectories(directory));
-        return new Cell.Plan(new Cell.Market(recordings, "1", 1), name, 1);
+        return new Cell.Plan(new Cell.Market(recordings, "1", 1), name, 1).with(Harness.OLD_DEFAULTS);
     }
 
     private CellConfig config(List<String> coins) {

@@ -3,6 +3,7 @@ package io.lockstep.simulation.exchange;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.process.RuntimeDirectory;
@@ -39,7 +40,7 @@ final class FeedCheck {
         final RuntimeDirectory runtime = new RuntimeDirectory("check-feed");
         try (runtime;
                 MediaDriver driver = EmbeddedDriver.launch(runtime);
-                TradingCell trading = new TradingCell(new Cell(directory, plan), run::report);
+                TradingCell trading = new TradingCell(new Cell(directory, plan.with(Harness.LOCAL)), run::report);
                 BookWatch books = new BookWatch(exchange, trading.cell(), driver.aeronDirectoryName())) {
             run.started();
             trade(trading, books, duration);

@@ -1,12 +1,12 @@
 package io.lockstep.simulation.month;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.PlaceOrder;
-import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.SetStop;
 import io.lockstep.commands.cell.EngineQueries;
@@ -58,9 +58,13 @@ final class MonthCell implements AutoCloseable {
         prices = new MarketDataWriter(feed.writer);
         operator = log.open("OPERATOR:one", 2);
         approver = log.open("OPERATOR:two", 3);
-        validator = new CommandValidator(new EngineQueries(log), Conventions.JSON, time::nowNs);
+        validator = new CommandValidator(
+                new EngineQueries(log), Conventions.JSON.strict(Harness.SIMULATION.isStrict()), time::nowNs);
         IntStream.range(0, symbols).forEach(this::readRules);
-        command(SetLimit.class, "limit=BACKSTOP_PPM value=1%");
+        Harness.SIMULATION
+                .cellLimits(BigDecimal.valueOf(StrictExchange.WALLET_USDT))
+                .values()
+                .forEach(this::command);
     }
 
     void readRules(int id) {

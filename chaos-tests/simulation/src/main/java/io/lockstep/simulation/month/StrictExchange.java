@@ -1,5 +1,6 @@
 package io.lockstep.simulation.month;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Side;
@@ -19,7 +20,6 @@ import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
-import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
 import io.lockstep.venue.exchange.request.Latency;
@@ -31,27 +31,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One market of the paper venue with realistic accounting and documented rate limits, and its account holder's app. */
 final class StrictExchange {
     static final String KEY = "holder";
     static final long START_TICKS = 1_000_00;
     static final long COIN = 100_000_000;
+    static final long WALLET_USDT = 1_000_000;
     static final long DEPTH_LOTS = 1_000 * COIN;
     static final long FUNDING_NS = TimeUnit.HOURS.toNanos(8);
 
     private static final int MAILBOX = 4_096;
     private static final VenueConfig CONFIG = VenueConfig.load(
             null,
-            List.of(
-                    "limits.spot-weight-1m=6000",
-                    "limits.spot-orders-10s=100",
-                    "limits.usdm-weight-1m=2400",
-                    "limits.usdm-orders-10s=300",
-                    "limits.usdm-orders-1m=1200",
-                    "restrictions.bybit-rate-limits=true",
-                    "restrictions.bybit-late-rejections=true",
-                    "restrictions.bybit-last-page-cursor=true"));
+            Stream.concat(
+                            Harness.SIMULATION.settings("venue").stream(),
+                            Stream.of(
+                                    "limits.spot-weight-1m=6000",
+                                    "limits.spot-orders-10s=100",
+                                    "limits.usdm-weight-1m=2400",
+                                    "limits.usdm-orders-10s=300",
+                                    "limits.usdm-orders-1m=1200",
+                                    "restrictions.bybit-rate-limits=true"))
+                    .toList());
 
     final Venue market;
     final PaperVenue venue;
@@ -71,10 +74,12 @@ final class StrictExchange {
                 new Listings(IntStream.range(0, symbols)
                         .mapToObj(id -> rules(id, coin(id) + "USDT", 1, 1))
                         .toList()),
-                new Fees(1_000, 1_000, 200, 500, true),
+                CONFIG.fees(),
                 new Latency(new Latency.Bounds(0, 0, responseNs, 0), 1),
-                Map.of("USDT", 1_000_000 * COIN));
-        venue.checkFunds();
+                Map.of("USDT", WALLET_USDT * COIN));
+        if (CONFIG.checksFunds()) {
+            venue.checkFunds();
+        }
         handlers = new VenueHandlers(venue, CONFIG.server(), mailbox);
         CONFIG.frontEnds().forEach(each -> handlers.add(each.open(venue, CONFIG.server(), () -> {})));
         publish(venue.marketData());

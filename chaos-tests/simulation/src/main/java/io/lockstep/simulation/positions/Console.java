@@ -2,13 +2,16 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.CommandText;
+import io.lockstep.simulation.world.ModelledVenue;
 import io.lockstep.simulation.world.World;
 import io.lockstep.statemachine.wire.EngineHost;
+import java.math.BigDecimal;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,15 @@ final class Console {
                 return query.apply(world.cluster().host());
             }
         });
-        validator = new CommandValidator(cell, Conventions.JSON, world.time()::nowNs);
+        validator = new CommandValidator(
+                cell, Conventions.JSON.strict(world.harness().isStrict()), world.time()::nowNs);
+    }
+
+    void setInitialLimits() {
+        world.harness()
+                .cellLimits(BigDecimal.valueOf(ModelledVenue.SMALL_WALLET_UNITS, 8))
+                .values()
+                .forEach(each -> send(SetLimit.class, "limit=" + each.limit() + " value=" + each.value()));
     }
 
     /** @param arguments the API's fields, such as {@code shard=1 force}; a field without a value is true */

@@ -58,6 +58,7 @@ public final class Users {
     }
 
     public void start(SplittableRandom random) throws IOException {
+        console.setInitialLimits();
         world.market().publishTrades();
         traders.define(random);
         world.pass(VirtualTime.SECOND);

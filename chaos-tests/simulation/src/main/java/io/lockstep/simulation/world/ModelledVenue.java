@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -36,7 +37,7 @@ public final class ModelledVenue implements AutoCloseable {
     /** What every account has at first, of each asset, in 10^-8: more than it can lose. */
     static final long START_UNITS = 100_000_000_000_000_000L;
 
-    private static final long SMALL_WALLET_UNITS = 1_000 * 100_000_000L;
+    public static final long SMALL_WALLET_UNITS = 1_000 * 100_000_000L;
     private static final long SPIKE_FACTOR = 100;
     private static final int MAILBOX = 64 * 1024;
     private static final Map<Fault.Chance, Integer> RATES_PPM = Map.of(
@@ -72,11 +73,12 @@ public final class ModelledVenue implements AutoCloseable {
     }
 
     /** Adds an exchange's protocol, unless it is the built-in one. */
-    void serve(Exchange exchange) {
+    void serve(Exchange exchange, Harness harness) {
         served = exchange;
         exchange.find(FrontEnd.class)
-                .ifPresent(frontEnd -> handlers.add(frontEnd.configure(ConfigFiles.load("venue", null, List.of()))
-                        .open(venue, settings, () -> {})));
+                .ifPresent(frontEnd ->
+                        handlers.add(frontEnd.configure(ConfigFiles.load("venue", null, harness.settings("venue")))
+                                .open(venue, settings, () -> {})));
     }
 
     /** Where the {@link TradedWorld} trades. */

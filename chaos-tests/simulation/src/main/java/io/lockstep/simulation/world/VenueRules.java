@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.cell.Harness;
+import io.lockstep.venue.VenueConfig;
 import java.util.SplittableRandom;
 
 /**
@@ -8,12 +10,22 @@ import java.util.SplittableRandom;
  * @param stepLots the quantity step of every instrument
  * @param isBuyFeeInBase whether a spot purchase pays its fee in the coin bought
  * @param walletLots the opening balance of each coin, which belongs to no position
+ * @param hasInitDefaults whether the cell and the venue begin with the settings and limits of {@code init}
  */
-public record VenueRules(long stepLots, boolean isBuyFeeInBase, long walletLots) {
-    public static final VenueRules PLAIN = new VenueRules(1, false, 0);
+public record VenueRules(long stepLots, boolean isBuyFeeInBase, long walletLots, boolean hasInitDefaults) {
+    public static final VenueRules PLAIN = new VenueRules(1, false, 0, false);
 
     public static VenueRules random(SplittableRandom random) {
         return new VenueRules(
-                random.nextInt(3) == 0 ? 10 : 1, random.nextInt(3) == 0, random.nextInt(3) == 0 ? 500 : 0);
+                random.nextInt(3) == 0 ? 10 : 1, random.nextInt(3) == 0, random.nextInt(3) == 0 ? 500 : 0, false);
+    }
+
+    public VenueRules withInitDefaults() {
+        final VenueConfig venue = VenueConfig.load(null, Harness.POSITION_WORLD.settings("venue"));
+        return new VenueRules(stepLots, venue.fees().isSpotBuyFeeInBase(), walletLots, true);
+    }
+
+    public Harness harness() {
+        return hasInitDefaults ? Harness.POSITION_WORLD : Harness.VARIED_WORLD;
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.RiskLimitSetEncoder;
 import io.lockstep.codecs.log.Scope;
@@ -62,7 +63,7 @@ public final class World implements AutoCloseable {
                 ModelledVenue.traded(time, seed, directory, settings),
                 settings.weightPerMinute(),
                 settings.ordersPerTenSeconds());
-        venue.serve(settings.exchange());
+        venue.serve(settings.exchange(), settings.rules().harness());
         if (settings.hasPositions()) {
             venue.exchange().checkFunds();
         }
@@ -114,14 +115,22 @@ public final class World implements AutoCloseable {
         venue.hedge();
     }
 
+    public Harness harness() {
+        return settings.rules().harness();
+    }
+
     /** Turns backstops on, at a venue whose dead-man switch would cancel them. */
     public void useBackstops(long distancePpm) {
-        market.tradeOnJumps();
-        venue.exchange().orderRequests().cancelAlgosOnCountdown();
+        prepareForBackstops();
         desk.say(desk.begin(new RiskLimitSetEncoder())
                 .scopeKind(Scope.TOTAL)
                 .limitKind(RiskLimit.BACKSTOP_PPM)
                 .value(distancePpm));
+    }
+
+    public void prepareForBackstops() {
+        market.tradeOnJumps();
+        venue.exchange().orderRequests().cancelAlgosOnCountdown();
     }
 
     /** Until the gateways trade. Nothing goes wrong so far. */

@@ -1,5 +1,6 @@
 package io.lockstep.cell.demo;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.OwnStrategies;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
@@ -30,7 +31,6 @@ final class DemoCellOptions {
             List.of("BTCUSDT", "ETHUSDT", "SOLUSDT", "BNBUSDT", "XRPUSDT");
 
     private static final String PORTFOLIO_CAPITAL = "10000";
-    private static final String ANY_QUANTITY = "1000000000";
     private static final List<String> CELL_LIMITS = List.of("daily-loss", "drawdown");
     private static final List<String> SHARD_LIMITS =
             List.of("max-order", "max-order-notional", "max-position", "max-orders", "price-collar");
@@ -101,16 +101,16 @@ final class DemoCellOptions {
         final CellConfig standard =
                 bot == null ? named : new CellConfig(named.instruments(), named.shards(), List.of());
         final CellConfig cell = isGenerated
-                ? generate(
-                        names,
-                        Objects.requireNonNull(amount),
-                        named.shards().getFirst().limits())
+                ? generate(names, Harness.DEMO.pairLimits(Objects.requireNonNull(amount)))
                 : file == null ? standard : CellConfig.load(file, List.of());
         final Map<String, String> cellLimits = new TreeMap<>(limits);
         cellLimits.keySet().retainAll(CELL_LIMITS);
         cellLimits.replaceAll((name, value) -> number("--limit " + name, value).toPlainString());
         final CellConfig limited = new CellConfig(
-                cell.instruments(), cell.shards().stream().map(this::limited).toList(), cell.strategies());
+                cell.instruments(),
+                cell.shards().stream().map(this::limited).toList(),
+                cell.strategies(),
+                cell.limits());
         return new Choice(
                 limited.equals(named) && file == null ? null : limited,
                 amount == null
@@ -138,17 +138,8 @@ final class DemoCellOptions {
         }
     }
 
-    /** Spot and perpetuals have one account each. An order may be worth twice the capital, and quantities are not limited. */
-    private static CellConfig generate(List<String> names, BigDecimal capital, CellConfig.Limits usual) {
-        final CellConfig.Limits limits = new CellConfig.Limits(
-                ANY_QUANTITY,
-                capital.add(capital).toPlainString(),
-                usual.priceCollarPpm(),
-                ANY_QUANTITY,
-                usual.maxOrders(),
-                usual.windowNs(),
-                usual.staleAfterNs(),
-                usual.placeWithinNs());
+    /** Spot and perpetuals have one account each. */
+    private static CellConfig generate(List<String> names, CellConfig.Limits limits) {
         final List<CellConfig.Instrument> instruments = new ArrayList<>();
         final List<CellConfig.Shard> shards = new ArrayList<>();
         for (final Symbol symbol : names.stream()
@@ -179,7 +170,8 @@ final class DemoCellOptions {
                         new BigDecimal(limit("max-orders", Long.toString(old.maxOrders()))).longValue(),
                         old.windowNs(),
                         old.staleAfterNs(),
-                        old.placeWithinNs()));
+                        old.placeWithinNs(),
+                        old.maxPositionNotional()));
     }
 
     private String limit(String name, String old) {

@@ -12,6 +12,7 @@ import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.view.CellHistory;
+import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,12 @@ final class DemoEdge implements AutoCloseable {
     }
 
     void open(Cell cell, CellObserver observer, String aeronDirectory) throws IOException {
-        final EdgeConfig config = EdgeConfig.local(cell.address(), cell.principals(), SOURCE, cell.directory());
+        final EdgeConfig config = EdgeConfig.local(
+                cell.address(),
+                cell.principals(),
+                SOURCE,
+                cell.directory(),
+                Deployment.isStrict(cell.deployment().file()));
         final People people =
                 new People(List.of(new Person(YOU, ROLES, YOU, null), new Person(SECOND, ROLES, SECOND, null)));
         final ClusterDesk desk =

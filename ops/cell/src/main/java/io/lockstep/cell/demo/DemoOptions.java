@@ -1,10 +1,17 @@
 package io.lockstep.cell.demo;
 
+import io.lockstep.cell.CellFiles;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.OwnStrategies;
+import io.lockstep.commands.SetLimit;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +43,24 @@ record DemoOptions(
         @Nullable Path historyCache) {
     /** The default: ops/config/cell-demo.conf. */
     static final String DEMO_CELL = "demo";
+
+    Harness harness() {
+        return DEMO_CELL.equals(strategy) ? Harness.DEFAULT_DEMO : Harness.DEMO;
+    }
+
+    /** Returns the cell's name. The daily loss limit goes into its file, because a command that raises it would need approval. */
+    @Nullable
+    String saveCell() throws IOException {
+        final CellConfig custom = choice.cell();
+        final String dailyLoss = choice.cellLimits().get("daily-loss");
+        if (dailyLoss == null) {
+            return custom == null ? strategy : CellFiles.save(custom, dataDir);
+        }
+        final CellConfig cell = custom == null ? CellFiles.load(strategy, dataDir) : custom;
+        final Map<String, SetLimit> limits = new TreeMap<>(cell.limits());
+        limits.putAll(CellConfig.load(null, List.of("daily-loss=" + dailyLoss)).limits());
+        return CellFiles.save(new CellConfig(cell.instruments(), cell.shards(), cell.strategies(), limits), dataDir);
+    }
 
     /** Whether its strategies place orders without waiting for a signal. */
     boolean quotesAtOnce() {

@@ -4,18 +4,17 @@ import com.typesafe.config.ConfigUtil;
 import io.lockstep.backtest.project.CachedWarmUp;
 import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.cell.Cell;
-import io.lockstep.cell.CellFiles;
 import io.lockstep.cell.CellObserver;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.CellView;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.PythonService;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
-import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.PrincipalsMain;
@@ -30,8 +29,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -44,7 +41,6 @@ final class DemoRun implements AutoCloseable {
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final long FIRST_QUOTE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int EVENTS = 5;
-    private static final String DAILY_LOSS = "500";
     private static final String DRAWDOWN = "750";
 
     /** A process that was killed and is to be started again. */
@@ -72,28 +68,32 @@ final class DemoRun implements AutoCloseable {
 
     /** Starts the cell, and waits until it trades. */
     DemoRun(DemoOptions options) throws IOException {
+        this(options, options.harness());
+    }
+
+    DemoRun(DemoOptions options, Harness harness) throws IOException {
         this.options = options;
         edge = new DemoEdge(options.market());
         leaderKills = sorted(options.killLeaderAt());
         gatewayKills = sorted(options.killGatewayAt());
         say("paper trading: " + options.market());
-        final CellConfig custom = options.choice().cell();
         createPrincipals(options.dataDir());
         cell = new Cell(
                 options.dataDir(),
                 new Cell.Plan(
                         new Cell.Market(options.source(), options.speed(), options.seed()),
-                        custom == null ? options.strategy() : CellFiles.save(custom, options.dataDir()),
+                        options.saveCell(),
                         options.own() == null
                                 ? null
                                 : options.own().copiedTo(options.dataDir().resolve("jars")),
                         1,
                         options.gateways(),
                         options.choice().venueSettings(),
-                        List.of()));
+                        List.of(),
+                        harness));
         writeOperatorSettings();
         trading = new TradingCell(cell, this::say, options.quotesAtOnce(), edge.history(), new Startup());
-        limitLosses();
+        limitDrawdown();
         startNs = System.nanoTime();
         say(
                 trading.ledger().orders() > 0
@@ -171,20 +171,11 @@ final class DemoRun implements AutoCloseable {
                         + ConfigUtil.quoteString(cell.strategyJars()) + "\n}\n");
     }
 
-    private void limitLosses() throws IOException {
-        final Map<String, String> limits = new TreeMap<>(
-                DemoOptions.DEMO_CELL.equals(options.strategy())
-                        ? Map.of("daily-loss", DAILY_LOSS, "drawdown", DRAWDOWN)
-                        : Map.of());
-        limits.putAll(options.choice().cellLimits());
+    private void limitDrawdown() throws IOException {
+        final String drawdown = options.choice().cellLimits().get("drawdown");
         try {
-            for (final Map.Entry<String, String> limit : limits.entrySet()) {
-                trading.commands()
-                        .limit(
-                                limit.getKey().equals("drawdown")
-                                        ? RiskLimit.DRAWDOWN_UNITS
-                                        : RiskLimit.DAILY_LOSS_UNITS,
-                                limit.getValue());
+            if (drawdown != null || options.harness() == Harness.DEFAULT_DEMO) {
+                trading.commands().limit(RiskLimit.DRAWDOWN_UNITS, drawdown == null ? DRAWDOWN : drawdown);
             }
         } catch (IOException | RuntimeException e) {
             close();

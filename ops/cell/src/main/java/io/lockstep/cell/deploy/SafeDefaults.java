@@ -1,12 +1,18 @@
 package io.lockstep.cell.deploy;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** The settings that every new cell gets. They are not the built-in defaults, because those would change existing cells. */
 public final class SafeDefaults {
     /** @param value in HOCON */
-    public record Setting(String path, String value, String reason) {}
+    public record Setting(String path, String value, String reason) {
+        /** As it is written inside its enclosing object. */
+        Setting relative() {
+            return new Setting(path.substring(path.lastIndexOf('.') + 1), value, reason);
+        }
+    }
 
     public static final List<Setting> ALL = List.of(
             new Setting(
@@ -40,8 +46,45 @@ public final class SafeDefaults {
 
     private SafeDefaults() {}
 
+    /** The limits of each pair leave room for profits and repeated entries. They stop a fault, not the strategy. */
+    public static List<Setting> pairLimits(BigDecimal wallet, BigDecimal stake, BigDecimal leverage) {
+        return List.of(
+                new Setting(
+                        "trading.limits.max-order-notional", limit(stake, leverage), "The largest value of an order."),
+                new Setting(
+                        "trading.limits.max-position-notional",
+                        limit(stake.multiply(BigDecimal.TWO).min(wallet), leverage),
+                        "The largest value of one pair's position."));
+    }
+
+    /** The limits of a cell whose wallet is known. */
+    public static List<Setting> cellLimits(BigDecimal wallet, BigDecimal leverage) {
+        return List.of(
+                new Setting(
+                        "cell.max-exposure",
+                        limit(wallet, leverage),
+                        "The largest value of all positions and open orders."),
+                new Setting("cell.daily-loss", quoted(wallet.movePointLeft(1)), "A greater loss halts new entries."),
+                new Setting("cell.resume-next-day", "true", "That halt ends at midnight UTC."),
+                new Setting(
+                        "cell.single-operator", "true", "Your confirmation replaces the approval of a second person."));
+    }
+
+    private static String limit(BigDecimal amount, BigDecimal leverage) {
+        return quoted(amount.multiply(leverage).multiply(BigDecimal.TWO));
+    }
+
+    private static String quoted(BigDecimal amount) {
+        return '"' + StrategyTemplate.plain(amount) + '"';
+    }
+
     public static String text() {
-        return ALL.stream()
+        return text(ALL);
+    }
+
+    /** In HOCON, with each reason as a comment. */
+    public static String text(List<Setting> settings) {
+        return settings.stream()
                 .map(each -> "# " + each.reason + "\n" + each.path + " = " + each.value + "\n")
                 .collect(Collectors.joining());
     }

@@ -36,7 +36,6 @@ record StrategyTemplate(
         return pairs.getFirst().quote();
     }
 
-    /** The limits leave room for profits and repeated entries. They stop a fault, not the strategy. */
     String trading() {
         return """
     # After an edit of this file or of a strategy, run: lockstep apply. These settings: ops/config/trading.conf.
@@ -50,18 +49,10 @@ record StrategyTemplate(
     %s    }
       }
       limits {
-        max-order-notional = "%s"
-        max-position-notional = "%s"
-      }
+    %s  }
     }
     cell {
-      max-exposure = "%s"
-      # A greater loss halts new entries until midnight UTC.
-      daily-loss = "%s"
-      resume-next-day = true
-      # Your confirmation replaces the approval of a second person.
-      single-operator = true
-    }
+    %s}
     include "%s"
     """.formatted(
                 ConfigUtil.quoteString(exchange),
@@ -73,10 +64,8 @@ record StrategyTemplate(
                                 + ConfigValueFactory.fromAnyRef(each.getValue()).render(ConfigRenderOptions.concise()))
                         .collect(Collectors.joining("\n"))
                         .indent(6),
-                limit(stake),
-                limit(stake.multiply(BigDecimal.TWO).min(wallet)),
-                limit(wallet),
-                plain(wallet.movePointLeft(1)),
+                body(SafeDefaults.pairLimits(wallet, stake, leverage)).indent(4),
+                body(SafeDefaults.cellLimits(wallet, leverage)).indent(2),
                 DerivedCell.FILE);
     }
 
@@ -110,8 +99,9 @@ record StrategyTemplate(
                         .toList());
     }
 
-    private String limit(BigDecimal amount) {
-        return plain(amount.multiply(leverage).multiply(BigDecimal.TWO));
+    private static String body(List<SafeDefaults.Setting> settings) {
+        return SafeDefaults.text(
+                settings.stream().map(SafeDefaults.Setting::relative).toList());
     }
 
     static String plain(BigDecimal amount) {

@@ -3,6 +3,7 @@ package io.lockstep.cell.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.services.Chromium;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -62,7 +63,7 @@ final class DashboardTest {
         final String program = Chromium.find();
         assumeTrue(program != null, "there is no chromium on the PATH");
         final long startNs = System.nanoTime();
-        try (DemoRun run = new DemoRun(Dashboard.demoOptions(directory));
+        try (DemoRun run = new DemoRun(Dashboard.demoOptions(directory), Harness.TWO_OPERATORS);
                 Chromium browser = new Chromium(String.valueOf(program))) {
             final Dashboard you = new Dashboard(browser.open(run.status().dashboard()), run::poll);
             you.await("document.querySelector('section[aria-label=\"Latest fills\"] tbody tr')");

@@ -207,6 +207,15 @@ final class PortfolioDemoTest {
     }
 
     @Test
+    void shouldWriteTheDailyLossIntoTheCellFile() throws IOException {
+        final DemoOptions options = options("--limit daily-loss=900");
+
+        assertThat(CellFiles.load(options.saveCell(), options.dataDir()).limits())
+                .hasEntrySatisfying(
+                        "daily-loss", limit -> assertThat(limit.value()).isEqualTo("900"));
+    }
+
+    @Test
     void shouldReportANewRejectionAtOnceAndRepetitionsRarely() {
         final List<String> events = new ArrayList<>();
         final RejectionReporter reporter = new RejectionReporter(events::add);

@@ -114,7 +114,7 @@ final class PythonDemoTest {
     void shouldKeepExitsAndStateBetweenRunsAndExplainItsOrders() throws IOException {
         try (DemoRun run = new DemoRun(options(BOTS))) {
             final TradingCell trading = run.trading();
-            trading.await("a position with two exits", () -> {
+            trading.await("a position with two exits and a backstop", () -> {
                 run.poll();
                 return trading.observer().ask(PythonDemoTest::isProtected);
             });
@@ -138,6 +138,24 @@ final class PythonDemoTest {
                         folder.resolve("data").toString(),
                         "1"))
                 .contains("dips", "average");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldCancelTheBackstopWhenTheDemoEndsDuringAKill() throws IOException {
+        try (DemoRun run = new DemoRun(options(BOTS))) {
+            final TradingCell trading = run.trading();
+            trading.await(
+                    "a position with its backstop", () -> trading.observer().ask(PythonDemoTest::isProtected));
+            succeed(
+                    new CommandLine(new CommandMain()),
+                    "--config=" + folder.resolve("data/operator.conf"),
+                    "--set=timeout=2m",
+                    "kill");
+
+            final CellReport report = run.finish();
+            assertThat(report.isGood()).as(report.summary()).isTrue();
+        }
     }
 
     private void runAgainAndExit(TradingCell trading) throws IOException {
@@ -207,7 +225,9 @@ final class PythonDemoTest {
     }
 
     private static boolean isProtected(EngineHost host) {
-        return leg(host).side() > 0 && host.state().orders().openCount() == 2;
+        return leg(host).side() > 0
+                && host.state().orders().openCount() == 2
+                && host.state().orders().backstopCount() == 1;
     }
 
     private static BotStrategy bot(EngineHost host) {

@@ -287,7 +287,11 @@ final class TraderTasks {
         look("parameter");
         you.fill("value", Integer.toString(width));
         you.click("Set");
-        you.awaitText("has no unit, so " + width + " is read as " + width + " ms");
+        you.awaitText("must have a unit, but is " + width);
+        you.fill("value", width + "ms");
+        you.click("Set");
+        you.await(
+                "document.querySelector('" + interval + "\"]')?.textContent.replace(/\\s/g, '') === '" + width + "ms'");
     }
 
     void shouldCreateAndRevokeAKey() throws IOException {
