@@ -50,6 +50,10 @@ public enum Harness {
     /** The demo without a choice of strategies. It also limits the drawdown, for which there is no setting. */
     DEFAULT_DEMO(DEMO, new Setting("cell.daily-loss", "500", "Its strategies use a small part of the wallet.")),
 
+    /** The demo with a cell file that has other quote assets than USDT. */
+    OTHER_ASSETS_DEMO(
+            DEMO, off("cell.daily-loss", "The wallet is in USDT, and a loss limit needs one settlement asset.")),
+
     UPKEEP(
             LOCAL,
             off("cell.daily-loss", "Its market makers pay fees at high speed, for hours."),

@@ -45,6 +45,13 @@ record DemoOptions(
     static final String DEMO_CELL = "demo";
 
     Harness harness() {
+        final CellConfig cell = choice.cell();
+        if (cell != null
+                && !cell.instruments().stream()
+                        .allMatch(each -> each.symbol().matches(".+USDT(-SWAP)?")
+                                && each.quote().isEmpty())) {
+            return Harness.OTHER_ASSETS_DEMO;
+        }
         return DEMO_CELL.equals(strategy) ? Harness.DEFAULT_DEMO : Harness.DEMO;
     }
 

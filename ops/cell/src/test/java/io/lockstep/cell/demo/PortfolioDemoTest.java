@@ -216,6 +216,18 @@ final class PortfolioDemoTest {
     }
 
     @Test
+    void shouldSetNoLossLimitAcrossQuoteAssets() throws IOException {
+        final Path file = Files.writeString(
+                folder.resolve("mixed.conf"),
+                "cell.instruments = [{ id = 0, venue = BINANCE_SPOT, symbol = BTCUSDT }, { id = 2, venue = BINANCE_SPOT, symbol = ETHBTC }]");
+
+        assertThat(options("--cell " + file).harness().cellLimits(BigDecimal.TEN))
+                .doesNotContainKey("daily-loss");
+        assertThat(options("--venue okx --limit max-orders=9").harness().cellLimits(BigDecimal.TEN))
+                .containsKey("daily-loss");
+    }
+
+    @Test
     void shouldReportANewRejectionAtOnceAndRepetitionsRarely() {
         final List<String> events = new ArrayList<>();
         final RejectionReporter reporter = new RejectionReporter(events::add);
