@@ -8,7 +8,7 @@
 . "$home/ops/launcher/test-selected.sh"
 
 list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
-long_parts=(components cells demos members recovery simulation benchmarks python bots drills wheels package month upgrade)
+long_parts=(components cells demos members recovery simulation benchmarks python bots drills wheels package month upgrade chaos-{1..4})
 
 # The slow tests of the default run. They must need nothing but the JDK.
 default_slow_tests=(
@@ -134,7 +134,9 @@ test_stages() {
     echo "Testing cells"
     test_packages io/lockstep/cell || status=1
     echo "Testing faults, compatibility and Python"
-    beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} && return "$status"
+    beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} '!io/lockstep/chaostests/chaos' || status=1
+    echo "Testing the reference cell in containers"
+    test_packages io/lockstep/chaostests/chaos && return "$status"
 }
 
 test_simulation() {
@@ -206,6 +208,7 @@ run_long_part() {
                 "$home/ops/package/check-month" "$each" &&
                 "$home/ops/package/check-month" "$each" "$home"/target/lockstep_trading-*linux*.whl
             ;;
+        chaos-*) "$home/lockstep" build && "$home/lockstep" chaos --part "${1#chaos-}/4" --seed "$(date +%s)" ;;
         upgrade) "$home/lockstep" check-upgrade --from "$(last_release)" ;;
     esac || status=1
     return "$status"

@@ -9,6 +9,7 @@ import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.DeploymentWriter;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.Place;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
@@ -70,14 +71,9 @@ public final class ReferenceCell {
             }]
             """;
 
-    private static final String DEVIATIONS = """
-            deployment.announce = false
-            deployment.compact = false
-            runner.offline = true
-            venue.source = "synthetic:SOLUSDT,XRPUSDT"
-            venue.speed = "0.25"
-            venue.balances.BTC = "1"
-            """;
+    /** Slow, because all processes share one machine. The market maker sells the wallet's coin. */
+    private static final String MARKET =
+            "venue { source = \"synthetic:SOLUSDT,XRPUSDT\", speed = \"0.25\", balances.BTC = \"1\" }";
 
     /** Describes the process {@code lockstep ARGUMENTS}, without starting it. */
     @FunctionalInterface
@@ -144,7 +140,8 @@ public final class ReferenceCell {
                         key.gatewaySetting(ACCOUNTS),
                         key.venueSetting(ACCOUNTS))
                 .replace(folder + "/", ""));
-        append(DEVIATIONS);
+        append(MARKET);
+        append(Harness.REFERENCE.text());
     }
 
     /** {@code grow} copies the log of a member that has run. */

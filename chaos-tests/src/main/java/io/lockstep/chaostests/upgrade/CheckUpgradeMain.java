@@ -2,6 +2,7 @@ package io.lockstep.chaostests.upgrade;
 
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.ChildProcess;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.scenario.ScenarioRunner;
@@ -90,7 +91,7 @@ public final class CheckUpgradeMain implements Callable<Integer> {
         final Path logs = Cell.logs(run.directory());
         final Cell cell = new Cell(
                 run.directory(),
-                new Cell.Plan(new Cell.Market("synthetic", "1", run.seed()), null, 1),
+                new Cell.Plan(new Cell.Market("synthetic", "1", run.seed()), null, 1).with(Harness.OLD_DEFAULTS),
                 new UpgradingPlace(ThisMachine.withFreePorts(logs), released),
                 null);
         try (TradingCell trading = new TradingCell(cell, run::report, true, null, released.operator(cell))) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.scenario.ScenarioRunner;
 import io.lockstep.chaostests.chaos.containers.Images;
 import io.lockstep.chaostests.chaos.containers.LoopDisk;
@@ -37,10 +38,6 @@ final class ChaosTest {
     /** Members with loop disks fsync every write. In memory, that does not wait for whatever else uses the machine's disk. */
     private static final Path MEMORY = Path.of("/dev/shm");
 
-    /** The timeouts must exceed the members' pauses, which are long while three JVMs start on two cores. */
-    private static final List<String> BUSY_MACHINE = List.of(
-            "election-timeout=2s", "leader-heartbeat-timeout=4s", "startup-canvass-timeout=8s", "session-timeout=8s");
-
     @Test
     void shouldKeepOrdersAndStopsThroughTheLeadersLossAndPartitions() throws IOException {
         assertNoViolation(Scenario.PARTITION);
@@ -67,7 +64,7 @@ final class ChaosTest {
         IoUtil.delete(cell.toFile(), true);
         final ChaosOutcome outcome = new ChaosRun(
                         scenario, ATTACK, Images.build(ROOT), new ScenarioRunner(cell, SEED, _ -> {}))
-                .withMemberSettings(scenario.needs(Needs.DISKS) ? BUSY_MACHINE : List.of())
+                .withMemberSettings(scenario.needs(Needs.DISKS) ? Harness.BUSY_REFERENCE.deviations("node") : List.of())
                 .run();
 
         assertEquals(List.of(), outcome.violations(), outcome::line);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ops/package/release}, with stubs for the tests, the package build and the demo. */
+/** {@code ops/package/release}, with stubs for the tests, the package build and the stored cell. */
 @EnabledOnOs(OS.LINUX)
 final class ReleaseScriptTest {
     private StubRepository repository;
@@ -29,7 +29,9 @@ final class ReleaseScriptTest {
         repository.stub("lockstep", """
             case $1 in
                 package) cd target && touch lockstep.whl lockstep-0.9.0-image.tar && sha256sum lockstep.whl >SHA256SUMS ;;
-                demo) mkdir -p "${!#}"/{logs,node-0} ;;
+                chaos)
+                        mkdir -p "${!#}"/stored-cell-1/{deployment,data/paper/{logs,node-0}}
+                        touch "${!#}"/stored-cell-1/deployment/{lockstep.conf,bot.py,portfolio.jar} ;;
             esac""");
         repository.commit();
     }

@@ -6,12 +6,14 @@ import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.cell.CellReport;
 import io.lockstep.cell.ChildProcess;
-import io.lockstep.cell.FreePorts;
+import io.lockstep.cell.VenueAccess;
 import io.lockstep.cell.audit.VenueLedgerFile;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.status.StatusMain;
 import io.lockstep.cell.deploy.trading.Trading;
 import io.lockstep.cell.deploy.up.Launcher;
+import io.lockstep.codecs.FreePorts;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CommandMain;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -52,6 +54,7 @@ final class StoredDeployment implements AutoCloseable {
         file = home.resolve("lockstep.conf");
         Files.writeString(file, withFreePorts(file) + overrides());
         InitMain.createSecrets(Firm.load(file), home.resolve("secrets"), List.of("operator", "operator-2"));
+        VenueAccess.in(home.resolve("keys"), VenueRegistry.DEFAULT);
         if (runsBots) {
             Trading.load(file).createBotSecrets();
         }

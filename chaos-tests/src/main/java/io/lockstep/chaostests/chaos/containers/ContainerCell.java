@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigUtil;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.CellProcess;
 import io.lockstep.cell.CellReport;
+import io.lockstep.cell.Harness;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.chaostests.reference.Installation;
 import io.lockstep.chaostests.reference.ReferenceCell;
@@ -43,10 +44,6 @@ public final class ContainerCell implements AutoCloseable {
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(150);
     private static final int ORDERS_AFTERWARDS = 10;
-
-    /** A snapshot counts as a sign of life of every session: dead ones must have time to end between two. */
-    private static final List<String> AGING = List.of(
-            "log-term-length=64K", "segment-length=64K", "snapshots.every=4s", "retain.days=0", "retain.snapshots=2");
 
     /** What runs in the containers. */
     public enum Workload {
@@ -141,12 +138,13 @@ public final class ContainerCell implements AutoCloseable {
         final Cell old = new Cell(
                 directory,
                 new Cell.Plan(
-                        new Cell.Market("synthetic", SPEED, settings.seed()),
-                        null,
-                        FEEDS,
-                        GATEWAYS,
-                        List.of(),
-                        memberSettings(settings)),
+                                new Cell.Market("synthetic", SPEED, settings.seed()),
+                                null,
+                                FEEDS,
+                                GATEWAYS,
+                                List.of(),
+                                memberSettings(settings))
+                        .with(Harness.OLD_DEFAULTS),
                 place,
                 null);
         final ReleasedBuild released = settings.released();
@@ -161,7 +159,7 @@ public final class ContainerCell implements AutoCloseable {
             all.add("idle=sleep");
         }
         if (settings.ages()) {
-            all.addAll(AGING);
+            all.addAll(Harness.AGING_REFERENCE.deviations("node"));
             all.add("retain.cold-dir="
                     + ConfigUtil.quoteString(place.coldCopies().toString()));
         }
