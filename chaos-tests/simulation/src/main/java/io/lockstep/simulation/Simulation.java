@@ -11,6 +11,7 @@ import io.lockstep.simulation.positions.Action;
 import io.lockstep.simulation.positions.PositionTrading;
 import io.lockstep.simulation.positions.Users;
 import io.lockstep.simulation.recovery.RecoverySimulation;
+import io.lockstep.simulation.world.AgreedLog;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.DoubtEvidence;
@@ -144,6 +145,10 @@ final class Simulation implements ClusterObserver {
             }
             return outcome();
         }
+    }
+
+    AgreedLog log() {
+        return world.cluster().agreed();
     }
 
     private void live() throws IOException {

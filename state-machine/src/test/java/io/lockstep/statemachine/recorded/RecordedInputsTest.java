@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.story.PairTrading;
-import io.lockstep.statemachine.story.PortfolioStrategies;
 import io.lockstep.statemachine.story.RandomTrading;
 import io.lockstep.statemachine.story.RecordedStories;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>At a release that has a new level {@code -Drewrite=true} writes its files; none that is there is written again. The
  * inputs of {@code level-1-check-engine.gz} are of {@code ./lockstep check-engine --inputs 700 --seeds 20 --seed 33 --record FILE}.
+ * The simulation's {@code PositionWorldRecorder} writes the {@code positions} files.
  */
 final class RecordedInputsTest {
     private static final Path FOLDER = Path.of("src/test/resources/recorded");
@@ -56,7 +56,7 @@ final class RecordedInputsTest {
             return files.filter(file -> file.toString().endsWith(".gz"))
                     .sorted()
                     .map(file -> DynamicTest.dynamicTest(
-                            file.getFileName().toString(), () -> replay(file, new PortfolioStrategies())))
+                            file.getFileName().toString(), () -> replay(file, PositionWorldStrategies::create)))
                     .toList();
         }
     }
