@@ -138,6 +138,7 @@
             <validValue name="LOG_LOSS">9</validValue>
             <validValue name="SEND_JOURNAL_LOSS">10</validValue>
             <validValue name="BACKSTOP_MISSING">11</validValue>
+            <validValue name="PASS_LIMIT">12</validValue>
         </enum>
         <enum name="AnomalyKind" encodingType="uint8" description="Something that should not happen and was dealt with.">
             <validValue name="IMPOSSIBLE_TRANSITION" description="first: state, second: execution kind">1</validValue>

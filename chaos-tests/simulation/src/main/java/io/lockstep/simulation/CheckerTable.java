@@ -68,6 +68,7 @@ record CheckerTable(List<Row> rows) {
     private static Row seek(Checker checker, List<Mutant> mutants, long firstSeed, int seedsMax) {
         final EnumSet<Checker> alone = EnumSet.of(checker);
         final EnumSet<Checker> others = EnumSet.complementOf(alone);
+        others.remove(Checker.INVARIANT); // the engine's check of itself replaces no independent checker
         for (final Mutant mutant : mutants) {
             if (mutant.checker() == checker) {
                 final MutantRun run = new MutantRun(mutant);

@@ -304,7 +304,11 @@ enum Mutant {
     KILL_BLOCKS_CLOSE(
             "the kill switch rejects an operator's close",
             Checker.CLOSED,
-            engine("risk.ExitRules", "isOperatorClose", new Change.DoesNothing()));
+            engine("risk.ExitRules", "isOperatorClose", new Change.DoesNothing())),
+    EXIT_WITHOUT_TIMER(
+            "a blocked exit gets no timer for its retry",
+            Checker.INVARIANT,
+            engine("exit.ExitSender", "pause", new Change.LeavesOut("wakeAfter")));
 
     private final String what;
     private final Checker checker;

@@ -122,6 +122,7 @@ final class RiskReport {
                 "review the recovery (ops/docs/operations/backup.md#resume-trading), then ";
             case BACKSTOP_MISSING ->
                 "find the venue's reason in the gateway's log (ops/docs/trading/backstops.md), then ";
+            case PASS_LIMIT -> "check the stops and report the defect (ops/runbooks/no-orders.md), then ";
             case GATE_CLOSED -> "read the gateway's log and restart it, then ";
             default -> "";
         };

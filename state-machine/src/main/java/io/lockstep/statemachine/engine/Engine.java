@@ -70,6 +70,7 @@ public final class Engine implements Inputs {
     private final Limits limits = new Limits();
     private final Levels levels = new Levels();
     private final ExitPolicies policies = new ExitPolicies(levels);
+    private final PassLimit passes = new PassLimit();
     private final EngineClock clock = new EngineClock();
     private final Timers timers = new Timers(limits);
     private final Sessions sessions = new Sessions(limits);
@@ -118,7 +119,7 @@ public final class Engine implements Inputs {
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState, policies);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
-        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk, scopes);
+        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk, scopes, passes);
         supervision = new Supervision(clock, timers, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, policies, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
@@ -134,7 +135,8 @@ public final class Engine implements Inputs {
                 timers,
                 backstopOrders,
                 new DeferredAttempts(clock, outbox, risk.exitRules(), executions),
-                desk.backstopAgenda());
+                desk.backstopAgenda(),
+                passes);
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
         final Flattening flattening = new Flattening(shards, portfolio, policies);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
@@ -154,7 +156,8 @@ public final class Engine implements Inputs {
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
-        final var parts = new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out);
+        final var parts =
+                new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);
         policies.install(parts, legacy, today);
         venues = new VenueDesk(parts, leases, supervision, corrections);
     }
@@ -289,6 +292,28 @@ public final class Engine implements Inputs {
 
     @Override
     public RejectReason carryOutProposals() {
+        final RejectReason reason = settle();
+        if (passes.isExceeded()) {
+            haltUnsettledShards();
+        }
+        passes.reset();
+        return reason;
+    }
+
+    /** One more round carries out the halts, and sends the exits that are due. What it leaves waits for the shard's next change. */
+    private void haltUnsettledShards() {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null && passes.isExceeded(shard)) {
+                supervision.haltUnsettled(shard);
+            }
+        }
+        passes.reset();
+        settle();
+    }
+
+    /** Repeats until nothing changes. That ends, because each of the three loops drops the work that exceeds its {@link PassLimit}. */
+    private RejectReason settle() {
         final ExitPolicy.Attempts exits = policies.current().attempts();
         exits.reconcile(); // a due stop goes before the orders that strategies propose on the same price
         final RejectReason reason = proposalDesk.carryOutAll();

@@ -4,9 +4,11 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Engine;
+import io.lockstep.statemachine.engine.EngineInvariants;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.exit.OwnerExits;
 import io.lockstep.statemachine.engine.legacy.LegacyExits;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Quarantine;
@@ -45,14 +47,25 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
     private boolean awaitsChosenIdentity;
     private boolean checkpointRequested;
     private @Nullable Quarantine quarantine;
+    private boolean checksInvariants;
 
     public EngineHost(
             StrategyFactory strategies, OutputSink sink, HashGuard guard, CheckpointListener checkpointListener) {
+        this(strategies, sink, guard, checkpointListener, OwnerExits::create);
+    }
+
+    /** @param exits replaces today's exit rules, for tests that plant a defect */
+    public EngineHost(
+            StrategyFactory strategies,
+            OutputSink sink,
+            HashGuard guard,
+            CheckpointListener checkpointListener,
+            ExitPolicies.Factory exits) {
         this.strategies = strategies;
         this.guard = guard;
         this.checkpointListener = checkpointListener;
         out = new OutputEncoder(chain, sink);
-        engine = new Engine(out, strategies, LegacyExits::create, OwnerExits::create);
+        engine = new Engine(out, strategies, LegacyExits::create, exits);
         state = engine.state();
         dispatcher = new InputDispatcher(engine, this, state, out);
     }
@@ -161,6 +174,9 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
             quarantine = null;
             state.strategies().calls().setQuarantine(null);
         }
+        if (checksInvariants) {
+            EngineInvariants.check(state);
+        }
         inputCount++;
         if (checkpointRequested || inputCount % INPUTS_PER_CHECKPOINT == 0) {
             final boolean isWhole = checkpointRequested || !state.levels().has(Behaviour.ROTATING_DIGEST);
@@ -173,6 +189,12 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
             guard.onCheckpoint(position, state.clock().nowNs(), chain.hash());
             checkpointListener.onCheckpoint(position, state.clock().nowNs(), chain.hash());
         }
+    }
+
+    /** For tests and simulations: whether an input throws if it violates one of the {@link EngineInvariants}. */
+    public EngineHost checkInvariants(boolean isOn) {
+        checksInvariants = isOn;
+        return this;
     }
 
     /** From now on every risk check is shown: for replays that answer why, and why not. */

@@ -46,7 +46,8 @@ final class Replay {
     }
 
     private EngineHost newEngine() {
-        return new EngineHost(strategies, this::onOutput, new HashGuard(-1), (at, atNs, hash) -> {});
+        return new EngineHost(strategies, this::onOutput, new HashGuard(-1), (at, atNs, hash) -> {})
+                .checkInvariants(true);
     }
 
     int inputs() {

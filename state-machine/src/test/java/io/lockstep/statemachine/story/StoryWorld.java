@@ -18,6 +18,8 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.exit.OwnerExits;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.recorded.InputRecorder;
@@ -43,6 +45,7 @@ public final class StoryWorld {
 
     private final List<String> said = new ArrayList<>();
     private final StrategyFactory strategies;
+    private final ExitPolicies.Factory exits;
     private EngineHost host;
     private OutputText text;
     private final LogEncoder log;
@@ -56,6 +59,11 @@ public final class StoryWorld {
     }
 
     public StoryWorld(StrategyFactory strategies) {
+        this(strategies, OwnerExits::create);
+    }
+
+    StoryWorld(StrategyFactory strategies, ExitPolicies.Factory exits) {
+        this.exits = exits;
         this.strategies = strategies;
         host = newHost();
         text = new OutputText(new Names(host.state()));
@@ -65,11 +73,13 @@ public final class StoryWorld {
 
     private EngineHost newHost() {
         return new EngineHost(
-                strategies,
-                (sessionId, buffer, offset, length) ->
-                        said.add(text.of(buffer, offset).text()),
-                new HashGuard(-1),
-                (position, timeNs, hash) -> {});
+                        strategies,
+                        (sessionId, buffer, offset, length) ->
+                                said.add(text.of(buffer, offset).text()),
+                        new HashGuard(-1),
+                        (position, timeNs, hash) -> {},
+                        exits)
+                .checkInvariants(true);
     }
 
     /** Begins again, and all inputs are written down. */

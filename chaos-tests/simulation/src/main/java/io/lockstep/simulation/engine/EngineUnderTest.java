@@ -52,7 +52,8 @@ final class EngineUnderTest implements ObservedEngine {
     }
 
     private EngineHost newHost() {
-        return new EngineHost(EngineUnderTest::strategy, answers, new HashGuard(-1), (at, timeNs, hash) -> {});
+        return new EngineHost(EngineUnderTest::strategy, answers, new HashGuard(-1), (at, timeNs, hash) -> {})
+                .checkInvariants(true);
     }
 
     private static @Nullable Strategy strategy(String kind, StrategyContext context) {

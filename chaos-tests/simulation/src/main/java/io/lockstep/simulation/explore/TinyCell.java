@@ -84,7 +84,11 @@ final class TinyCell implements MessageWriter, EngineQueries.EngineReader {
 
     TinyCell(Setup setup, int level) {
         host = new EngineHost(
-                (_, context) -> strategy.create(setup, context), this::onOutput, new HashGuard(-1), (_, _, _) -> {});
+                        (_, context) -> strategy.create(setup, context),
+                        this::onOutput,
+                        new HashGuard(-1),
+                        (_, _, _) -> {})
+                .checkInvariants(true);
         validator = new CommandValidator(new EngineQueries(this), Conventions.JSON, () -> nowNs);
         host.onNewTerm(0, level);
         for (int id = FEED; id <= APPROVER; id++) {

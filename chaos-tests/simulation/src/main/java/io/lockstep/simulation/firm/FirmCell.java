@@ -104,7 +104,7 @@ final class FirmCell implements OutputSink {
     }
 
     private EngineHost newHost() {
-        return new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {});
+        return new EngineHost(Strategies::create, this, new HashGuard(-1), (_, _, _) -> {}).checkInvariants(true);
     }
 
     private void define(int id, String asset) {

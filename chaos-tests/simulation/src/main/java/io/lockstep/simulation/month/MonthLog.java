@@ -94,7 +94,8 @@ final class MonthLog implements EngineQueries.EngineReader {
     }
 
     private EngineHost newHost() {
-        return new EngineHost(Strategies::create, this::onOutput, new HashGuard(-1), (_, _, _) -> {});
+        return new EngineHost(Strategies::create, this::onOutput, new HashGuard(-1), (_, _, _) -> {})
+                .checkInvariants(true);
     }
 
     Session open(String principal, int source) {

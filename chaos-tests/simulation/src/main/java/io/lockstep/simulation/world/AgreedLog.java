@@ -1,5 +1,6 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.statemachine.engine.EngineInvariants;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -66,6 +67,10 @@ public final class AgreedLog {
         begin(entry);
         if (entry.index() == hashes.size()) {
             hashes.add(hash);
+            final String violation = EngineInvariants.violation(member.host().state());
+            if (violation != null) {
+                observer.onViolation(Checker.INVARIANT, violation);
+            }
             observer.onApplied(entry, member.host().state());
         } else if (hashes.get(entry.index()) != hash) {
             observer.onViolation(

@@ -63,11 +63,13 @@ public enum Checker {
     BACKSTOPPED,
     /** A close succeeds whenever the venue would accept it. */
     CLOSED,
+    /** The engine's own invariants hold after every input. */
+    INVARIANT,
     /** Nothing throws. */
     THROWN;
 
-    /** Whether it applies only to position worlds. */
+    /** Whether its planted defects show only in position worlds. */
     public boolean needsPositions() {
-        return EnumSet.range(OWNED, CLOSED).contains(this);
+        return EnumSet.range(OWNED, INVARIANT).contains(this);
     }
 }

@@ -163,6 +163,7 @@ final class RiskConditions {
             case LOG_LOSS -> "the log may have lost its end";
             case SEND_JOURNAL_LOSS -> "a gateway lost its send journal";
             case BACKSTOP_MISSING -> "the venue rejects or cancels its backstop";
+            case PASS_LIMIT -> "an engine defect kept changing its orders";
         };
     }
 

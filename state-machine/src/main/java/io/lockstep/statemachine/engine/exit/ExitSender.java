@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
@@ -36,11 +37,13 @@ final class ExitSender {
     private final Links links;
     private final Room room;
     private final NewExits exits;
+    private final PassLimit passes;
 
     ExitSender(ExitPolicies.Parts parts, Links links, Room room, NewExits exits) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
         risk = parts.risk();
+        passes = parts.passes();
         limits = new LimitExits(parts.state().scopes());
         remainders = new Remainders(orders, worker);
         this.links = links;
@@ -69,14 +72,24 @@ final class ExitSender {
     }
 
     void send(SyntheticOrder exit) {
+        while (sendOrAdapt(exit)) {
+            if (!passes.admits(PassLimit.Loop.EXITS, exit.shard())) {
+                pause(exit, RejectReason.NONE, SECOND_NS);
+                return;
+            }
+        }
+    }
+
+    /** Returns whether it has only adapted the exit's terms, so that the exit must be decided again. */
+    private boolean sendOrAdapt(SyntheticOrder exit) {
         final Shard shard = exit.shard();
         final PortfolioLeg leg = shard.owners().isExit(exit) ? shard.owners().find(exit.ownerId()) : null;
         final long closableLots = Holdings.closableLots(exit);
         if (closableLots == 0 || links.awaitsOthers(exit) || (leg != null && !leg.isReadyToExit())) {
-            return;
+            return false;
         } else if (exit.orderId() < orders.firstSafeId() || !worker.hasAttemptsLeft(exit)) {
             exits.reissue(exit, exit.strategyId(), RejectReason.NONE);
-            return;
+            return false;
         }
         final long wantedLots = fit(exit, closableLots);
         room.cancelUnsentEntries(exit, wantedLots);
@@ -90,25 +103,25 @@ final class ExitSender {
                 || (lots < wantedLots && needsAll && Claims.inFlightLots(shard, exit.ownerId(), exit.side()) > 0)) {
             worker.setWaiting(exit, RejectReason.NONE);
         } else if (TriggerList.isMarketable(exit) || limits.mayRest(exit, lots)) {
-            checkAndSend(exit, lots, lots == wantedLots);
+            return checkAndSend(exit, lots, lots == wantedLots);
         } else if (exit.terms().type() == OrderType.LIMIT) {
-            dropLimit(exit);
-
+            return dropLimit(exit);
         } else {
             pause(exit, RejectReason.NONE, SECOND_NS);
         }
+        return false;
     }
 
-    /** Makes an exit trade at market. A resting target then waits in the engine for its price. */
-    private void dropLimit(SyntheticOrder exit) {
+    /** Makes an exit trade at market, and returns whether it is still due. A resting target then waits in the engine for its price. */
+    private boolean dropLimit(SyntheticOrder exit) {
         if (exit.terms().type() == OrderType.LIMIT) {
             OrderEdits.turnIntoTakeProfit(exit);
             OrderEdits.setReason(exit, RejectReason.NONE);
             worker.release(exit);
-        } else {
-            setAtMarket(exit.terms());
-            send(exit);
+            return false;
         }
+        setAtMarket(exit.terms());
+        return true;
     }
 
     private static void setAtMarket(OrderTerms terms) {
@@ -137,7 +150,8 @@ final class ExitSender {
         return lots;
     }
 
-    private void checkAndSend(SyntheticOrder exit, long closingLots, boolean isWhole) {
+    /** Returns the same as {@link #sendOrAdapt}. */
+    private boolean checkAndSend(SyntheticOrder exit, long closingLots, boolean isWhole) {
         final Shard shard = exit.shard();
         final long openingLots = Holdings.openingLots(exit);
         final long lots = Math.min(closingLots + openingLots, partLots(exit));
@@ -158,24 +172,25 @@ final class ExitSender {
             worker.sendAttempt(exit, lots);
         } else if (openingLots > 0 && reason != RejectReason.NO_GATEWAY && reason != RejectReason.STALE_BOOK) {
             exit.purpose().setExtraLots(0);
-            send(exit);
+            return true;
         } else if ((reason == RejectReason.PRICE_COLLAR || reason == RejectReason.PRICE_BAND)
                 && TriggerList.isMarketable(exit)) {
-            dropLimit(exit); // the market is far better than its limit
+            return dropLimit(exit); // the market is far better than its limit
         } else if (reason != RejectReason.QUANTITY_BELOW_MINIMUM && reason != RejectReason.NOTIONAL_BELOW_MINIMUM) {
             pause(exit, reason, SECOND_NS);
         } else if (lots < closingLots) {
             exit.terms().algorithm(Algorithm.NONE, 0, 0, 0); // its parts are too small
-            send(exit);
+            return true;
         } else if (isWhole && Holdings.hasWalletPart(exit) && !Holdings.sellsWallet(exit)) {
             exits.splitOff(exit);
         } else if (isWhole && remainders.mergeInto(exit)) {
-            send(exit);
+            return true;
         } else if (isWhole) {
             onBelowMinimum(exit, reason);
         } else {
             pause(exit, reason, SECOND_NS);
         }
+        return false;
     }
 
     private long partLots(SyntheticOrder exit) {

@@ -24,7 +24,8 @@ public final class OwnerExits {
                 lifetimes,
                 room,
                 sender,
-                parts.desk().backstopAgenda());
+                parts.desk().backstopAgenda(),
+                parts.passes());
         return new ExitPolicy(
                 new OrderAdmission(parts, exits),
                 new OrderFlow(parts, links, room, sender, reconciler),

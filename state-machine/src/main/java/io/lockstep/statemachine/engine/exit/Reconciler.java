@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
@@ -17,6 +18,7 @@ final class Reconciler {
     private final Room room;
     private final ExitSender sender;
     private final BackstopAgenda backstops;
+    private final PassLimit passes;
 
     /** The changed shards as a stack and by id. Both are empty between inputs. */
     private final Slots<Shard> due = new Slots<>();
@@ -24,12 +26,19 @@ final class Reconciler {
     private final Slots<Shard> dueById = new Slots<>();
     private int dueCount;
 
-    Reconciler(Coins coins, Lifetimes lifetimes, Room room, ExitSender sender, BackstopAgenda backstops) {
+    Reconciler(
+            Coins coins,
+            Lifetimes lifetimes,
+            Room room,
+            ExitSender sender,
+            BackstopAgenda backstops,
+            PassLimit passes) {
         this.coins = coins;
         this.lifetimes = lifetimes;
         this.room = room;
         this.sender = sender;
         this.backstops = backstops;
+        this.passes = passes;
     }
 
     /** A stop entry that only waits for its price affects no other order. */
@@ -73,6 +82,9 @@ final class Reconciler {
         while (dueCount > 0) {
             final Shard shard = due.get(--dueCount);
             dueById.remove(shard.shardId());
+            if (!passes.admits(PassLimit.Loop.EXITS, shard)) {
+                continue;
+            }
             coins.review(shard);
             backstops.onTrade(shard);
             if (shard.orders().followPosition()) {

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.order;
 
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.TimerKind;
@@ -24,14 +25,21 @@ public final class Backstops {
     private final BackstopOrders orders;
     private final DeferredAttempts deferred;
     private final BackstopAgenda agenda;
+    private final PassLimit passes;
 
     public Backstops(
-            EngineClock clock, Timers timers, BackstopOrders orders, DeferredAttempts deferred, BackstopAgenda agenda) {
+            EngineClock clock,
+            Timers timers,
+            BackstopOrders orders,
+            DeferredAttempts deferred,
+            BackstopAgenda agenda,
+            PassLimit passes) {
         this.clock = clock;
         this.timers = timers;
         this.orders = orders;
         this.deferred = deferred;
         this.agenda = agenda;
+        this.passes = passes;
     }
 
     public void onTimer(Shard shard) {
@@ -47,6 +55,9 @@ public final class Backstops {
     /** Reviews the shards that have changed. Returns true early if it has changed an ordinary order, to which strategies may respond. */
     public boolean work() {
         for (Shard shard = agenda.take(); shard != null; shard = agenda.take()) {
+            if (!passes.admits(PassLimit.Loop.BACKSTOPS, shard)) {
+                continue;
+            }
             final BackstopPlan plan = agenda.plan(shard);
             if (!deferred.review(shard, plan)) {
                 agenda.add(shard);

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 
@@ -17,6 +18,7 @@ public final class ExitPolicies {
             RiskEngine risk,
             BackstopOrders backstops,
             Bookkeeper bookkeeper,
+            PassLimit passes,
             Outputs out) {}
 
     @FunctionalInterface

@@ -4,15 +4,6 @@ package io.lockstep.statemachine.engine.portfolio;
 final class CloseOuts {
     private CloseOuts() {}
 
-    /** A target that waited behind a triggered exit would open a position after the strategy has exited. */
-    static void dropTargets(StrategyPortfolio portfolio) {
-        for (PortfolioLeg leg : portfolio.legs()) {
-            if (!leg.target().isManual()) {
-                leg.target().drop();
-            }
-        }
-    }
-
     /** Whether an operator's close is pending that no halt, rejection or change of the strategy's state may end. */
     static boolean isLasting(PortfolioLeg leg) {
         return leg.target().isManual() && leg.shard().owners().areSeparate();
@@ -39,12 +30,12 @@ final class CloseOuts {
         }
     }
 
-    /** A recovered fill or an assignment can give a position to a strategy that is exiting. */
-    static void includeNewPositions(StrategyPortfolio portfolio) {
-        for (PortfolioLeg leg : portfolio.legs()) {
+    static void onExiting(PortfolioLeg leg) {
+        if (!leg.target().isManual()) {
+            leg.target().drop(); // one that waited behind a triggered exit would open a position
+            // A recovered fill or an assignment can give the strategy a new position.
             if (leg.side() != 0
                     && !leg.target().isClosingOut()
-                    && !leg.target().isManual()
                     && leg.shard().owners().areSeparate()) {
                 leg.closeOut(Target.CloseOut.OPERATOR);
             }

@@ -199,9 +199,6 @@ final class ExitOrders {
         if (leg.hasClosableRemainder()) {
             closeRemainder(leg, working);
         }
-        if (leg.trade().review()) {
-            update(leg);
-        }
     }
 
     /** A remainder has no stop, so it waits only for an entry that makes it part of a new position. */

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -38,6 +39,7 @@ public final class Rebalancer {
     private final StrategyRuntime strategies;
     private final OrderDesk desk;
     private final RiskEngine risk;
+    private final PassLimit passes;
     private final PortfolioOrders proposer;
     private final ExitOrders exits;
     private final LimitOrders limitOrders;
@@ -50,11 +52,13 @@ public final class Rebalancer {
             ProposalDesk proposals,
             OrderDesk desk,
             RiskEngine risk,
-            RiskScopes scopes) {
+            RiskScopes scopes,
+            PassLimit passes) {
         this.orders = orders;
         this.strategies = strategies;
         this.desk = desk;
         this.risk = risk;
+        this.passes = passes;
         proposer = new PortfolioOrders(limits, orders, proposals);
         limitOrders = new LimitOrders(strategies, desk, risk.exitRules(), proposer);
         targetLimits = new TargetLimitOrders(orders, strategies, desk, risk, scopes, proposer);
@@ -81,8 +85,7 @@ public final class Rebalancer {
                                     "the strategy answers each rejection with another order, without end"));
                 }
                 if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
-                    CloseOuts.dropTargets(portfolio);
-                    CloseOuts.includeNewPositions(portfolio);
+                    onExiting(portfolio);
                 }
                 work(portfolio);
                 if (slot.state() == StrategyState.EXITING && !CloseOuts.isClosingOut(portfolio)) {
@@ -93,10 +96,22 @@ public final class Rebalancer {
         return true;
     }
 
+    private void onExiting(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (hasPassesLeft(leg)) {
+                CloseOuts.onExiting(leg);
+            }
+        }
+    }
+
+    private boolean hasPassesLeft(PortfolioLeg leg) {
+        return !passes.isExceeded(PassLimit.Loop.REBALANCER, leg.shard());
+    }
+
     private void work(StrategyPortfolio portfolio) {
         boolean isReducing = false;
         for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
-            leg.isInPass = leg.needsWork;
+            leg.isInPass = leg.needsWork && passes.admits(PassLimit.Loop.REBALANCER, leg.shard());
             leg.needsWork = false;
             if (leg.isInPass) {
                 CloseOuts.keepRemainderDue(leg);
@@ -116,12 +131,17 @@ public final class Rebalancer {
             isReducing |= isReducing(leg);
         }
         for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
-            if (!isReducing && leg.target().isPending()) {
+            if (!isReducing && leg.target().isPending() && hasPassesLeft(leg)) {
                 increase(leg);
             }
             if (leg.isInPass) {
                 limitOrders.release(leg);
-                exits.update(leg);
+                do {
+                    exits.update(leg);
+                } while (leg.trade().review() && passes.admits(PassLimit.Loop.REBALANCER, leg.shard()));
+            }
+            if (!hasPassesLeft(leg)) {
+                leg.exits().acceptChanges(); // no snapshot holds these marks
             }
             portfolio.endPass(leg);
         }

@@ -23,5 +23,7 @@ public enum StateCause {
     /** A gateway started with an empty send journal under an id that was used before. */
     SEND_JOURNAL_LOSS,
     /** The venue has repeatedly rejected or cancelled a backstop. */
-    BACKSTOP_MISSING
+    BACKSTOP_MISSING,
+    /** The engine's rules kept changing a shard's orders within one input, which is a defect. */
+    PASS_LIMIT
 }

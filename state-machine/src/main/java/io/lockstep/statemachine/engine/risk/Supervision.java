@@ -72,6 +72,14 @@ public final class Supervision {
         halt(shard.scope(), cause);
     }
 
+    /** The rules have not settled on a shard. Its orders are reviewed again even if it is halted already. */
+    public void haltUnsettled(Shard shard) {
+        if (shard.scope().state() == TradingState.HALTED) {
+            desk.halt(shard.scope());
+        }
+        halt(shard, StateCause.PASS_LIMIT);
+    }
+
     /** A scope that is halted already keeps its first cause, but no longer resumes by itself. */
     void halt(RiskScope scope, StateCause cause) {
         if (scope.state() == TradingState.HALTED) {

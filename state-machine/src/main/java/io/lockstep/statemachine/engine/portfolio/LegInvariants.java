@@ -1,0 +1,32 @@
+package io.lockstep.statemachine.engine.portfolio;
+
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import org.jspecify.annotations.Nullable;
+
+/** What holds for a portfolio's leg between two inputs. */
+public final class LegInvariants {
+    private LegInvariants() {}
+
+    /** The first violated invariant; null if there is none. */
+    public static @Nullable String violation(PortfolioLeg leg) {
+        if (leg.needsWork || leg.isInPass) {
+            return "the rebalancer has left work undone";
+        } else if (LegTimers.nextNs(leg) < leg.portfolio().agenda().nextDueNs()) {
+            return "a retry or timeout is missing from the agenda";
+        }
+        final boolean isIdle = leg.side() != 0 && LegTimers.nextNs(leg) == Long.MAX_VALUE && !hasOrder(leg);
+        if (isIdle && leg.target().isClosingOut()) {
+            return "a close has neither an order nor a retry";
+        }
+        return isIdle && leg.reliesOnStop() ? "a stop has neither an order nor a retry" : null;
+    }
+
+    private static boolean hasOrder(PortfolioLeg leg) {
+        for (SyntheticOrder order = leg.shard().orders().first(); order != null; order = order.nextInShard()) {
+            if (order.strategyId() == leg.strategyId()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
