@@ -5,16 +5,23 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.lockstep.statemachine.engine.Behaviour;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What keeps the engine deterministic and alone; forbiddenapis says the rest, call by call. */
 final class EngineRulesTest {
     private static final String ENGINE = "io.lockstep.statemachine.engine..";
+    private static final Set<String> EXIT_LEVEL_CHECKS = Set.of(
+            "Behaviour.PROTECTED_POSITIONS", "Behaviour.OWNED_POSITIONS", "ExitRules.apply", "ShardOwners.areSeparate");
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.lockstep.statemachine");
@@ -114,5 +121,21 @@ final class EngineRulesTest {
                     .resideInAPackage(rules)
                     .check(CLASSES);
         }
+    }
+
+    /** A decision about exits that differs between levels belongs behind {@code ExitPolicy}. Lower the number when one moves there. */
+    @Test
+    void shouldAddNoLevelCheckOfExits() {
+        final List<JavaAccess<?>> checks = CLASSES.stream()
+                .filter(type ->
+                        !type.getPackageName().endsWith(".engine.legacy") && !type.isEquivalentTo(Behaviour.class))
+                .<JavaAccess<?>>flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access ->
+                        EXIT_LEVEL_CHECKS.contains(access.getTargetOwner().getSimpleName() + "." + access.getName()))
+                .toList();
+
+        assertThat(checks)
+                .hasSize(33)
+                .noneMatch(check -> check.getOriginOwner().getPackageName().endsWith(".engine.exit"));
     }
 }

@@ -260,7 +260,7 @@ enum Mutant {
     STOP_NOT_RESIZED(
             "a stop does not grow with its position",
             Checker.PROTECTED,
-            engine("portfolio.ExitOrders", "update", new Change.LeavesOut("resize"))),
+            engine("exit.PortfolioExits", "update", new Change.LeavesOut("resize"))),
     STOP_NEVER_SENT(
             "a strategy's triggered stop is never sent",
             Checker.EXITED,

@@ -119,7 +119,7 @@ public final class Engine implements Inputs {
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState, policies);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
-        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk, scopes, passes);
+        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk, scopes, policies, passes);
         supervision = new Supervision(clock, timers, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, policies, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);

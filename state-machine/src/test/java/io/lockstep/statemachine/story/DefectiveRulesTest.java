@@ -116,7 +116,8 @@ final class DefectiveRulesTest {
                 real.classifier(),
                 real.trades(),
                 real.commands(),
-                before(ExitPolicy.BackstopRules.class, real.backstops(), "plan", _ -> onBackstopPlan.accept(parts)));
+                before(ExitPolicy.BackstopRules.class, real.backstops(), "plan", _ -> onBackstopPlan.accept(parts)),
+                real.portfolios());
     }
 
     private static <T> T before(Class<T> type, T real, String name, Consumer<Object[]> defect) {

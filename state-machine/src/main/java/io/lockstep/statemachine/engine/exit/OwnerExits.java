@@ -33,6 +33,7 @@ public final class OwnerExits {
                 new Attribution(parts, lost, links, exits, reconciler),
                 new OwnerCommands(
                         parts, exits, new Halts(parts, lifetimes, reconciler), new Migration(parts, links), reconciler),
-                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits));
+                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits),
+                new PortfolioExits(parts));
     }
 }

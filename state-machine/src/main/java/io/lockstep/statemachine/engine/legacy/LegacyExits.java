@@ -19,6 +19,7 @@ public final class LegacyExits {
                 new LegacyClassifier(state.levels()),
                 trades,
                 new LegacyCommands(parts, lists, trades),
-                new LegacyBackstops(parts));
+                new LegacyBackstops(parts),
+                new LegacyPortfolioExits(parts));
     }
 }

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.portfolio.ExitOrders;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -14,7 +15,8 @@ public record ExitPolicy(
         Classifier classifier,
         Trades trades,
         Commands commands,
-        BackstopRules backstops) {
+        BackstopRules backstops,
+        ExitOrders portfolios) {
 
     /** New orders. */
     public interface Admission {

@@ -37,16 +37,16 @@ public final class Exits {
         changed |= 1 << kind.ordinal();
     }
 
-    void setLevel(ExitKind kind, long level) {
+    public void setLevel(ExitKind kind, long level) {
         state[LEVELS + kind.ordinal()] = level;
     }
 
-    boolean isChanged(ExitKind kind) {
+    public boolean isChanged(ExitKind kind) {
         return (changed & (1 << kind.ordinal())) != 0;
     }
 
     /** Binds the exits that were just set to a side, and drops those that protected the other side. */
-    void bindChanges(int side) {
+    public void bindChanges(int side) {
         if (changed != 0 && side != side()) {
             for (int i = 0; side() != 0 && i < KINDS; i++) {
                 state[LEVELS + i] = (changed & (1 << i)) == 0 ? 0 : state[LEVELS + i];
@@ -56,11 +56,11 @@ public final class Exits {
         }
     }
 
-    void acceptChanges() {
+    public void acceptChanges() {
         changed = 0;
     }
 
-    void clearLevels() {
+    public void clearLevels() {
         for (int i = 0; i < KINDS; i++) {
             state[LEVELS + i] = 0;
         }
@@ -68,7 +68,7 @@ public final class Exits {
         setBestTicks(0);
     }
 
-    long orderId(ExitKind kind) {
+    public long orderId(ExitKind kind) {
         return state[ORDER_IDS + kind.ordinal()];
     }
 
@@ -77,11 +77,11 @@ public final class Exits {
     }
 
     /** The sign of the position that the levels protect; 0 until that is known. */
-    int side() {
+    public int side() {
         return (int) state[SIDE];
     }
 
-    void setSide(int side) {
+    public void setSide(int side) {
         state[SIDE] = side;
     }
 
@@ -90,7 +90,7 @@ public final class Exits {
         return state[BEST_TICKS];
     }
 
-    void setBestTicks(long ticks) {
+    public void setBestTicks(long ticks) {
         state[BEST_TICKS] = ticks;
     }
 
@@ -99,7 +99,7 @@ public final class Exits {
     }
 
     /** When exits that could not be placed are tried again; 0 if none waits. */
-    long retryNs() {
+    public long retryNs() {
         return state[RETRY_NS];
     }
 

@@ -18,9 +18,8 @@ public final class LastStop {
         return Math.max(0, side * signedTicks[0]);
     }
 
-    void update(PortfolioLeg leg, SyntheticOrders orders) {
-        if (leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED
-                || !leg.shard().owners().areSeparate()) {
+    public void update(PortfolioLeg leg, SyntheticOrders orders) {
+        if (leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED) {
             return;
         }
         final int side = leg.reliesOnStop() ? leg.exits().side() : 0;

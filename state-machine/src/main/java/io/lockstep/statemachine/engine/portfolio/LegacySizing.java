@@ -8,11 +8,6 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 final class LegacySizing {
     private LegacySizing() {}
 
-    /** A position above the maximum order is closed by its exit and further market orders. */
-    static long exitLots(PortfolioLeg leg) {
-        return Math.abs(OrderSizes.firstPart(leg.shard(), leg.lots(), true));
-    }
-
     /** Open purchases reserve neither fees nor headroom. */
     static long affordableLots(PortfolioLeg leg) {
         final Shard shard = leg.shard();

@@ -124,11 +124,11 @@ public final class OpenTrade {
     }
 
     /** Whether a stop or a close left the position because it was below the venue's minimum. It is closed once the venue would accept that. */
-    boolean hasRemainder() {
+    public boolean hasRemainder() {
         return state[HAS_REMAINDER] != 0;
     }
 
-    void setRemainder(boolean exists) {
+    public void setRemainder(boolean exists) {
         state[HAS_REMAINDER] = exists ? 1 : 0;
     }
 
@@ -138,7 +138,7 @@ public final class OpenTrade {
         return ExitKind.decode((int) state[TRIGGERED_EXIT]);
     }
 
-    void setTriggeredExit(@Nullable ExitKind kind) {
+    public void setTriggeredExit(@Nullable ExitKind kind) {
         state[TRIGGERED_EXIT] = leg.portfolio().rules().areAvailable() ? ExitKind.encode(kind) : 0;
     }
 

@@ -49,7 +49,7 @@ public final class OrderSizes {
      * The part of a quantity that fits into one order. A reduction is also split at the shard's maximum order, but an increase
      * is not: splitting it would defeat that limit.
      */
-    static long firstPart(Shard shard, long lots, boolean isReduction) {
+    public static long firstPart(Shard shard, long lots, boolean isReduction) {
         final Instrument instrument = shard.instrument();
         long max = bounded(instrument.maxQuantityLots(), instrument.filters().marketMaxLots());
         if (isReduction) {
@@ -77,7 +77,7 @@ public final class OrderSizes {
     }
 
     /** Whether the target or an open order adds to the position. */
-    static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
+    public static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
         final int side = leg.side();
         boolean mayGrow = Long.signum(leg.target().value()) == side
                 || (working != null && working.side().sign() == side);

@@ -132,11 +132,11 @@ public final class PortfolioLeg {
         return target.closeOut() == Target.CloseOut.EXIT_TRIGGERED && !target.isManual() ? trade.triggeredExit() : null;
     }
 
-    boolean hasClosableRemainder() {
+    public boolean hasClosableRemainder() {
         return trade.hasRemainder() && side() != 0;
     }
 
-    void closeOut(Target.CloseOut cause) {
+    public void closeOut(Target.CloseOut cause) {
         target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
         target.setCloseOut(cause);
         target.setFailures(0);
@@ -244,7 +244,7 @@ public final class PortfolioLeg {
     }
 
     /** Whether a market order that is not sent yet would pass the target, because a trade from outside has changed the position. */
-    boolean wouldOvershoot(SyntheticOrder order) {
+    public boolean wouldOvershoot(SyntheticOrder order) {
         final boolean hasLots = target.isClosingOut() || (target.isPending() && target.kind() != Target.Kind.WEIGHT);
         return (order.state() == OrderState.WAITING || order.attempt().isDeferred())
                 && hasLots

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
@@ -18,7 +19,6 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.statemachine.engine.time.Timers;
 
 /**
  * Turns the targets and exits of portfolio strategies into orders. It runs after an input's proposals, for the legs that have changed.
@@ -41,7 +41,7 @@ public final class Rebalancer {
     private final RiskEngine risk;
     private final PassLimit passes;
     private final PortfolioOrders proposer;
-    private final ExitOrders exits;
+    private final ExitPolicies policies;
     private final LimitOrders limitOrders;
     private final TargetLimitOrders targetLimits;
 
@@ -53,6 +53,7 @@ public final class Rebalancer {
             OrderDesk desk,
             RiskEngine risk,
             RiskScopes scopes,
+            ExitPolicies policies,
             PassLimit passes) {
         this.orders = orders;
         this.strategies = strategies;
@@ -62,7 +63,11 @@ public final class Rebalancer {
         proposer = new PortfolioOrders(limits, orders, proposals);
         limitOrders = new LimitOrders(strategies, desk, risk.exitRules(), proposer);
         targetLimits = new TargetLimitOrders(orders, strategies, desk, risk, scopes, proposer);
-        exits = new ExitOrders(orders, desk, risk, proposer);
+        this.policies = policies;
+    }
+
+    private ExitOrders exits() {
+        return policies.current().portfolios();
     }
 
     /**
@@ -84,7 +89,7 @@ public final class Rebalancer {
                             new IllegalStateException(
                                     "the strategy answers each rejection with another order, without end"));
                 }
-                if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
+                if (slot.state() == StrategyState.EXITING) {
                     onExiting(portfolio);
                 }
                 work(portfolio);
@@ -99,7 +104,7 @@ public final class Rebalancer {
     private void onExiting(StrategyPortfolio portfolio) {
         for (PortfolioLeg leg : portfolio.legs()) {
             if (hasPassesLeft(leg)) {
-                CloseOuts.onExiting(leg);
+                exits().onExiting(leg);
             }
         }
     }
@@ -114,10 +119,10 @@ public final class Rebalancer {
             leg.isInPass = leg.needsWork && passes.admits(PassLimit.Loop.REBALANCER, leg.shard());
             leg.needsWork = false;
             if (leg.isInPass) {
-                CloseOuts.keepRemainderDue(leg);
+                exits().beginPass(leg);
                 settleOrder(leg);
                 final long orderId = leg.target().orderId();
-                exits.review(leg);
+                exits().review(leg);
                 limitOrders.cancelSuperseded(leg);
                 targetLimits.review(leg);
                 convertWeight(leg);
@@ -137,7 +142,7 @@ public final class Rebalancer {
             if (leg.isInPass) {
                 limitOrders.release(leg);
                 do {
-                    exits.update(leg);
+                    exits().update(leg);
                 } while (leg.trade().review() && passes.admits(PassLimit.Loop.REBALANCER, leg.shard()));
             }
             if (!hasPassesLeft(leg)) {
@@ -154,7 +159,7 @@ public final class Rebalancer {
         if (order != null && !order.isEnded()) {
             if ((order.state() == OrderState.WAITING && !target.owns(order.orderId()))
                     || TargetLimitOrders.replaces(leg, order)
-                    || (leg.wouldOvershoot(order) && risk.exitRules().apply())) {
+                    || exits().isOutOfDate(leg, order)) {
                 desk.cancel(order); // it has not reached the venue, and is out of date
             }
             return;
@@ -172,9 +177,7 @@ public final class Rebalancer {
             if (wasLast) {
                 target.drop();
             }
-        } else if (reductionLots(leg) != 0
-                && (target.isManual() || (isClosing(leg) && !areExitsSuspended(leg)))
-                && has(leg, Behaviour.PROTECTED_POSITIONS)) {
+        } else if (reductionLots(leg) != 0 && exits().retriesReduction(leg)) {
             if (order.filledLots() == 0) {
                 backOff(leg, true);
             }
@@ -184,10 +187,6 @@ public final class Rebalancer {
         } else {
             backOff(leg, false);
         }
-    }
-
-    private static boolean isClosing(PortfolioLeg leg) {
-        return leg.target().isClosingOut() || leg.target().value() == 0;
     }
 
     private boolean areExitsSuspended(PortfolioLeg leg) {
@@ -248,28 +247,18 @@ public final class Rebalancer {
         if (target.orderId() != SyntheticOrder.NONE || leg.awaitsCancels()) {
             return;
         }
-        final SyntheticOrder exit = exits.triggered(leg);
+        final SyntheticOrder exit = exits().triggered(leg);
         final long lots = reductionLots(leg);
-        if (exit != null && awaitsMinimum(leg, exit)) {
-            if (exit.sliceTimerId() == Timers.NONE) {
-                strategies.note(
-                        leg.portfolio().strategyId(),
-                        leg.shard(),
-                        "exit delayed: the position is below the venue's minimum order");
-                desk.start(exit);
-            }
-        } else if (exit != null && target.isManual() && exit.state() == OrderState.WAITING) {
-            desk.cancel(exit); // a kill or stale prices may block it, but not the operator's order
-        } else if (exit != null) {
-            exits.startTriggered(leg, exit);
+        if (exit != null) {
+            exits().continueTriggered(leg, exit);
         } else if (lots == 0) {
             if (target.isClosingOut()) {
-                exits.reportRemainder(leg);
+                exits().reportRemainder(leg);
             }
             target.setCloseOut(Target.CloseOut.NONE);
         } else if (target.limit().orderId() != SyntheticOrder.NONE) {
             return;
-        } else if (target.retryNs() == 0 && risk.exitRules().apply() && leg.isClosedFromOutside()) {
+        } else if (target.retryNs() == 0 && exits().awaitsOutsideClose(leg)) {
             backOff(leg, true);
         } else if (target.retryNs() == 0) {
             final long part = OrderSizes.firstPart(leg.shard(), lots, true);
@@ -277,17 +266,6 @@ public final class Rebalancer {
                     !target.isClosingOut() && leg.lots() + part == OrderSizes.toStep(leg.shard(), target.value());
             send(leg, part, isLast, true);
         }
-    }
-
-    /** An exit that is worth too little waits for a better price, unless the strategy wants to trade the leg again. */
-    private boolean awaitsMinimum(PortfolioLeg leg, SyntheticOrder exit) {
-        return leg.side() == 0
-                && exit.state() == OrderState.WAITING
-                && exit.filledLots() == 0
-                && exit.leavesLots() == -exit.side().sign() * leg.lots()
-                && !leg.isInvested()
-                && leg.firstLimitOrder() == null
-                && has(leg, Behaviour.PROTECTED_POSITIONS);
     }
 
     private void increase(PortfolioLeg leg) {
@@ -361,7 +339,7 @@ public final class Rebalancer {
             return;
         }
         if (lots == -leg.lots() && gate == RejectReason.NONE) {
-            exits.disarm(leg);
+            exits().disarm(leg);
         }
         final Proposal proposal = proposer.begin(leg, lots).market().retryUnsentFor(Proposal.RETRY_UNSENT_NS);
         if (target.isManual()) {
@@ -374,8 +352,7 @@ public final class Rebalancer {
             return;
         }
         target.setOrder(SyntheticOrder.NONE, false);
-        final boolean isUrgent =
-                (target.isClosingOut() || target.isManual()) && risk.exitRules().apply();
+        final boolean isUrgent = exits().isUrgent(leg);
         backOff(leg, isUrgent || isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
         final boolean isHopeless = reason == RejectReason.HALTED || (!isReduction && !isTemporary(reason));
         if (isHopeless

@@ -18,7 +18,7 @@ public final class Target {
     }
 
     /** Why the position must be closed before any target is worked on. Snapshots store the ordinal. */
-    enum CloseOut {
+    public enum CloseOut {
         NONE,
         EXIT_TRIGGERED,
         OPERATOR
@@ -79,7 +79,7 @@ public final class Target {
         state[VALUE] = lots;
     }
 
-    void drop() {
+    public void drop() {
         state[KIND] = Kind.NONE.ordinal();
         state[VALUE] = 0;
         limit.clear();
@@ -89,7 +89,7 @@ public final class Target {
         return KINDS[(int) state[KIND]];
     }
 
-    boolean isManual() {
+    public boolean isManual() {
         return kind() == Kind.KEPT_LOTS;
     }
 
@@ -128,7 +128,7 @@ public final class Target {
     }
 
     /** The market order that is open, or that has ended during this input. */
-    long orderId() {
+    public long orderId() {
         return state[ORDER_ID];
     }
 
@@ -147,7 +147,7 @@ public final class Target {
         return state[RETRY_NS];
     }
 
-    void setRetryNs(long timeNs) {
+    public void setRetryNs(long timeNs) {
         state[RETRY_NS] = timeNs;
     }
 
@@ -156,11 +156,11 @@ public final class Target {
         return state[FAILURES];
     }
 
-    void setFailures(long count) {
+    public void setFailures(long count) {
         state[FAILURES] = count;
     }
 
-    CloseOut closeOut() {
+    public CloseOut closeOut() {
         return CLOSE_OUTS[(int) state[CLOSE_OUT]];
     }
 
@@ -168,7 +168,7 @@ public final class Target {
         return state[CLOSE_OUT] != 0;
     }
 
-    void setCloseOut(CloseOut cause) {
+    public void setCloseOut(CloseOut cause) {
         state[CLOSE_OUT] = cause.ordinal();
     }
 

@@ -74,7 +74,7 @@ public final class TargetLimit {
     }
 
     /** The limit order that is open, or that has ended during this input. */
-    long orderId() {
+    public long orderId() {
         return state[ORDER_ID];
     }
 
