@@ -261,6 +261,26 @@ final class BotBacktestTest {
     }
 
     @Test
+    void shouldRejectALimitOrderAsALiveCellDoes() throws IOException {
+        final JsonNode result = run(0, """
+            from lockstep import Bot
+
+            class RepeatsAKey(Bot):
+                def on_start(self):
+                    self.buy_limit("BTCUSDT", 0.01, 40_300)
+                    self._lockstep.intents.last_key = 0
+                    self.buy_limit("BTCUSDT", 0.01, 40_301)
+
+                def on_rejected(self, rejection):
+                    self.log(f"rejected {rejection.key} {rejection.reason}")
+            """);
+
+        assertThat(log(result))
+                .containsExactly(
+                        "BTCUSDT: limit order not placed: an open order has the same key", "rejected 1 DUPLICATE_KEY");
+    }
+
+    @Test
     void shouldDeliverMarketEventsInOrder() throws IOException {
         final JsonNode result = run(1, """
             from lockstep import Bot

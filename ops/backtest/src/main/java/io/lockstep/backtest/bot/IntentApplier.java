@@ -2,10 +2,10 @@ package io.lockstep.backtest.bot;
 
 import io.lockstep.python.BotIntents;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.bot.IntentExecutor;
+import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
@@ -15,31 +15,26 @@ import io.lockstep.statemachine.hosting.SignalTrace;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.agrona.collections.Long2LongHashMap;
 
-/** Applies a bot's intents within the engine's callback, with the same calls as a Java strategy makes. */
+/** Applies a bot's intents within the engine's callback, with the executor of live bots. */
 final class IntentApplier implements BotIntents {
     private final StrategyContext context;
     private final StrategyPortfolio portfolio;
-    private final Long2LongHashMap orderIds = new Long2LongHashMap(SyntheticOrder.NONE);
-    private final Long2LongHashMap keys = new Long2LongHashMap(0);
+    private final IntentExecutor executor;
     private final Map<Integer, Double> leverages = new HashMap<>();
     private final Map<Integer, String> exitTags = new HashMap<>();
     private long skipsUntilNs;
     private long wakeNs = Long.MAX_VALUE;
 
-    IntentApplier(StrategyContext context, StrategyPortfolio portfolio) {
+    IntentApplier(StrategyContext context, StrategyPortfolio portfolio, IntentExecutor executor) {
         this.context = context;
         this.portfolio = portfolio;
+        this.executor = executor;
     }
 
-    /** 0 for an order that is not one of the bot's limit orders. */
-    long keyOf(long orderId) {
-        return keys.get(orderId);
-    }
-
-    void onEnded(long orderId) {
-        orderIds.remove(keys.remove(orderId));
+    private void execute(IntentKind kind, int leg, long value, long priceTicks, long key) {
+        IntentExecutor.validate(kind, portfolio.legs()[leg], value, priceTicks, key);
+        executor.execute(kind, portfolio.legs()[leg], value, priceTicks, key);
     }
 
     long wakeNs() {
@@ -48,43 +43,32 @@ final class IntentApplier implements BotIntents {
 
     @Override
     public void target(int leg, Target.Kind kind, long value) {
-        portfolio.legs()[leg].requestTarget(kind, value);
+        execute(IntentKind.of(kind), leg, value, 0, 0);
     }
 
     @Override
     public void exit(int leg, ExitKind kind, long level) {
-        portfolio.legs()[leg].requestExit(kind, level);
+        execute(IntentKind.of(kind), leg, level, 0, 0);
     }
 
     @Override
     public void limit(int leg, long key, Side side, long lots, long ticks) {
-        final PortfolioLeg traded = portfolio.legs()[leg];
-        if (!traded.isWarm()) {
-            log(leg, "limit order not placed: the instrument is still warming up");
-            return;
-        }
-        final long orderId =
-                context.submit(traded.shard(), side, lots).limit(ticks).orderId();
-        orderIds.put(key, orderId);
-        keys.put(orderId, key);
+        execute(IntentKind.ofLimit(side), leg, lots, ticks, key);
     }
 
     @Override
     public void manage(int leg, TradeRequest request, long value, long key) {
-        request.apply(portfolio.legs()[leg], value, key);
+        execute(IntentKind.of(request), leg, value, 0, key);
     }
 
     @Override
     public void cancel(long key) {
-        final SyntheticOrder order = context.openOrder(orderIds.get(key));
-        if (order != null && order.leavesLots() > 0) {
-            context.cancel(order);
-        }
+        executor.cancel(key);
     }
 
     @Override
     public void cancelAll(int leg) {
-        portfolio.legs()[leg].requestCancelAll();
+        execute(IntentKind.CANCEL_ALL, leg, 0, 0, 0);
     }
 
     @Override

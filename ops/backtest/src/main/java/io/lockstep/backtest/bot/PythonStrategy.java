@@ -9,22 +9,28 @@ import io.lockstep.python.BotSpec;
 import io.lockstep.python.OrderPlan;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
+import io.lockstep.statemachine.engine.bot.IntentExecutor;
+import io.lockstep.statemachine.engine.bot.OrderKeys;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.BarPeriod;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
+import io.lockstep.statemachine.engine.portfolio.StateBlocks;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a bot as a portfolio strategy of a backtest. Virtual time stands still while the bot decides. */
 final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, TradeDetails {
+    private record Rejection(PortfolioLeg leg, long key, String reason) {}
+
     private static final long MAX_CAPITAL_UNITS = 1_000_000_000_000_000_000L;
     private static final int CHECKPOINT_EVERY = 1_024;
 
@@ -34,6 +40,8 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
     private final List<Parameter> parameters;
     private final BotEvents events;
     private final IntentApplier intents;
+    private final OrderKeys keys = new OrderKeys(new StateBlocks());
+    private final List<Rejection> rejections = new ArrayList<>();
     private @Nullable BacktestBars collected;
     private @Nullable OrderPlan plan;
     private boolean isStarted;
@@ -54,7 +62,14 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
                         portfolio.addPeriod(each.lengthNs(), each.warmup()).keep(each.keep()));
         portfolio.allocateBars();
         events = new BotEvents(spec, portfolio);
-        intents = new IntentApplier(context, portfolio);
+        intents = new IntentApplier(context, portfolio, new IntentExecutor(context, keys, this::onIntentRejected));
+    }
+
+    private void onIntentRejected(PortfolioLeg leg, long key, String reason, String explanation) {
+        intents.log(leg.index(), "limit " + explanation);
+        if (events.wants(BotSpec.Callback.REJECTED)) {
+            rejections.add(new Rejection(leg, key, reason));
+        }
     }
 
     /** Makes this strategy collect its bars instead of starting the bot. */
@@ -120,7 +135,18 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
         }
     }
 
+    /** What is rejected during {@code on_rejected} waits for the next event, because a bot that retries there would stop the clock. */
     private void decide() {
+        request();
+        if (!rejections.isEmpty()) {
+            addView();
+            rejections.forEach(each -> events.rejected(context.nowNs(), each.leg(), each.key(), each.reason()));
+            rejections.clear();
+            request();
+        }
+    }
+
+    private void request() {
         if (!events.hasCallbacks()) {
             return;
         }
@@ -142,6 +168,7 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
     @Override
     public void onStart() {
         isStarted = false;
+        keys.removeEnded(context);
         start();
     }
 
@@ -164,18 +191,18 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
     @Override
     public void onOrder(SyntheticOrder order) {
         if (enter(BotSpec.Callback.ORDER)) {
-            events.order(context.nowNs(), leg(order.shard()), order, intents.keyOf(order.orderId()));
+            events.order(context.nowNs(), leg(order.shard()), order, keys.keyOf(order.orderId()));
             decide();
         }
         if (order.isEnded()) {
-            intents.onEnded(order.orderId());
+            keys.remove(order.orderId());
         }
     }
 
     @Override
     public void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {
         if (enter(BotSpec.Callback.FILL)) {
-            final long key = intents.keyOf(order.orderId());
+            final long key = keys.keyOf(order.orderId());
             events.fill(context.nowNs(), leg(order.shard()), order, key, priceTicks, quantityLots);
             decide();
         }
@@ -186,8 +213,8 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
         if (proposal.kind() != Proposal.Kind.SUBMIT) {
             return;
         }
-        final long key = intents.keyOf(proposal.orderId());
-        intents.onEnded(proposal.orderId());
+        final long key = keys.keyOf(proposal.orderId());
+        keys.remove(proposal.orderId());
         if (enter(BotSpec.Callback.REJECTED)) {
             events.rejected(
                     context.nowNs(),

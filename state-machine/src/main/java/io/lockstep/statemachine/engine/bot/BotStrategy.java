@@ -45,7 +45,7 @@ public final class BotStrategy implements Strategy, PortfolioListener {
     private final BotCheckpoint checkpoint;
     private final StagedDecision staged;
     private final OrderKeys keys;
-    private final IntentExecutor executor;
+    private final DecisionExecutor executor;
     private BotListener listener = BotListener.NONE;
 
     /** From the last decision, for the headline. No decision depends on them, so snapshots leave them out. */
@@ -77,7 +77,7 @@ public final class BotStrategy implements Strategy, PortfolioListener {
         checkpoint = new BotCheckpoint(blocks);
         staged = new StagedDecision(blocks);
         keys = new OrderKeys(blocks);
-        executor = new IntentExecutor(this, staged, keys, context);
+        executor = new DecisionExecutor(this, staged, keys, context);
     }
 
     /** Null for no strategy, or for one that is not a bot. */

@@ -1,5 +1,8 @@
 package io.lockstep.statemachine.engine.bot;
 
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 
 /** A bot's request for one of its shards. The schema describes the values of each. */
@@ -28,6 +31,22 @@ public enum IntentKind {
     REPRICE;
 
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
+
+    public static IntentKind of(Target.Kind kind) {
+        return kind == Target.Kind.WEIGHT ? TARGET_WEIGHT : TARGET_LOTS;
+    }
+
+    public static IntentKind of(ExitKind kind) {
+        return valueOf(kind.name());
+    }
+
+    public static IntentKind of(TradeRequest request) {
+        return valueOf(request.name());
+    }
+
+    public static IntentKind ofLimit(Side side) {
+        return side == Side.BUY ? BUY_LIMIT : SELL_LIMIT;
+    }
 
     boolean managesTrades() {
         return compareTo(CLEAR_RULES) >= 0;

@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.portfolio.StateBlocks;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
 
 /** Maps the keys of a bot's open limit orders to their order ids. */
-final class OrderKeys {
+public final class OrderKeys {
     static final long NO_KEY = 0;
 
     private static final int CAPACITY = 1_000;
@@ -19,7 +19,7 @@ final class OrderKeys {
 
     private long lastRemovedKey;
 
-    OrderKeys(StateBlocks blocks) {
+    public OrderKeys(StateBlocks blocks) {
         size = blocks.declare("the number of the bot's limit orders", 1);
         keys = blocks.declare("the keys of the bot's limit orders", CAPACITY);
         orderIds = blocks.declare("the ids of the bot's limit orders", CAPACITY);
@@ -35,7 +35,7 @@ final class OrderKeys {
         size[0]++;
     }
 
-    long keyOf(long orderId) {
+    public long keyOf(long orderId) {
         final int at = indexOf(orderIds, orderId);
         if (at < 0) {
             return orderId == lastRemovedOrderId ? lastRemovedKey : NO_KEY;
@@ -58,7 +58,7 @@ final class OrderKeys {
         return -1;
     }
 
-    void remove(long orderId) {
+    public void remove(long orderId) {
         final int at = indexOf(orderIds, orderId);
         if (at >= 0) {
             lastRemovedOrderId = orderId;
@@ -70,7 +70,7 @@ final class OrderKeys {
     }
 
     /** Removes the orders that ended while the strategy received no events. */
-    void removeEnded(StrategyContext context) {
+    public void removeEnded(StrategyContext context) {
         for (int i = (int) size[0] - 1; i >= 0; i--) {
             if (context.openOrder(orderIds[i]) == null) {
                 remove(orderIds[i]);

@@ -1,0 +1,162 @@
+package io.lockstep.statemachine.engine.bot;
+
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
+
+/** Executes a live bot's decision, without the signals that have become stale. */
+final class DecisionExecutor {
+
+    private final BotStrategy bot;
+    private final StagedDecision decision;
+    private final IntentExecutor intents;
+    private final StrategyContext context;
+    /** For each intent of the current decision. */
+    private final boolean[] isDropped = new boolean[DecisionPart.MAX_INTENTS];
+
+    private final boolean[] isProtecting = new boolean[DecisionPart.MAX_INTENTS];
+
+    DecisionExecutor(BotStrategy bot, StagedDecision decision, OrderKeys keys, StrategyContext context) {
+        this.bot = bot;
+        this.decision = decision;
+        intents = new IntentExecutor(context, keys, bot::reject);
+        this.context = context;
+    }
+
+    /** @throws IllegalArgumentException if an intent is invalid; none has been executed then */
+    void validate() {
+        for (int i = 0; i < decision.size(); i++) {
+            if (decision.kind(i) != IntentKind.CANCEL) {
+                IntentExecutor.validate(
+                        decision.kind(i),
+                        bot.leg(decision.shardId(i)),
+                        decision.value(i),
+                        decision.priceTicks(i),
+                        decision.key(i));
+            }
+        }
+    }
+
+    /**
+     * Of a stale decision, only cancels, exits and reductions are executed, because they protect. An exit is dropped with the
+     * signal that it belongs to, unless it {@link #addsProtection}.
+     *
+     * @return whether a stale signal was dropped
+     */
+    boolean execute(boolean isStale) {
+        for (int i = 0; i < decision.size(); i++) {
+            isDropped[i] = isStale && decision.kind(i).trades() && !isReduction(i) && !repricesNewTarget(i);
+        }
+        for (int i = 0; i < decision.size(); i++) {
+            isProtecting[i] = isStale && addsProtection(i);
+        }
+        boolean hasDropped = false;
+        for (int i = 0; i < decision.size(); i++) {
+            final IntentKind kind = decision.kind(i);
+            if (kind == IntentKind.CANCEL) {
+                intents.cancel(decision.key(i));
+                continue;
+            }
+            final PortfolioLeg leg = bot.leg(decision.shardId(i));
+            if (isDropped[i]) {
+                if (isLateTarget(i) && kind != IntentKind.RESIZE && Long.signum(decision.value(i)) * leg.lots() < 0) {
+                    leg.requestTarget(Target.Kind.LOTS, 0); // the closing half of a reversal
+                }
+                hasDropped = true;
+                bot.reject(leg, decision.key(i), "STALE_SIGNAL", "signal not traded: it is older than maxSignalAgeNs");
+            } else if (repricesNewTarget(i)) {
+                if (!dropsSignalOn(decision.shardId(i))) {
+                    execute(i, leg);
+                }
+            } else if (!isStale
+                    || kind == IntentKind.CANCEL_ALL
+                    || kind.trades()
+                    || isProtecting[i]
+                    || (kind.managesTrades() && !kind.request().followsSignal())
+                    || !dropsSignalOn(decision.shardId(i))) {
+                execute(i, leg);
+            }
+        }
+        return hasDropped;
+    }
+
+    /** Such an intent is a part of its target, and no signal of its own. */
+    private boolean repricesNewTarget(int intent) {
+        for (int i = 0; i < intent && decision.kind(intent) == IntentKind.REPRICE; i++) {
+            if (decision.kind(i).isTarget() && decision.shardId(i) == decision.shardId(intent)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isLateTarget(int intent) {
+        return decision.kind(intent).isTarget() && context.has(Behaviour.LATE_REDUCTIONS);
+    }
+
+    /** Whether a target lies between zero and the position, also after an earlier target has been reached. */
+    private boolean isReduction(int intent) {
+        if (!isLateTarget(intent)) {
+            return false;
+        }
+        final PortfolioLeg leg = bot.leg(decision.shardId(intent));
+        final long value = decision.value(intent);
+        final long lots = decision.kind(intent) != IntentKind.TARGET_WEIGHT
+                ? value
+                : bot.portfolio().funds().lotsOfWeight(leg, value);
+        final long plannedLots = switch (leg.target().kind()) {
+            case NONE -> leg.isInvested() ? leg.lots() : 0;
+            case WEIGHT -> 0;
+            case LOTS, WEIGHTED_LOTS, KEPT_LOTS -> leg.target().value();
+        };
+        return value == 0 || (isTowardZero(lots, leg.lots()) && isTowardZero(lots, plannedLots));
+    }
+
+    private static boolean isTowardZero(long lots, long fromLots) {
+        return lots >= Math.min(0, fromLots) && lots <= Math.max(0, fromLots);
+    }
+
+    /** Whether an intent gives the position that is held or being entered its first stop of that kind, or a nearer fixed stop. */
+    private boolean addsProtection(int intent) {
+        final IntentKind kind = decision.kind(intent);
+        final boolean trails = kind == IntentKind.TRAILING_STOP || kind == IntentKind.TRAILING_ACTIVATION;
+        if ((kind != IntentKind.STOP_LOSS && !trails) || !context.has(Behaviour.LATE_STOPS)) {
+            return false;
+        }
+        final PortfolioLeg leg = bot.leg(decision.shardId(intent));
+        final int side = leg.side() == 0 ? Long.signum(leg.target().value()) : leg.side();
+        final long value = decision.value(intent);
+        if (side == 0 || value == 0 || leg.target().isClosingOut() || isReversed(leg, side)) {
+            return false;
+        }
+        final long level = leg.exits().level(trails ? ExitKind.TRAILING_STOP : ExitKind.STOP_LOSS);
+        return level == 0 || (!trails && side * (value - level) > 0);
+    }
+
+    /** Whether the pending target or one of this decision is on the other side, so that the exits belong to that position. */
+    private boolean isReversed(PortfolioLeg leg, int side) {
+        boolean isReversed = Long.signum(leg.target().value()) == -side;
+        for (int i = 0; i < decision.size(); i++) {
+            isReversed |= decision.kind(i).isTarget()
+                    && decision.shardId(i) == leg.shard().shardId()
+                    && Long.signum(decision.value(i)) == -side;
+        }
+        return isReversed;
+    }
+
+    private boolean dropsSignalOn(int shardId) {
+        for (int i = 0; i < decision.size(); i++) {
+            if (isDropped[i] && decision.shardId(i) == shardId) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void execute(int intent, PortfolioLeg leg) {
+        intents.execute(
+                decision.kind(intent), leg, decision.value(intent), decision.priceTicks(intent), decision.key(intent));
+    }
+}
