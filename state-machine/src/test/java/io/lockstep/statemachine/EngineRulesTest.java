@@ -13,6 +13,8 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -137,5 +139,19 @@ final class EngineRulesTest {
         assertThat(checks)
                 .hasSize(33)
                 .noneMatch(check -> check.getOriginOwner().getPackageName().endsWith(".engine.exit"));
+    }
+
+    @Test
+    void shouldKeepTheStateFreeOfTheCodeThatActsOnIt() {
+        final String actors =
+                "Engine|EngineState|.*Desk|.*Handler|ExitPolic.*|ExitRules|RiskEngine|Supervision|StrategyRuntime|Rebalancer|OrderWorker|Executions|Backstops|Bookkeeper|Outbox|Leases";
+
+        assertThat(CLASSES.get(EngineState.class).getTransitiveDependenciesFromSelf())
+                .anyMatch(dependency -> dependency.getTargetClass().isEquivalentTo(PortfolioLeg.class))
+                .filteredOn(dependency ->
+                        dependency.getTargetClass().getPackageName().startsWith("io.lockstep."))
+                .filteredOn(dependency ->
+                        dependency.getTargetClass().getSimpleName().matches(actors))
+                .isEmpty();
     }
 }

@@ -18,8 +18,8 @@ import static io.lockstep.clusternode.monitoring.TradingGauge.TRADING_RESTRICTIO
 import static io.lockstep.clusternode.monitoring.TradingGauge.TRADING_STATE;
 
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Money;
-import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -253,7 +253,7 @@ final class EngineSample {
         final BitSet traded = new BitSet();
         forEach(
                 state.shards(),
-                shard -> (Retirements.isDormant(shard) ? retired : traded)
+                shard -> (IdleShards.isDormant(shard) ? retired : traded)
                         .set(shard.instrument().instrumentId()));
         retired.andNot(traded);
         return retired;

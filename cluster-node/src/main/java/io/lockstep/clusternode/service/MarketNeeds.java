@@ -4,7 +4,7 @@ import io.lockstep.codecs.outbox.DataNeed;
 import io.lockstep.codecs.outbox.MarketDataNeedsEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderEncoder;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Retirements;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotKind;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
@@ -107,7 +107,7 @@ public final class MarketNeeds {
                     && (shard.position().lots() != 0 || !shard.owners().areFlat())) {
                 exposed.set(shard.instrument().instrumentId());
             }
-            if (shard != null && shard.isRetired() && !Retirements.isDormant(shard)) {
+            if (shard != null && shard.isRetired() && !IdleShards.isDormant(shard)) {
                 retiredInUse.set(shard.instrument().instrumentId());
             }
             if (shard != null && shard.limit(RiskLimit.STALE_AFTER_NS) < MIN_STALE_AFTER_NS) {

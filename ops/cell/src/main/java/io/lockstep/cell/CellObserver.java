@@ -20,7 +20,7 @@ import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -196,7 +196,7 @@ public final class CellObserver implements AutoCloseable {
                 Map.copyOf(rejections));
     }
 
-    private static int exiting(StrategyRuntime strategies) {
+    private static int exiting(StrategyRegistry strategies) {
         int exiting = 0;
         for (int id = 0; id < strategies.end(); id++) {
             final StrategySlot slot = strategies.find(id);

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -46,7 +47,15 @@ final class CommandHandler implements CommandInputs {
 
     private final TradeCommands trades;
 
-    CommandHandler(EngineState state, Proposals proposals, OrderDesk desk, Flattening flattening, Outputs out) {
+    CommandHandler(
+            EngineState state,
+            Proposals proposals,
+            OrderDesk desk,
+            Flattening flattening,
+            Outputs out,
+            StrategyRuntime strategies,
+            ChangeDesk changes,
+            ExitPolicies policies) {
         this.state = state;
         books = state.books();
         shards = state.shards();
@@ -54,15 +63,15 @@ final class CommandHandler implements CommandInputs {
         valuation = state.valuation();
         scopes = state.scopes();
         orders = state.orders();
-        strategies = state.strategies();
-        changes = state.changes();
+        this.strategies = strategies;
+        this.changes = changes;
         recovery = state.recovery();
         levels = state.levels();
         this.proposals = proposals;
         this.desk = desk;
         this.flattening = flattening;
         this.out = out;
-        trades = new TradeCommands(shards, state.exits(), levels);
+        trades = new TradeCommands(shards, policies, levels);
     }
 
     @Override
@@ -242,7 +251,7 @@ final class CommandHandler implements CommandInputs {
         if (scopes.total().isRecovering()) {
             out.recoveryInfo(sessionId, recovery);
         }
-        out.riskStatus(sessionId, scopes, shards, changes.pending(), assets);
+        out.riskStatus(sessionId, scopes, shards, state.changes().pending(), assets);
         return RejectReason.NONE;
     }
 

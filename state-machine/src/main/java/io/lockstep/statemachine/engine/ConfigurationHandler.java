@@ -49,7 +49,14 @@ final class ConfigurationHandler implements ConfigurationInputs {
     private final EngineClock clock;
     private final ExitPolicies policies;
 
-    ConfigurationHandler(EngineState state, LimitValidator validator, Leases leases, Retirements retirements) {
+    ConfigurationHandler(
+            EngineState state,
+            LimitValidator validator,
+            Leases leases,
+            Retirements retirements,
+            StrategyRuntime strategies,
+            ChangeDesk changes,
+            ExitPolicies policies) {
         limits = state.limits();
         levels = state.levels();
         clock = state.clock();
@@ -59,13 +66,13 @@ final class ConfigurationHandler implements ConfigurationInputs {
         assets = state.assets();
         ledger = state.ledger();
         valuation = state.valuation();
-        changes = state.changes();
+        this.changes = changes;
         scopes = state.scopes();
-        strategies = state.strategies();
+        this.strategies = strategies;
         this.validator = validator;
         this.leases = leases;
         this.retirements = retirements;
-        policies = state.exits();
+        this.policies = policies;
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.lockstep.statemachine.engine.order.BackstopOrders;
 import io.lockstep.statemachine.engine.order.Backstops;
 import io.lockstep.statemachine.engine.order.DeferredAttempts;
 import io.lockstep.statemachine.engine.order.Executions;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -110,11 +111,10 @@ public final class Engine implements Inputs {
     private final VenueDesk venues;
     private final Retirements retirements;
 
-    public Engine(
-            Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
+    public Engine(Outputs out, StrategyFactory strategyFactory, ExitParts.Factory legacy, ExitParts.Factory today) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
         outbox = new Outbox(clock, out, levels, policies);
-        final Portfolio portfolio = new Portfolio(shards, strategies, valuation, valuation.sums());
+        final Portfolio portfolio = new Portfolio(shards, strategies.registry(), valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState, policies);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
@@ -150,16 +150,17 @@ public final class Engine implements Inputs {
         gateways = new GatewayHandler(
                 levels, accounts, shards, leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
-        retirements = new Retirements(state(), leases);
-        configuration = new ConfigurationHandler(state(), validator, leases, retirements);
-        commands = new CommandHandler(state(), proposals, desk, flattening, out);
-        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
+        retirements = new Retirements(state(), leases, strategies);
+        configuration =
+                new ConfigurationHandler(state(), validator, leases, retirements, strategies, changes, policies);
+        commands = new CommandHandler(state(), proposals, desk, flattening, out, strategies, changes, policies);
+        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out, changes);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
         final var parts =
-                new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);
-        policies.install(parts, legacy, today);
-        venues = new VenueDesk(parts, leases, supervision, corrections);
+                new ExitParts(state(), strategies, desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);
+        policies.install(legacy.create(parts), today.create(parts));
+        venues = new VenueDesk(parts, leases, supervision, corrections, changes, policies);
     }
 
     /** What a snapshot holds. */
@@ -181,12 +182,10 @@ public final class Engine implements Inputs {
                 orders,
                 triggers,
                 valuation,
-                changes,
-                strategies,
-                outbox,
+                changes.state(),
+                strategies.registry(),
                 recoveryState,
-                deployments,
-                policies);
+                deployments);
     }
 
     @Override
@@ -381,6 +380,16 @@ public final class Engine implements Inputs {
     @Override
     public DeploymentDesk deployments() {
         return new DeploymentDesk(state(), commands);
+    }
+
+    /** For snapshots, which restore its entries. */
+    public Outbox outbox() {
+        return outbox;
+    }
+
+    /** For previews of orders. */
+    public ExitPolicies exits() {
+        return policies;
     }
 
     /** For backtests, which have no log. */

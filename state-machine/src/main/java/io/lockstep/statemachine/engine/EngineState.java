@@ -4,22 +4,20 @@ import io.lockstep.statemachine.engine.deployment.Deployments;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Ledger;
 import io.lockstep.statemachine.engine.market.Books;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.Triggers;
 import io.lockstep.statemachine.engine.outbox.Account;
-import io.lockstep.statemachine.engine.outbox.Outbox;
-import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.Disks;
+import io.lockstep.statemachine.engine.risk.PendingChanges;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.session.Sessions;
 import io.lockstep.statemachine.engine.session.Sources;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.Timers;
 
-/** All that the engine remembers between two inputs, and so what a snapshot holds. */
+/** All that the engine remembers between two inputs, and so what a snapshot holds. It does not depend on the code that acts on it. */
 public record EngineState(
         Limits limits,
         Levels levels,
@@ -37,9 +35,8 @@ public record EngineState(
         SyntheticOrders orders,
         Triggers triggers,
         Valuation valuation,
-        ChangeDesk changes,
-        StrategyRuntime strategies,
-        Outbox outbox,
+        PendingChanges changes,
+        StrategyRegistry strategies,
+
         RecoveryState recovery,
-        Deployments deployments,
-        ExitPolicies exits) {}
+        Deployments deployments) {}

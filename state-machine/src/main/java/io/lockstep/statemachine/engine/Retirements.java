@@ -4,9 +4,8 @@ import io.lockstep.statemachine.engine.bot.BotKind;
 import io.lockstep.statemachine.engine.deployment.Deployment;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Leases;
-import io.lockstep.statemachine.engine.portfolio.OrderSizes;
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.Scope;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Retirements {
     private final EngineState state;
+    private final StrategyRuntime strategies;
     private final Leases leases;
 
-    Retirements(EngineState state, Leases leases) {
+    Retirements(EngineState state, Leases leases, StrategyRuntime strategies) {
+        this.strategies = strategies;
         this.state = state;
         this.leases = leases;
     }
@@ -37,7 +38,7 @@ public final class Retirements {
     public RejectReason retire(Shard shard) {
         if (shard.isRetired()) {
             return RejectReason.NONE;
-        } else if (!isIdle(shard) || isTraded(shard)) {
+        } else if (!IdleShards.isIdle(shard) || isTraded(shard)) {
             return RejectReason.IN_USE;
         }
         restore(shard, false);
@@ -57,7 +58,7 @@ public final class Retirements {
         if (deployment != null) {
             state.deployments().remove(slot.name());
         }
-        state.strategies().retire(slot);
+        strategies.retire(slot);
         state.valuation().sums().invalidate();
         return RejectReason.NONE;
     }
@@ -82,31 +83,6 @@ public final class Retirements {
         }
     }
 
-    /** Whether a shard is retired and unused. Its gateway may still report a trade, and that position needs its exits. */
-    public static boolean isDormant(Shard shard) {
-        return shard.isRetired() && (shard.isWithheld() || isIdle(shard));
-    }
-
-    /** Whether a shard has no position, order, backstop or attempt in doubt. */
-    public static boolean isIdle(Shard shard) {
-        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
-            if (isPosition(shard, owner.position().units())) {
-                return false;
-            }
-        }
-        return !isPosition(shard, shard.position().units())
-                && !isPosition(shard, shard.owners().suspenseUnits())
-                && shard.orders().first() == null
-                && shard.backstops().first() == null
-                && shard.inDoubt() == 0;
-    }
-
-    /** Fees leave remainders on spot that no order can sell; they must not prevent a retirement forever. */
-    private static boolean isPosition(Shard shard, long units) {
-        final long lots = units / shard.instrument().unitsPerLot();
-        return shard.instrument().kind().isSpot() ? OrderSizes.isTradable(shard, -lots) : lots != 0;
-    }
-
     private boolean isTraded(Shard shard) {
         for (int id = 0; id < state.strategies().end(); id++) {
             final StrategySlot slot = state.strategies().find(id);
@@ -122,7 +98,7 @@ public final class Retirements {
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
             if (shard != null
-                    && (isPosition(shard, shard.owners().units(strategyId))
+                    && (IdleShards.isPosition(shard, shard.owners().units(strategyId))
                             || hasOrderOf(strategyId, shard.backstops().first()))) {
                 return false;
             }

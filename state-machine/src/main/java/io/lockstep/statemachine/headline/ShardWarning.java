@@ -1,13 +1,13 @@
 package io.lockstep.statemachine.headline;
 
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Retirements;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.Protection;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
@@ -62,11 +62,11 @@ public enum ShardWarning {
         }
 
         public Stream<ShardWarning> of(Shard shard) {
-            final MarginStatus margin = MarginStatus.of(margins, shard);
+            final MarginStatus margin = margins.status(shard);
             final LeverageRequest request = shard.leverageRequest();
             final long lots = shard.position().lots();
             return Stream.of(values())
-                    .filter(warning -> !Retirements.isDormant(shard)
+                    .filter(warning -> !IdleShards.isDormant(shard)
                             && switch (warning) {
                                 case REMAINDER -> hasRemainder(shard);
                                 case DELISTING -> endsSoon(shard.instrument());
@@ -98,7 +98,7 @@ public enum ShardWarning {
         /** On spot, fees always leave a little, which is below the minimum order. */
         private static boolean isStranded(Shard shard, long positionLots) {
             final Instrument instrument = shard.instrument();
-            final long lots = Math.abs(positionLots) % ExitRules.stepLots(shard);
+            final long lots = Math.abs(positionLots) % OrderSizes.stepLots(shard);
             if (lots == 0 || !instrument.kind().isSpot()) {
                 return lots > 0;
             }

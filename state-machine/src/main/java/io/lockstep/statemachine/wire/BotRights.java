@@ -19,7 +19,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.bot.BotKind;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.session.Sessions;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import org.agrona.DirectBuffer;
 
@@ -28,7 +28,7 @@ final class BotRights {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final Sessions sessions;
-    private final StrategyRuntime strategies;
+    private final StrategyRegistry strategies;
 
     BotRights(EngineState state) {
         sessions = state.sessions();

@@ -8,7 +8,7 @@ import io.lockstep.statemachine.engine.EngineInvariants;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.exit.OwnerExits;
 import io.lockstep.statemachine.engine.legacy.LegacyExits;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.Quarantine;
@@ -60,7 +60,7 @@ public final class EngineHost implements LogInputs, InputDispatcher.HostInputs {
             OutputSink sink,
             HashGuard guard,
             CheckpointListener checkpointListener,
-            ExitPolicies.Factory exits) {
+            ExitParts.Factory exits) {
         this.strategies = strategies;
         this.guard = guard;
         this.checkpointListener = checkpointListener;

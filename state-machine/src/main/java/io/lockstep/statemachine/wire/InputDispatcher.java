@@ -16,8 +16,8 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
+import io.lockstep.statemachine.engine.risk.PendingChanges;
 import io.lockstep.statemachine.engine.session.Refusals;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.session.Sessions;
@@ -58,7 +58,7 @@ public final class InputDispatcher {
     private final HostInputs host;
     private final Sessions sessions;
     private final Sources sources;
-    private final ChangeDesk changes;
+    private final PendingChanges changes;
     private final Levels levels;
     private final SyntheticOrders orders;
     private final Outputs out;

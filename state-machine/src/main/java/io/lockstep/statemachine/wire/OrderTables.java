@@ -29,6 +29,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.outbox.OutboxKind;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
@@ -246,17 +247,16 @@ final class OrderTables {
         attempt.setReduceOnly((row.hasExpired() & SENT_REDUCE_ONLY) != 0);
     }
 
-    static int readOutbox(OutboxRowDecoder row, EngineState state) {
+    static int readOutbox(OutboxRowDecoder row, EngineState state, Outbox outbox) {
         final Account owner = latest(state.accounts().find(row.accountId()));
         final SyntheticOrder order = latest(state.orders().find(row.orderId()));
         if (order.isEnded()) {
             throw new CorruptSnapshotException("the outbox has a request for the ended order " + row.orderId());
         }
-        final OutboxEntry entry = state.outbox()
-                .restore(owner, row.sequence(), require(OutboxKind.values(), row.kindRaw()), order, row.attempt());
-        state.outbox()
-                .restoreOrigin(
-                        entry, row.epoch(), row.gatewayId(), row.committedNs(), row.deadlineNs(), row.causeTimeNs());
+        final OutboxEntry entry = outbox.restore(
+                owner, row.sequence(), require(OutboxKind.values(), row.kindRaw()), order, row.attempt());
+        outbox.restoreOrigin(
+                entry, row.epoch(), row.gatewayId(), row.committedNs(), row.deadlineNs(), row.causeTimeNs());
         order.attempt().restoreRequest(entry);
         return row.encodedLength();
     }

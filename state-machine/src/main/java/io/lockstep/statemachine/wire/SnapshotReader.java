@@ -267,7 +267,8 @@ public final class SnapshotReader {
                 RetirementMessages.read(wrap(new RetiredShardRowDecoder(), buffer, at), engine);
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
-            case OutboxRowDecoder.TEMPLATE_ID -> OrderTables.readOutbox(wrap(outboxRow, buffer, at), state);
+            case OutboxRowDecoder.TEMPLATE_ID ->
+                OrderTables.readOutbox(wrap(outboxRow, buffer, at), state, engine.outbox());
             default -> throw corrupt("unknown row " + templateId);
         };
     }

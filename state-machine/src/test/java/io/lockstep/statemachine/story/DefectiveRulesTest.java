@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.EngineInvariants;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.exit.OwnerExits;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -30,8 +30,8 @@ final class DefectiveRulesTest {
     private static final String CRASH = "quote 0 50@89 50@90";
     private static final long STOP_ID = 2;
 
-    private BiConsumer<ExitPolicies.Parts, SyntheticOrder> onStopChanged = (_, _) -> {};
-    private Consumer<ExitPolicies.Parts> onBackstopPlan = _ -> {};
+    private BiConsumer<ExitParts, SyntheticOrder> onStopChanged = (_, _) -> {};
+    private Consumer<ExitParts> onBackstopPlan = _ -> {};
     private final StoryWorld world = new StoryWorld(new PortfolioStrategies(), this::defectiveRules);
 
     @BeforeEach
@@ -104,7 +104,7 @@ final class DefectiveRulesTest {
         assertThat(EngineInvariants.violation(state)).isEqualTo("shard 0: the rules did not settle");
     }
 
-    private ExitPolicy defectiveRules(ExitPolicies.Parts parts) {
+    private ExitPolicy defectiveRules(ExitParts parts) {
         final ExitPolicy real = OwnerExits.create(parts);
         return new ExitPolicy(
                 real.admission(),

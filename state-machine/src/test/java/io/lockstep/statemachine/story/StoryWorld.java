@@ -19,7 +19,7 @@ import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.exit.OwnerExits;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.recorded.InputRecorder;
@@ -45,7 +45,7 @@ public final class StoryWorld {
 
     private final List<String> said = new ArrayList<>();
     private final StrategyFactory strategies;
-    private final ExitPolicies.Factory exits;
+    private final ExitParts.Factory exits;
     private EngineHost host;
     private OutputText text;
     private final LogEncoder log;
@@ -62,7 +62,7 @@ public final class StoryWorld {
         this(strategies, OwnerExits::create);
     }
 
-    StoryWorld(StrategyFactory strategies, ExitPolicies.Factory exits) {
+    StoryWorld(StrategyFactory strategies, ExitParts.Factory exits) {
         this.exits = exits;
         this.strategies = strategies;
         host = newHost();

@@ -1,7 +1,7 @@
 package io.lockstep.strategies;
 
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.statemachine.wire.EngineHost;
@@ -43,7 +43,7 @@ public final class RestoreCheck {
 
     /** Describes the first value that a restore changes; null if there is none. Call it between two inputs. */
     public static @Nullable String difference(EngineHost host) {
-        final StrategyRuntime running = host.state().strategies();
+        final StrategyRegistry running = host.state().strategies();
         final List<StrategySlot> slots = IntStream.range(0, running.end())
                 .mapToObj(running::find)
                 .filter(slot -> slot != null && Strategies.isOfJar(slot.kind()))

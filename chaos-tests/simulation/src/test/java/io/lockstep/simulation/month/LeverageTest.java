@@ -53,6 +53,6 @@ class LeverageTest {
     }
 
     private static MarginStatus status(MonthCell cell) {
-        return MarginStatus.of(new Margins(cell.log.state()), cell.shard(0));
+        return new Margins(cell.log.state()).status(cell.shard(0));
     }
 }

@@ -68,7 +68,7 @@ final class OrderPreview {
         final Proposal[] legs = order.legs().stream()
                 .map(terms -> scratch.submit(SyntheticOrder.NO_STRATEGY, SyntheticOrder.NONE, shard, terms))
                 .toArray(Proposal[]::new);
-        final ExitPolicy.Admission admission = host.state().exits().current().admission();
+        final ExitPolicy.Admission admission = host.engine().exits().current().admission();
         RejectReason reason = admission.admit(order.kind(), legs, legs.length, false);
         if (reason == RejectReason.NONE) {
             reason = risk.checkOrder(shard, SyntheticOrder.NO_STRATEGY, legs[0].terms(), legs[0].quantityLots());
@@ -157,7 +157,7 @@ final class OrderPreview {
                 new Margins(state),
                 state.levels(),
                 state.recovery(),
-                state.exits());
+                host.engine().exits());
     }
 
     /** Empty where the number is only a yes or no. */

@@ -9,8 +9,8 @@ import io.lockstep.edge.model.ShardPosition;
 import io.lockstep.edge.model.TrialBalance;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Money;
-import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
@@ -43,7 +43,7 @@ public final class Accounts {
     public static List<ShardPosition> positions(EngineState state) {
         final Protection protection = new Protection(state);
         return Section.all(state.shards()).stream()
-                .filter(shard -> !shard.isRetired() || !Retirements.isIdle(shard))
+                .filter(shard -> !shard.isRetired() || !IdleShards.isIdle(shard))
                 .map(shard -> position(state, shard, protection))
                 .toList();
     }
@@ -87,7 +87,7 @@ public final class Accounts {
     }
 
     private static ShardPosition.Margin margin(EngineState state, Shard shard, Protection protection) {
-        final MarginStatus status = MarginStatus.of(new Margins(state), shard);
+        final MarginStatus status = new Margins(state).status(shard);
         return new ShardPosition.Margin(
                 status.mode(),
                 status.leverage(),

@@ -4,7 +4,7 @@ import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.MarketTrade;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Retirements;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ public final class Market {
         final Map<Integer, Watched> traded = new TreeMap<>();
         for (int id = 0; id < state.shards().end(); id++) {
             final Shard shard = state.shards().find(id);
-            if (shard != null && !Retirements.isDormant(shard)) {
+            if (shard != null && !IdleShards.isDormant(shard)) {
                 final int instrumentId = shard.instrument().instrumentId();
                 traded.computeIfAbsent(
                         instrumentId,

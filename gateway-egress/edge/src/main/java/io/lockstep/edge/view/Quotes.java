@@ -7,7 +7,7 @@ import io.lockstep.edge.model.Json;
 import io.lockstep.edge.model.OrderBook;
 import io.lockstep.edge.model.Quote;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Retirements;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
@@ -63,7 +63,7 @@ public final class Quotes {
     static List<Quote> quotes(EngineState state) {
         final Map<Integer, Book> books = new TreeMap<>();
         for (final Shard shard : Section.all(state.shards())) {
-            if (!Retirements.isDormant(shard)) {
+            if (!IdleShards.isDormant(shard)) {
                 books.put(shard.instrument().instrumentId(), shard.book());
             }
         }

@@ -11,7 +11,7 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
@@ -57,7 +57,7 @@ record TradeRisk(Shard shard, OwnedPosition held, TradeRecord trade, List<Synthe
         final Instrument instrument = shard.instrument();
         final long midTicks = shard.book().twiceMidTicks() / 2;
         final List<SyntheticOrder> stops = orders.stream()
-                .filter(order -> Protection.isStop(order) && order.terms().triggerTicks() > 0)
+                .filter(order -> OwnerStops.isStop(order) && order.terms().triggerTicks() > 0)
                 .sorted(Comparator.comparingLong(stop -> -side() * stop.terms().triggerTicks()))
                 .toList();
         long restLots = Math.abs(held.lots());

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public final class Trades {
                 order != null;
                 order = state.orders().after(order)) {
             orders.computeIfAbsent(
-                            new Holder(order.shard().shardId(), Protection.ownerOf(order)), _ -> new ArrayList<>())
+                            new Holder(order.shard().shardId(), OwnerStops.ownerOf(order)), _ -> new ArrayList<>())
                     .add(order);
         }
         final List<TradeRisk> trades = Stream.of(new Protection(state).stops())

@@ -2,6 +2,7 @@ package io.lockstep.backtest.cell;
 
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.EngineCandle;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.request.Latency;
@@ -154,7 +155,7 @@ final class CandleFeed {
         final long lengthNs = candle.closeNs() - candle.openNs();
         final long barNs = engine.addToBars(
                 candle.instrumentId(),
-                new CandleInputs.Candle(
+                new EngineCandle(
                         candle.openNs(),
                         lengthNs,
                         instrument.toEngine(candle.open()),

@@ -4,7 +4,7 @@ import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Proposal;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.hosting.Relation;
@@ -79,7 +79,7 @@ public final class QuietStrategies implements SignalTrace {
     }
 
     /** A line for each strategy of which no order was carried out. */
-    List<String> lines(StrategyRuntime strategies) {
+    List<String> lines(StrategyRegistry strategies) {
         final List<String> lines = new ArrayList<>();
         for (int id = 0; id < strategies.end(); id++) {
             final StrategySlot slot = strategies.find(id);

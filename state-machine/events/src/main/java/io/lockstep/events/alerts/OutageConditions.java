@@ -3,8 +3,8 @@ package io.lockstep.events.alerts;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
@@ -45,7 +45,7 @@ final class OutageConditions {
     void addTo(List<Alert> alerts, Set<Integer> disconnectedAccounts) {
         final Map<Integer, List<Shard>> staleByInstrument = new TreeMap<>();
         for (final Shard shard : labels.shards()) {
-            if (Retirements.isDormant(shard)) {
+            if (IdleShards.isDormant(shard)) {
                 continue;
             }
             if (isStale(shard)) {

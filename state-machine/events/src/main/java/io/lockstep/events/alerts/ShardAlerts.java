@@ -44,7 +44,7 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
     private Alert alert(Shard shard, ShardWarning warning) {
         final int id = shard.shardId();
         final String name = names.shard(id);
-        final MarginStatus margin = MarginStatus.of(new Margins(state), shard);
+        final MarginStatus margin = new Margins(state).status(shard);
         return switch (warning) {
             case REMAINDER -> alert(shard, warning, Topic.ACCOUNT, "remainder-" + name, "");
             case DELISTING -> delisting(shard);

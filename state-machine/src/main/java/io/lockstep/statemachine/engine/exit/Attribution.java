@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -18,7 +18,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.Trade;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ final class Attribution implements ExitPolicy.Trades {
     private boolean mayPrecedeSuspense;
     private @Nullable SyntheticOrder recovered;
 
-    Attribution(ExitPolicies.Parts parts, LostFills lost, Links links, NewExits exits, Reconciler reconciler) {
+    Attribution(ExitParts parts, LostFills lost, Links links, NewExits exits, Reconciler reconciler) {
         shards = parts.state().shards();
         orders = parts.state().orders();
         out = parts.out();
@@ -330,7 +330,7 @@ final class Attribution implements ExitPolicy.Trades {
             links.shrinkWalletParts(order, unbookedLots(shard, filledLots));
             links.shrink(order, filledLots);
         } else if (order != null) {
-            lost.reportStop(shard, Protection.ownerOf(order), order.side());
+            lost.reportStop(shard, OwnerStops.ownerOf(order), order.side());
         }
         reconciler.onTrade(shard);
     }

@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderWorker;
@@ -13,12 +13,12 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import org.jspecify.annotations.Nullable;
 
 /** What happens when the venue fills or cancels a backstop, or has one that the log has lost. */
 final class BackstopEvents implements ExitPolicy.BackstopRules {
-    private final ExitPolicies.Parts parts;
+    private final ExitParts parts;
     private final SyntheticOrders orders;
     private final OrderWorker worker;
     private final OwnerPlan plan;
@@ -27,7 +27,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     private final NewExits exits;
     private final LimitExits limits;
 
-    BackstopEvents(ExitPolicies.Parts parts, OwnerPlan plan, LostFills lost, Links links, NewExits exits) {
+    BackstopEvents(ExitParts parts, OwnerPlan plan, LostFills lost, Links links, NewExits exits) {
         this.parts = parts;
         orders = parts.state().orders();
         worker = parts.desk().worker();
@@ -86,7 +86,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
             if (BackstopPlan.isStopOf(order, backstop.ownerId(), backstop.side())
                     && !isInFlight
                     && (nearest == null
-                            || Protection.isNearer(
+                            || OwnerStops.isNearer(
                                     order.side(),
                                     order.terms().triggerTicks(),
                                     nearest.terms().triggerTicks()))) {
@@ -210,7 +210,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
             if (BackstopPlan.isStopOf(order, ownerId, side)) {
                 coveredLots += order.leavesLots();
                 nearerLots += order.isArmed()
-                                && Protection.isNearer(
+                                && OwnerStops.isNearer(
                                         side, ticks, order.terms().triggerTicks())
                         ? 0
                         : order.leavesLots();

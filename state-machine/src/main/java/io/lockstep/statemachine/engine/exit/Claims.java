@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 
 /** What open orders are about to take from positions, or add to them. */
 final class Claims {
@@ -33,7 +33,7 @@ final class Claims {
     /** An operator's plain order counts for the operator, and every order for {@link Owner#ANY}. */
     static boolean isOf(SyntheticOrder order, int ownerId, Side side) {
         return order.side() == side
-                && (ownerId == Owner.ANY || Protection.ownerOf(order) == ownerId)
+                && (ownerId == Owner.ANY || OwnerStops.ownerOf(order) == ownerId)
                 && !Holdings.sellsWallet(order);
     }
 

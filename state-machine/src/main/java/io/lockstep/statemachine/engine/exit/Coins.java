@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -19,7 +19,7 @@ final class Coins {
     private final Outputs out;
     private final Transfers transfers = new Transfers();
 
-    Coins(ExitPolicies.Parts parts, RoleClassifier classifier) {
+    Coins(ExitParts parts, RoleClassifier classifier) {
         bookkeeper = parts.bookkeeper();
         worker = parts.desk().worker();
         out = parts.out();

@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -17,9 +17,9 @@ import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerList;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.time.Timers;
 
@@ -39,7 +39,7 @@ final class ExitSender {
     private final NewExits exits;
     private final PassLimit passes;
 
-    ExitSender(ExitPolicies.Parts parts, Links links, Room room, NewExits exits) {
+    ExitSender(ExitParts parts, Links links, Room room, NewExits exits) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
         risk = parts.risk();
@@ -132,7 +132,7 @@ final class ExitSender {
     /** Adapts a due exit to its position and to the venue's current steps. Returns the quantity that it closes. */
     private long fit(SyntheticOrder exit, long closableLots) {
         final Shard shard = exit.shard();
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final long lots = Math.min(closableLots, Math.ceilDiv(Math.min(closableLots, exit.leavesLots()), step) * step);
         final long wholeLots =
                 lots + (Holdings.sellsWallet(exit) ? 0 : exit.purpose().extraLots());
@@ -196,7 +196,7 @@ final class ExitSender {
     private long partLots(SyntheticOrder exit) {
         final long lots = exit.terms().algorithm() == Algorithm.TWAP ? exit.nextSlice() : exit.nextPart();
         return Math.max(
-                ExitRules.stepLots(exit.shard()), Holdings.toStep(exit.shard(), risk.withSmallRemainder(exit, lots)));
+                OrderSizes.stepLots(exit.shard()), Holdings.toStep(exit.shard(), risk.withSmallRemainder(exit, lots)));
     }
 
     /** A strategy may wait for the end of its order, so the engine takes over the rest of a stop under a new id. */

@@ -1,7 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -19,7 +19,7 @@ final class Halts {
     private final Lifetimes lifetimes;
     private final Reconciler reconciler;
 
-    Halts(ExitPolicies.Parts parts, Lifetimes lifetimes, Reconciler reconciler) {
+    Halts(ExitParts parts, Lifetimes lifetimes, Reconciler reconciler) {
         orders = parts.state().orders();
         desk = parts.desk();
         this.lifetimes = lifetimes;

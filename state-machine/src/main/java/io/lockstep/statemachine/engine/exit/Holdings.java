@@ -4,9 +4,9 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.Protection;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 
 /** What owners hold. A side is that of the orders which close the position, and lots are never negative. */
 final class Holdings {
@@ -27,7 +27,7 @@ final class Holdings {
     }
 
     static long toStep(Shard shard, long lots) {
-        return lots <= 0 ? 0 : lots - lots % ExitRules.stepLots(shard);
+        return lots <= 0 ? 0 : lots - lots % OrderSizes.stepLots(shard);
     }
 
     static Side closingSide(Shard shard, int ownerId) {

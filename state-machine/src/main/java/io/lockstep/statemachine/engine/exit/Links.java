@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -19,7 +19,7 @@ final class Links {
     private final OrderWorker worker;
     private final NewExits exits;
 
-    Links(ExitPolicies.Parts parts, NewExits exits) {
+    Links(ExitParts parts, NewExits exits) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
         this.exits = exits;

@@ -3,7 +3,7 @@ package io.lockstep.statemachine.engine.exit;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderEdits;
@@ -27,7 +27,7 @@ final class Migration {
     private final Outputs out;
     private final Links links;
 
-    Migration(ExitPolicies.Parts parts, Links links) {
+    Migration(ExitParts parts, Links links) {
         state = parts.state();
         orders = state.orders();
         desk = parts.desk();

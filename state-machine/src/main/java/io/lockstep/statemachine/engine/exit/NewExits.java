@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
@@ -22,7 +22,7 @@ final class NewExits {
     private final OrderWorker worker;
     private final OrderTerms terms = new OrderTerms();
 
-    NewExits(ExitPolicies.Parts parts) {
+    NewExits(ExitParts parts) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
     }

@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -20,17 +20,17 @@ import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 
 /** Gives new orders their roles, and rejects those that would interfere with another owner or with a due exit. */
 final class OrderAdmission implements ExitPolicy.Admission {
     private final RiskScopes scopes;
-    private final StrategyRuntime strategies;
+    private final StrategyRegistry strategies;
     private final RiskEngine risk;
     private final BackstopAgenda backstops;
     private final NewExits exits;
 
-    OrderAdmission(ExitPolicies.Parts parts, NewExits exits) {
+    OrderAdmission(ExitParts parts, NewExits exits) {
         scopes = parts.state().scopes();
         strategies = parts.state().strategies();
         risk = parts.risk();

@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Attempt;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
@@ -23,7 +23,7 @@ final class OrderFlow implements ExitPolicy.Attempts {
     private final ExitSender sender;
     private final Reconciler reconciler;
 
-    OrderFlow(ExitPolicies.Parts parts, Links links, Room room, ExitSender sender, Reconciler reconciler) {
+    OrderFlow(ExitParts parts, Links links, Room room, ExitSender sender, Reconciler reconciler) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
         risk = parts.risk();

@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -23,7 +24,7 @@ import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** An operator's commands and the loss limits, on the positions of the operator and of tick strategies. */
 final class OwnerCommands implements ExitPolicy.Commands {
-    private final ExitPolicies.Parts parts;
+    private final ExitParts parts;
     private final OrderDesk desk;
     private final ExitRules rules;
     private final NewExits exits;
@@ -31,7 +32,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
     private final Migration migration;
     private final Reconciler reconciler;
 
-    OwnerCommands(ExitPolicies.Parts parts, NewExits exits, Halts halts, Migration migration, Reconciler reconciler) {
+    OwnerCommands(ExitParts parts, NewExits exits, Halts halts, Migration migration, Reconciler reconciler) {
         this.parts = parts;
         desk = parts.desk();
         rules = parts.risk().exitRules();
@@ -190,7 +191,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
             final boolean isInScope = scope.kind() != Scope.STRATEGY || scope.id() == owner.id();
             if (isInScope
                     && owner.leg() == null
-                    && OrderSizes.isTradable(shard, -Protection.lotsOf(shard, owner.id()))
+                    && OrderSizes.isTradable(shard, -OwnerStops.lotsOf(shard, owner.id()))
                     && !rules.areSuspended(shard, owner.id())) {
                 closeAll(shard, owner.id(), false);
             }

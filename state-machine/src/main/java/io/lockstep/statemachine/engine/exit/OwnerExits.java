@@ -1,7 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 
@@ -9,7 +9,7 @@ import io.lockstep.statemachine.engine.order.OrderWorker;
 public final class OwnerExits {
     private OwnerExits() {}
 
-    public static ExitPolicy create(ExitPolicies.Parts parts) {
+    public static ExitPolicy create(ExitParts parts) {
         final EngineState state = parts.state();
         final OrderWorker worker = parts.desk().worker();
         final RoleClassifier classifier = new RoleClassifier();

@@ -12,7 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** Rule 9: one backstop for each owner with a stop, for what that owner's orders leave of its position. */
@@ -66,7 +66,7 @@ final class OwnerPlan extends BackstopPlan {
             final boolean isLive = order.attempt().liveLots() > 0;
             // An entry of another owner, or one in flight, could fill between two sales. Reduce-only would then let the
             // second one through.
-            final boolean isOwnResting = !Holdings.isFlat(shard, Protection.ownerOf(order))
+            final boolean isOwnResting = !Holdings.isFlat(shard, OwnerStops.ownerOf(order))
                     && Claims.rests(order)
                     && order.attempt().state().isOnBook();
             hasOneHolder &= order.side() == side || !isLive || isOwnResting;

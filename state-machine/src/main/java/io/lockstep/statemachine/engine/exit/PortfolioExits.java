@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives the stops and take-profits of portfolios and bots from their levels, and carries their closes through. */
 final class PortfolioExits extends ExitOrders {
-    PortfolioExits(ExitPolicies.Parts parts) {
+    PortfolioExits(ExitParts parts) {
         super(parts);
     }
 
     @Override
-    protected void onExiting(PortfolioLeg leg) {
+    public void onExiting(PortfolioLeg leg) {
         if (!leg.target().isManual()) {
             leg.target().drop(); // one that waited behind a triggered exit would open a position
             // A recovered fill or an assignment can give the strategy a new position.
@@ -31,7 +31,7 @@ final class PortfolioExits extends ExitOrders {
 
     /** A full close's remainder below the venue's minimum is closed as soon as it can be. */
     @Override
-    protected void beginPass(PortfolioLeg leg) {
+    public void beginPass(PortfolioLeg leg) {
         final Target target = leg.target();
         if (target.isManual() && target.value() == 0 && leg.lots() != 0 && leg.side() == 0) {
             leg.trade().setRemainder(true);
@@ -39,7 +39,7 @@ final class PortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void review(PortfolioLeg leg) {
+    public void review(PortfolioLeg leg) {
         final Exits exits = leg.exits();
         exits.lastStop().update(leg, orders);
         for (ExitKind kind : kinds) {
@@ -88,7 +88,7 @@ final class PortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void update(PortfolioLeg leg) {
+    public void update(PortfolioLeg leg) {
         if (!leg.target().isClosingOut() && !leg.trade().hasRemainder()) {
             leg.trade().setTriggeredExit(null);
         }
@@ -172,7 +172,7 @@ final class PortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void reportRemainder(PortfolioLeg leg) {
+    public void reportRemainder(PortfolioLeg leg) {
         if (leg.lots() != 0 && leg.reliesOnStop()) {
             leg.trade().setRemainder(leg.side() == 0);
             final long level = leg.exits().level(ExitKind.STOP_LOSS);
@@ -260,7 +260,7 @@ final class PortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void continueTriggered(PortfolioLeg leg, SyntheticOrder exit) {
+    public void continueTriggered(PortfolioLeg leg, SyntheticOrder exit) {
         if (awaitsMinimum(leg, exit)) {
             startBelowMinimum(leg, exit);
         } else if (leg.target().isManual() && exit.state() == OrderState.WAITING) {
@@ -281,24 +281,24 @@ final class PortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected boolean isOutOfDate(PortfolioLeg leg, SyntheticOrder order) {
+    public boolean isOutOfDate(PortfolioLeg leg, SyntheticOrder order) {
         return leg.wouldOvershoot(order);
     }
 
     @Override
-    protected boolean awaitsOutsideClose(PortfolioLeg leg) {
+    public boolean awaitsOutsideClose(PortfolioLeg leg) {
         return leg.isClosedFromOutside();
     }
 
     @Override
-    protected boolean retriesReduction(PortfolioLeg leg) {
+    public boolean retriesReduction(PortfolioLeg leg) {
         final Target target = leg.target();
         final boolean isClosing = target.isClosingOut() || target.value() == 0;
         return target.isManual() || (isClosing && !rules.areSuspended(leg.shard(), leg.strategyId()));
     }
 
     @Override
-    protected boolean isUrgent(PortfolioLeg leg) {
+    public boolean isUrgent(PortfolioLeg leg) {
         return leg.target().isClosingOut() || leg.target().isManual();
     }
 }

@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
 import io.lockstep.statemachine.engine.protection.LostStops;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.protection.Protection;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class Reassignment {
     private final NewExits exits;
     private final Transfers transfers = new Transfers();
 
-    Reassignment(ExitPolicies.Parts parts, NewExits exits) {
+    Reassignment(ExitParts parts, NewExits exits) {
         state = parts.state();
         desk = parts.desk();
         this.exits = exits;
@@ -90,7 +91,7 @@ final class Reassignment {
                 Holdings.toStep(shard, Math.abs(units) / shard.instrument().unitsPerLot());
         final SyntheticOrder own = stopOfPart(shard, fromId, side, lots);
         final long ticks = own == null
-                ? Protection.nearestStopTicks(state.orders(), shard, fromId)
+                ? OwnerStops.nearestStopTicks(state.orders(), shard, fromId)
                 : own.terms().triggerTicks();
         final boolean hadStop = shard.lostStops().signedTicks(fromId) != 0 || hasStop(shard, fromId);
         final long remainderTicks = remainderTicks(shard, toId, side);
@@ -100,7 +101,7 @@ final class Reassignment {
         }
         if (keepsStop) {
             exits.stop(
-                    shard, toId, side, lots, Protection.isNearer(side, remainderTicks, ticks) ? remainderTicks : ticks);
+                    shard, toId, side, lots, OwnerStops.isNearer(side, remainderTicks, ticks) ? remainderTicks : ticks);
         }
         if (own != null) {
             desk.cancel(own);
@@ -118,7 +119,7 @@ final class Reassignment {
     /** Includes a trailing stop that has no price yet, and a stop that has triggered. */
     private static boolean hasStop(Shard shard, int ownerId) {
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (order.ownerId() == ownerId && Protection.isStop(order)) {
+            if (order.ownerId() == ownerId && OwnerStops.isStop(order)) {
                 return true;
             }
         }

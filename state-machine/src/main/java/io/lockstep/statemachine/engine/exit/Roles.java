@@ -9,7 +9,7 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.ExitRules;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Rules 2 and 5: the one place that derives an order's role and owner from its terms. */
@@ -73,7 +73,7 @@ final class Roles {
     }
 
     /** An order with a trigger, or the limit order of an OCO. */
-    static void setConditional(StrategyRuntime strategies, Shard shard, int senderId, OrderTerms terms, long lots) {
+    static void setConditional(StrategyRegistry strategies, Shard shard, int senderId, OrderTerms terms, long lots) {
         final Side side = terms.side();
         final boolean mustReduce =
                 mustReduce(shard, senderId, terms) || shard.owners().find(senderId) != null;
@@ -126,7 +126,7 @@ final class Roles {
     }
 
     /** The owner that an operator means without naming one: the operator, or else the only tick strategy with a position. */
-    static int managedOwner(StrategyRuntime strategies, Shard shard) {
+    static int managedOwner(StrategyRegistry strategies, Shard shard) {
         int foundId = Owner.OPERATOR;
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             // A retired strategy, or a portfolio that has dropped the pair, keeps its remainder without a leg.

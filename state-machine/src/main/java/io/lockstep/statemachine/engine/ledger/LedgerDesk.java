@@ -9,12 +9,14 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the inputs that compare, query and correct the ledger. */
 public final class LedgerDesk {
     private final EngineState state;
+    private final ChangeDesk changes;
     private final Leases leases;
     private final SampleCheck samples;
     private final Tolerances tolerances;
@@ -27,7 +29,9 @@ public final class LedgerDesk {
             Reconciliation reconciliation,
             Tolerances tolerances,
             Corrections corrections,
-            Outputs out) {
+            Outputs out,
+            ChangeDesk changes) {
+        this.changes = changes;
         this.state = state;
         this.leases = leases;
         this.tolerances = tolerances;
@@ -135,7 +139,7 @@ public final class LedgerDesk {
     }
 
     private RejectReason propose(long sessionId, PendingChange.LedgerChange change) {
-        final RejectReason reason = state.changes().propose(sessionId, change);
+        final RejectReason reason = changes.propose(sessionId, change);
         if (reason == RejectReason.SECOND_PERSON) {
             final Slots<PendingChange> pending = state.changes().pending();
             out.ledgerChangeProposed(pending.get(pending.end() - 1), state.assets());

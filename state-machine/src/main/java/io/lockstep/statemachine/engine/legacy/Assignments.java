@@ -12,7 +12,7 @@ import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import org.jspecify.annotations.Nullable;
 
 /** Applies an operator's decision on an unowned position. Nothing is traded, and the ledger does not change. */
@@ -62,7 +62,7 @@ final class Assignments {
             final long movedLots = OrderSizes.toStep(shard, Math.abs(units) / unitsPerLot);
             final SyntheticOrder own = from == null && units != held ? recoveredStopOf(shard, movedLots) : null;
             final long ticks = own == null
-                    ? Protection.nearestStopTicks(orders, shard, fromId)
+                    ? OwnerStops.nearestStopTicks(orders, shard, fromId)
                     : own.terms().triggerTicks();
             move(shard, from, to, units);
             protect(shard, to, closing, movedLots, ticks);
@@ -88,7 +88,7 @@ final class Assignments {
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
             if (order.shard() == shard
                     && !shard.owners().isExit(order)
-                    && Protection.isStop(order)
+                    && OwnerStops.isStop(order)
                     && order.isArmed()
                     && order.leavesLots() == lots
                     && order.parentId() != SyntheticOrder.NONE
@@ -101,7 +101,7 @@ final class Assignments {
     }
 
     private void protect(Shard shard, @Nullable PortfolioLeg to, Side side, long movedLots, long ticks) {
-        final long lots = Math.min(movedLots, -side.sign() * Protection.lotsOf(shard, SyntheticOrder.NO_STRATEGY));
+        final long lots = Math.min(movedLots, -side.sign() * OwnerStops.lotsOf(shard, SyntheticOrder.NO_STRATEGY));
         if (to != null) {
             to.tightenStop(side, ticks);
         } else if (ticks > 0 && lots > 0) {

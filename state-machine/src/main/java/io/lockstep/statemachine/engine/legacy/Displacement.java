@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.order.TriggerList;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 
@@ -63,7 +64,7 @@ final class Displacement {
         }
         return ExitRules.isOperatorClose(close.shard(), close.strategyId(), close.terms())
                 && close.quantityLots()
-                        > -close.side().sign() * shard.position().lots() - ExitRules.stepLots(shard)
+                        > -close.side().sign() * shard.position().lots() - OrderSizes.stepLots(shard)
                 && inFlightLots > 0
                 && (inFlightLots < close.quantityLots() || exits.areSuspended(shard, close.strategyId()));
     }

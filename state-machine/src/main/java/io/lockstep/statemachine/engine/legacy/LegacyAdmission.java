@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.Side;
@@ -18,7 +18,7 @@ final class LegacyAdmission implements ExitPolicy.Admission {
     private final BackstopAgenda backstops;
     private final Levels levels;
 
-    LegacyAdmission(ExitPolicies.Parts parts, OrderLists lists) {
+    LegacyAdmission(ExitParts parts, OrderLists lists) {
         this.lists = lists;
         backstops = parts.desk().backstopAgenda();
         levels = parts.state().levels();

@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderState;
@@ -22,7 +22,7 @@ final class LegacyAttempts implements ExitPolicy.Attempts {
     private final BackstopAgenda backstops;
     private final OrderLists lists;
 
-    LegacyAttempts(ExitPolicies.Parts parts, OrderLists lists) {
+    LegacyAttempts(ExitParts parts, OrderLists lists) {
         worker = parts.desk().worker();
         risk = parts.risk();
         backstops = parts.desk().backstopAgenda();

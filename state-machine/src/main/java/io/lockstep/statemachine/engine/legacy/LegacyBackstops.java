@@ -4,7 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
@@ -22,7 +22,7 @@ final class LegacyBackstops implements ExitPolicy.BackstopRules {
     private final LegacyPlan plan;
     private final RecoveredStops recovered;
 
-    LegacyBackstops(ExitPolicies.Parts parts) {
+    LegacyBackstops(ExitParts parts) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
         plan = new LegacyPlan(orders, parts.state().scopes());

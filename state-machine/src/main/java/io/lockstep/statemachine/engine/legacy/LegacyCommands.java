@@ -5,7 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
@@ -14,19 +14,19 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Proposals;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Halts, and an operator's commands on the shared part. */
 final class LegacyCommands implements ExitPolicy.Commands {
     private final SyntheticOrders orders;
-    private final StrategyRuntime strategies;
+    private final StrategyRegistry strategies;
     private final Levels levels;
     private final OrderDesk desk;
     private final ProposalDesk proposalDesk;
@@ -36,7 +36,7 @@ final class LegacyCommands implements ExitPolicy.Commands {
     private final SharedTrades shared;
     private final Assignments assignments;
 
-    LegacyCommands(ExitPolicies.Parts parts, OrderLists lists, LegacyTrades trades) {
+    LegacyCommands(ExitParts parts, OrderLists lists, LegacyTrades trades) {
         orders = parts.state().orders();
         strategies = parts.state().strategies();
         levels = parts.state().levels();
@@ -98,7 +98,7 @@ final class LegacyCommands implements ExitPolicy.Commands {
     private static boolean isExit(SyntheticOrder order) {
         final boolean opposesPosition =
                 order.side().sign() * order.shard().position().lots() < 0;
-        return guards(order) || (opposesPosition && order.terms().isReduceOnly()) || Protection.isStop(order);
+        return guards(order) || (opposesPosition && order.terms().isReduceOnly()) || OwnerStops.isStop(order);
     }
 
     @Override

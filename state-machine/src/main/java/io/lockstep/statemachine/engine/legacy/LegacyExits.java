@@ -1,14 +1,14 @@
 package io.lockstep.statemachine.engine.legacy;
 
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 
 /** Assembles the exit rules of behaviour levels 1 to 8. */
 public final class LegacyExits {
     private LegacyExits() {}
 
-    public static ExitPolicy create(ExitPolicies.Parts parts) {
+    public static ExitPolicy create(ExitParts parts) {
         final EngineState state = parts.state();
         final OrderLists lists =
                 new OrderLists(state.orders(), parts.desk().worker(), parts.risk(), state.scopes(), state.levels());

@@ -6,9 +6,9 @@ import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.Protection;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 
 /** Backstops for portfolios, and for each sender of a stop on the shared part. */
@@ -74,7 +74,7 @@ final class LegacyPlan extends BackstopPlan {
     /** An operator's orders claim the shared part first and then the portfolios, in the order in which their fills are attributed. */
     private void allocate(Shard shard) {
         final long sharedLots = Math.max(0, -side.sign() * shard.owners().sharedLots(shard));
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         long freeLots = netLots;
         long freeSharedLots = sharedLots;
         for (int i = 0; i < orderCount; i++) {

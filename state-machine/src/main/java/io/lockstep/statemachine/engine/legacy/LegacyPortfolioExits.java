@@ -1,6 +1,6 @@
 package io.lockstep.statemachine.engine.legacy;
 
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The exits of portfolios and bots at behaviour levels 7 and 8. Level 7 lacks what depends on {@code rules.apply()}. */
 final class LegacyPortfolioExits extends ExitOrders {
-    LegacyPortfolioExits(ExitPolicies.Parts parts) {
+    LegacyPortfolioExits(ExitParts parts) {
         super(parts);
     }
 
     @Override
-    protected void onExiting(PortfolioLeg leg) {
+    public void onExiting(PortfolioLeg leg) {
         if (!leg.target().isManual() && rules.apply()) {
             leg.target().drop();
         }
     }
 
     @Override
-    protected void review(PortfolioLeg leg) {
+    public void review(PortfolioLeg leg) {
         final Exits exits = leg.exits();
         for (ExitKind kind : kinds) {
             final long orderId = exits.orderId(kind);
@@ -78,7 +78,7 @@ final class LegacyPortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void update(PortfolioLeg leg) {
+    public void update(PortfolioLeg leg) {
         if (!leg.target().isClosingOut() && !leg.trade().hasRemainder()) {
             leg.trade().setTriggeredExit(null);
         }
@@ -135,7 +135,7 @@ final class LegacyPortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void reportRemainder(PortfolioLeg leg) {
+    public void reportRemainder(PortfolioLeg leg) {
         if (leg.lots() != 0 && leg.reliesOnStop() && rules.apply()) {
             leg.trade().setRemainder(leg.side() == 0);
             final long level = leg.exits().level(ExitKind.STOP_LOSS);
@@ -233,7 +233,7 @@ final class LegacyPortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected void continueTriggered(PortfolioLeg leg, SyntheticOrder exit) {
+    public void continueTriggered(PortfolioLeg leg, SyntheticOrder exit) {
         if (awaitsMinimum(leg, exit)) {
             startBelowMinimum(leg, exit);
         } else if (leg.target().isManual() && exit.state() == OrderState.WAITING) {
@@ -255,17 +255,17 @@ final class LegacyPortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected boolean isOutOfDate(PortfolioLeg leg, SyntheticOrder order) {
+    public boolean isOutOfDate(PortfolioLeg leg, SyntheticOrder order) {
         return leg.wouldOvershoot(order) && rules.apply();
     }
 
     @Override
-    protected boolean awaitsOutsideClose(PortfolioLeg leg) {
+    public boolean awaitsOutsideClose(PortfolioLeg leg) {
         return leg.isClosedFromOutside() && rules.apply();
     }
 
     @Override
-    protected boolean retriesReduction(PortfolioLeg leg) {
+    public boolean retriesReduction(PortfolioLeg leg) {
         final Target target = leg.target();
         final boolean isClosing = target.isClosingOut() || target.value() == 0;
         final boolean retries = target.isManual() || (isClosing && !rules.areSuspended(leg.shard(), leg.strategyId()));
@@ -273,7 +273,7 @@ final class LegacyPortfolioExits extends ExitOrders {
     }
 
     @Override
-    protected boolean isUrgent(PortfolioLeg leg) {
+    public boolean isUrgent(PortfolioLeg leg) {
         return (leg.target().isClosingOut() || leg.target().isManual()) && rules.apply();
     }
 }

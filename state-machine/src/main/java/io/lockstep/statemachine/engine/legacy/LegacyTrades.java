@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -27,7 +27,7 @@ final class LegacyTrades implements ExitPolicy.Trades {
     private long netBefore;
     private long sharedBefore;
 
-    LegacyTrades(ExitPolicies.Parts parts, OrderLists lists) {
+    LegacyTrades(ExitParts parts, OrderLists lists) {
         final EngineState state = parts.state();
         orders = state.orders();
         levels = state.levels();

@@ -12,7 +12,7 @@ import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.Proposal;
@@ -91,7 +91,7 @@ final class PortfolioGuard {
         if (shard.owners().portfolioLots(terms.side()) == 0) {
             return Long.MAX_VALUE;
         }
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final boolean displaces =
                 terms.type().isTriggered() || (terms.type() == OrderType.MARKET && terms.isReduceOnly());
         final long othersLots = displaces ? 0 : lists.displacement.closingShareLots(shard, terms.side()) - reservedLots;

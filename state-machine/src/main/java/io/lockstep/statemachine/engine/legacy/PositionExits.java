@@ -16,6 +16,7 @@ import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
@@ -108,7 +109,7 @@ final class PositionExits {
 
     private static long closableLots(SyntheticOrder order) {
         final Shard shard = order.shard();
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final long sharedLots = -order.terms().side().sign() * shard.owners().sharedLots(shard);
         final long lots = PortfolioGuard.isOfShare(order) && sharedLots >= step
                 ? sharedLots
@@ -315,7 +316,7 @@ final class PositionExits {
             return;
         }
         final Side side = shard.position().lots() < netBefore ? Side.SELL : Side.BUY;
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final boolean isFlat = SharedPart.closableLots(shard, SyntheticOrder.NO_STRATEGY, side) < step;
         final long closedLots = Math.max(-side.sign() * sharedBefore, isFlat ? -side.sign() * netBefore : 0);
         final long sharedLots = -side.sign() * shard.owners().sharedLots(shard);

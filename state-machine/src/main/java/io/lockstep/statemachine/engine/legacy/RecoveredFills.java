@@ -10,26 +10,26 @@ import io.lockstep.statemachine.engine.order.ExecutionReport;
 import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import io.lockstep.statemachine.engine.portfolio.UnownedPosition;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Finds the owner of a fill whose order or attempt the log has lost. */
 final class RecoveredFills {
     private final SyntheticOrders orders;
-    private final StrategyRuntime strategies;
+    private final StrategyRegistry strategies;
     private final RecoveryState recovery;
     private final Valuation valuation;
     private final Levels levels;
 
     RecoveredFills(
             SyntheticOrders orders,
-            StrategyRuntime strategies,
+            StrategyRegistry strategies,
             RecoveryState recovery,
             Valuation valuation,
             Levels levels) {
@@ -84,7 +84,7 @@ final class RecoveredFills {
 
     /** Prefers an owner of exactly this quantity, then the shared part, then the nearest stop. An operator confirms a choice among several. */
     private static int backstopOwner(Shard shard, ExecutionReport fill, long sharedBefore) {
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final long sharedLots = -fill.side().sign() * sharedBefore / step * step;
         PortfolioLeg best = null;
         boolean isBestExact = false;

@@ -13,9 +13,9 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
-import io.lockstep.statemachine.engine.protection.Protection;
-import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 
 /** Adopts a backstop that the log has lost, and restores the stop that it followed. A nearer stop stays as it is. */
 final class RecoveredStops {
@@ -48,7 +48,7 @@ final class RecoveredStops {
             return;
         }
         final Side side = report.side();
-        final long step = ExitRules.stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final long lots = report.quantityLots();
         final long uncoveredLots =
                 Math.max(0, heldLots(shard, SHARED, side) - sharedStopLots(shard, side, 0)) / step * step;
@@ -95,12 +95,12 @@ final class RecoveredStops {
     private static boolean isSharedStop(Shard shard, Side side, SyntheticOrder order) {
         return order.shard() == shard
                 && order.terms().side() == side
-                && Protection.isStop(order)
+                && OwnerStops.isStop(order)
                 && !shard.owners().isExit(order);
     }
 
     private static long heldLots(Shard shard, int ownerId, Side side) {
-        return -side.sign() * Protection.lotsOf(shard, ownerId);
+        return -side.sign() * OwnerStops.lotsOf(shard, ownerId);
     }
 
     /** The owner that fits a backstop best, and of several the one with the nearest stop. */
@@ -114,7 +114,7 @@ final class RecoveredStops {
             if (heldLots < lots) {
                 continue;
             }
-            final long ownTicks = Protection.nearestStopTicks(orders, shard, id);
+            final long ownTicks = OwnerStops.nearestStopTicks(orders, shard, id);
             final int fit = heldLots > lots ? 1 : hasAdopted(shard, id) ? 2 : ownTicks > 0 ? 3 : 4;
             final long distance = Math.abs(ownTicks - stopTicks(shard, id, side, triggerTicks));
             if (fit > bestFit || (fit == bestFit && distance < bestDistance)) {
@@ -129,7 +129,7 @@ final class RecoveredStops {
     /** Whether an earlier report of the same comparison has given this owner a backstop. */
     private boolean hasAdopted(Shard shard, int ownerId) {
         for (SyntheticOrder backstop = shard.backstops().first(); backstop != null; backstop = orders.after(backstop)) {
-            if (Protection.ownerOf(backstop) == ownerId && backstop.state() == OrderState.IN_DOUBT) {
+            if (OwnerStops.ownerOf(backstop) == ownerId && backstop.state() == OrderState.IN_DOUBT) {
                 return true;
             }
         }
@@ -149,7 +149,7 @@ final class RecoveredStops {
 
     private static boolean isBeyond(SyntheticOrder stop, long ticks) {
         return stop.isArmed()
-                && Protection.isNearer(stop.terms().side(), ticks, stop.terms().triggerTicks());
+                && OwnerStops.isNearer(stop.terms().side(), ticks, stop.terms().triggerTicks());
     }
 
     /** Moves stop-market orders in place. Trailing and stop-limit orders get a stop in front of them. */

@@ -1,6 +1,5 @@
 package io.lockstep.statemachine.engine.order;
 
-import io.lockstep.statemachine.engine.outbox.Outbox;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.outbox.OutboxKind;
 import org.jspecify.annotations.Nullable;
@@ -149,21 +148,5 @@ public final class Attempt {
     /** Whether it is kept out of the outbox until a backstop has been cancelled. */
     public boolean isDeferred() {
         return state == OrderState.PENDING && placeEntry == null;
-    }
-
-    /**
-     * Removes the requests from the outbox that its current state answers.
-     *
-     * @param isStillUnknown whether the report has left open what became of the rest of the attempt
-     */
-    void settleAnswered(Outbox outbox, boolean isStillUnknown) {
-        if (placeEntry != null && !isStillUnknown && state != OrderState.PENDING && state != OrderState.IN_DOUBT) {
-            outbox.settle(placeEntry);
-            placeEntry = null;
-        }
-        if (cancelEntry != null && (state.isFinal() || cancelRequest == RequestState.REFUSED)) {
-            outbox.settle(cancelEntry);
-            cancelEntry = null;
-        }
     }
 }

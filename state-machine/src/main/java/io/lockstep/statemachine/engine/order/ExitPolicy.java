@@ -2,7 +2,7 @@ package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.portfolio.ExitOrders;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -16,7 +16,7 @@ public record ExitPolicy(
         Trades trades,
         Commands commands,
         BackstopRules backstops,
-        ExitOrders portfolios) {
+        Portfolios portfolios) {
 
     /** New orders. */
     public interface Admission {
@@ -184,5 +184,45 @@ public record ExitPolicy(
 
         /** Whether an attempt that waits for a backstop's cancellation must be withdrawn. */
         boolean isOutOfDate(SyntheticOrder deferred);
+    }
+
+    /** The exits of portfolios and bots, in the rebalancer's passes. */
+    public interface Portfolios {
+        /** Before each pass over a strategy that is exiting. */
+        void onExiting(PortfolioLeg leg);
+
+        /** Before a pass takes note of the leg's market order. */
+        default void beginPass(PortfolioLeg leg) {}
+
+        /** Notes what happened to the exit orders since the last pass: a trigger, or a cancellation by an operator or a halt. */
+        void review(PortfolioLeg leg);
+
+        /** Sends, delays or cancels a triggered exit, once no other order of the leg is in its way. */
+        void continueTriggered(PortfolioLeg leg, SyntheticOrder exit);
+
+        /** Brings the orders in line with the levels and the position. */
+        void update(PortfolioLeg leg);
+
+        /** To be called before a stop is given up. Monitoring then reports a remainder that is too small to be closed. */
+        void reportRemainder(PortfolioLeg leg);
+
+        /** Whether the leg's market order must be cancelled before it is sent. */
+        boolean isOutOfDate(PortfolioLeg leg, SyntheticOrder order);
+
+        /** Whether a reduction waits for an operator's order that takes from the same position. */
+        boolean awaitsOutsideClose(PortfolioLeg leg);
+
+        /** Whether a reduction that has ended unfilled is retried within a second, even in a halt. */
+        boolean retriesReduction(PortfolioLeg leg);
+
+        /** Whether the pause after a rejection by the risk checks must not grow. */
+        boolean isUrgent(PortfolioLeg leg);
+
+        /** Cancels the orders, and keeps the levels. */
+        void disarm(PortfolioLeg leg);
+
+        /** The exit that was triggered and has not ended; null if there is none. */
+        @Nullable
+        SyntheticOrder triggered(PortfolioLeg leg);
     }
 }

@@ -1,11 +1,11 @@
 package io.lockstep.statemachine.engine.order;
 
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Outbox;
@@ -91,7 +91,7 @@ public final class OrderDesk {
         }
         final ExitPolicy.Admission admission = policy().admission();
         RejectReason reason =
-                Retirements.isDormant(legs[0].shard()) ? RejectReason.RETIRED : checks.checkList(kind, legs, count);
+                IdleShards.isDormant(legs[0].shard()) ? RejectReason.RETIRED : checks.checkList(kind, legs, count);
         reason = reason == RejectReason.NONE ? admission.admit(kind, legs, count, isFirstHeld) : reason;
         for (int leg = 0; reason == RejectReason.NONE && leg < count; leg++) {
             reason = checks.check(legs[leg], isFirstHeld || isHeld(kind, leg));

@@ -283,8 +283,23 @@ public final class OrderWorker {
         }
     }
 
+    /**
+     * Removes the requests from the outbox that its current state answers.
+     *
+     * @param isStillUnknown whether the report has left open what became of the rest of the attempt
+     */
     void settleAnswered(Attempt attempt, boolean isStillUnknown) {
-        attempt.settleAnswered(outbox, isStillUnknown);
+        if (attempt.placeEntry != null
+                && !isStillUnknown
+                && attempt.state != OrderState.PENDING
+                && attempt.state != OrderState.IN_DOUBT) {
+            outbox.settle(attempt.placeEntry);
+            attempt.placeEntry = null;
+        }
+        if (attempt.cancelEntry != null && (attempt.state.isFinal() || attempt.cancelRequest == RequestState.REFUSED)) {
+            outbox.settle(attempt.cancelEntry);
+            attempt.cancelEntry = null;
+        }
     }
 
     /** Asks the venue to take an attempt off the book that is to go, unless it is asked already. */

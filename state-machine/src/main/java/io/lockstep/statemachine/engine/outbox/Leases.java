@@ -1,10 +1,10 @@
 package io.lockstep.statemachine.engine.outbox;
 
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.Retirements;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.budget.Budget;
@@ -198,7 +198,7 @@ public final class Leases {
             if (shard != null
                     && shard.account() == account
                     && shard.isRetired()
-                    && Retirements.isIdle(shard)
+                    && IdleShards.isIdle(shard)
                     && !account.bookmark().mayRereadFillsOf(shard)) {
                 shard.setWithheld(true);
             }

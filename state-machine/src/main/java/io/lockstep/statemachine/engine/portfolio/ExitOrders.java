@@ -1,7 +1,8 @@
 package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class has the operations on the orders. Each {@code ExitPolicy} supplies the decisions, which the {@link Rebalancer} calls.
  */
-public abstract class ExitOrders {
+public abstract class ExitOrders implements ExitPolicy.Portfolios {
     protected final ExitKind[] kinds = ExitKind.values();
     protected final EngineClock clock;
     protected final SyntheticOrders orders;
@@ -30,46 +31,16 @@ public abstract class ExitOrders {
     private final StrategyRuntime strategies;
     private final PortfolioOrders proposer;
 
-    protected ExitOrders(ExitPolicies.Parts parts) {
+    protected ExitOrders(ExitParts parts) {
         clock = parts.state().clock();
         orders = parts.state().orders();
         desk = parts.desk();
         rules = parts.risk().exitRules();
-        strategies = parts.state().strategies();
+        strategies = parts.strategies();
         proposer = new PortfolioOrders(parts.state().limits(), orders, parts.proposals());
     }
 
-    /** Before each pass over a strategy that is exiting. */
-    protected abstract void onExiting(PortfolioLeg leg);
-
-    /** Before a pass takes note of the leg's market order. */
-    protected void beginPass(PortfolioLeg leg) {}
-
-    /** Notes what happened to the exit orders since the last pass: a trigger, or a cancellation by an operator or a halt. */
-    protected abstract void review(PortfolioLeg leg);
-
-    /** Sends, delays or cancels a triggered exit, once no other order of the leg is in its way. */
-    protected abstract void continueTriggered(PortfolioLeg leg, SyntheticOrder exit);
-
-    /** Brings the orders in line with the levels and the position. */
-    protected abstract void update(PortfolioLeg leg);
-
-    /** To be called before a stop is given up. Monitoring then reports a remainder that is too small to be closed. */
-    protected abstract void reportRemainder(PortfolioLeg leg);
-
     protected abstract long exitLots(PortfolioLeg leg);
-
-    /** Whether the leg's market order must be cancelled before it is sent. */
-    protected abstract boolean isOutOfDate(PortfolioLeg leg, SyntheticOrder order);
-
-    /** Whether a reduction waits for an operator's order that takes from the same position. */
-    protected abstract boolean awaitsOutsideClose(PortfolioLeg leg);
-
-    /** Whether a reduction that has ended unfilled is retried within a second, even in a halt. */
-    protected abstract boolean retriesReduction(PortfolioLeg leg);
-
-    /** Whether the pause after a rejection by the risk checks must not grow. */
-    protected abstract boolean isUrgent(PortfolioLeg leg);
 
     /** Opens the order for a level, and returns whether it was accepted. */
     protected final boolean submit(PortfolioLeg leg, ExitKind kind) {
@@ -87,7 +58,7 @@ public abstract class ExitOrders {
     }
 
     protected final void retryLater(PortfolioLeg leg) {
-        leg.exits().setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
+        leg.exits().setRetryNs(proposer.wakeAfter(leg, LegTimers.RETRY_NS));
     }
 
     protected final void startBelowMinimum(PortfolioLeg leg, SyntheticOrder exit) {
@@ -98,8 +69,8 @@ public abstract class ExitOrders {
         }
     }
 
-    /** Cancels the orders, and keeps the levels. */
-    void disarm(PortfolioLeg leg) {
+    @Override
+    public final void disarm(PortfolioLeg leg) {
         cancelExcept(leg, null);
     }
 
@@ -132,8 +103,8 @@ public abstract class ExitOrders {
         return orderId == SyntheticOrder.NONE ? null : orders.findOpen(orderId);
     }
 
-    /** The exit that was triggered and has not ended; null if there is none. */
-    protected final @Nullable SyntheticOrder triggered(PortfolioLeg leg) {
+    @Override
+    public final @Nullable SyntheticOrder triggered(PortfolioLeg leg) {
         for (ExitKind kind : kinds) {
             final SyntheticOrder order = open(leg, kind);
             if (order != null && order.isTriggered()) {

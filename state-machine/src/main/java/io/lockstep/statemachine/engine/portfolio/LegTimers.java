@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine.portfolio;
 
 /** The times at which a leg needs the rebalancer without any other change. Each is 0 while it is not set. */
 final class LegTimers {
+    static final long RETRY_NS = 1_000_000_000L;
+
     private LegTimers() {}
 
     /** {@link Long#MAX_VALUE} is never. */

@@ -24,7 +24,7 @@ final class LimitOrders {
         SyntheticOrder order = leg.firstLimitOrder();
         while (order != null) {
             final SyntheticOrder next = leg.nextLimitOrder(order);
-            final boolean isDeselected = (!order.isHeld() || order == TargetLimitOrders.waiting(leg))
+            final boolean isDeselected = (!order.isHeld() || order == TargetLimits.waiting(leg))
                     && leg.portfolio().rules().pairs().forbidsEntry(leg);
             if ((isDeselected || leg.target().supersedes(order)) && order.goal() != SyntheticOrder.Goal.CANCEL) {
                 desk.cancel(order);

@@ -92,7 +92,7 @@ public final class OpenTrade {
                 ? leg.portfolio().funds().lotsOfWeight(leg, target.value())
                 : target.value();
         final long held = leg.lots();
-        final long lots = target.isPending() && !TargetLimitOrders.applies(leg)
+        final long lots = target.isPending() && !TargetLimits.applies(leg)
                 ? Math.clamp(pending, Math.min(0, held), Math.max(0, held))
                 : held;
         if (lots != 0 && ppm != 0 && !target.isClosingOut()) {
@@ -106,7 +106,7 @@ public final class OpenTrade {
     void requestResize(long lots) {
         final Target target = leg.target();
         final boolean isEnding = target.isClosingOut()
-                || (target.isPending() && !TargetLimitOrders.applies(leg) && Long.signum(target.value()) != leg.side());
+                || (target.isPending() && !TargetLimits.applies(leg) && Long.signum(target.value()) != leg.side());
         if (leg.side() != 0 && Long.signum(lots) != -leg.side() && !isEnding) {
             final long kept = OrderSizes.toStep(leg.shard(), lots);
             final boolean isRemainder =

@@ -13,9 +13,7 @@ public final class OrderSizes {
 
     /** Rounds toward zero. */
     public static long toStep(Shard shard, long lots) {
-        final Instrument instrument = shard.instrument();
-        final long step =
-                Math.max(instrument.quantityStepLots(), instrument.filters().marketStepLots());
+        final long step = stepLots(shard);
         return lots / step * step;
     }
 
@@ -85,5 +83,12 @@ public final class OrderSizes {
             mayGrow |= order.side().sign() == side;
         }
         return mayGrow;
+    }
+
+    /** The quantity step of a market order. */
+    public static long stepLots(Shard shard) {
+        return Math.max(
+                shard.instrument().quantityStepLots(),
+                shard.instrument().filters().marketStepLots());
     }
 }

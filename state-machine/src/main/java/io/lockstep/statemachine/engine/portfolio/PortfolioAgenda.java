@@ -2,12 +2,18 @@ package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.MarginMode;
-import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import org.jspecify.annotations.Nullable;
 
 /** What is waiting across all strategies, so that an input with nothing to do costs two comparisons. It is derived, and in no snapshot. */
 public final class PortfolioAgenda {
-    private @Nullable LeverageDesk leverage;
+    /** Executes the strategies' requests for a leverage. */
+    public interface LeverageRequests {
+        void onStrategy(Shard shard, int strategyId, MarginMode mode, int leverage);
+
+        void onTickStrategy(PortfolioHost host, int strategyId, Shard shard, MarginMode mode, int leverage);
+    }
+
+    private @Nullable LeverageRequests leverage;
     /** Nothing is due before this time; 0 if that must be recalculated. */
     private long nextDueNs;
 
@@ -40,7 +46,7 @@ public final class PortfolioAgenda {
         return hadWork;
     }
 
-    public void attach(LeverageDesk desk) {
+    public void attach(LeverageRequests desk) {
         leverage = desk;
     }
 

@@ -86,7 +86,7 @@ public final class PortfolioFunds {
 
     /** The value of a spot purchase that waits in the engine, for which the wallet reserves nothing yet. */
     private static long waitingUnits(PortfolioLeg leg) {
-        final SyntheticOrder order = TargetLimitOrders.waiting(leg);
+        final SyntheticOrder order = TargetLimits.waiting(leg);
         return order == null || order.side() != Side.BUY || !isSpot(leg.shard())
                 ? 0
                 : Math.max(0, leg.shard().instrument().notionalUnits(order.priceTicks(), order.leavesLots()));

@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import org.jspecify.annotations.Nullable;
 
 /** One shard of a portfolio, with the strategy's own position, target and exits. Requests take effect after the callback. */
@@ -67,7 +67,7 @@ public final class PortfolioLeg {
                 value,
                 portfolio.nowNs(),
                 portfolio.orders().nextOrderId());
-        target.setRetryNs(Math.min(target.retryNs(), portfolio.nowNs() + Rebalancer.RETRY_NS));
+        target.setRetryNs(Math.min(target.retryNs(), portfolio.nowNs() + LegTimers.RETRY_NS));
         if (target.retryNs() != 0) {
             portfolio.agenda().expect(target.retryNs());
         }
@@ -86,8 +86,8 @@ public final class PortfolioLeg {
         if (side.sign() * lots() < 0
                 && Long.signum(target.value()) != side.sign()
                 && target.closeOut() != Target.CloseOut.EXIT_TRIGGERED
-                && Protection.isNearer(
-                        side, ticks, Protection.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
+                && OwnerStops.isNearer(
+                        side, ticks, OwnerStops.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
             requestExit(ExitKind.STOP_LOSS, ticks);
         }
     }

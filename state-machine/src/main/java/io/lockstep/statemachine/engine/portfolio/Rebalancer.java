@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
@@ -26,14 +27,13 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
  * market order at a time.
  */
 public final class Rebalancer {
-    static final long RETRY_NS = 1_000_000_000L;
 
     /** The pause doubles with each failure, up to 64 s. */
     private static final int MAX_DOUBLINGS = 6;
 
     private static final int MAX_PASSES = 1_000;
     /** How long increases wait for the order that reduces another leg. */
-    private static final long REDUCTION_TIMEOUT_NS = 10 * RETRY_NS;
+    private static final long REDUCTION_TIMEOUT_NS = 10 * LegTimers.RETRY_NS;
 
     private final SyntheticOrders orders;
     private final StrategyRuntime strategies;
@@ -66,7 +66,7 @@ public final class Rebalancer {
         this.policies = policies;
     }
 
-    private ExitOrders exits() {
+    private ExitPolicy.Portfolios exits() {
         return policies.current().portfolios();
     }
 
@@ -208,7 +208,7 @@ public final class Rebalancer {
         } else if (target.isExpired(leg.portfolio().nowNs())) {
             giveUp(leg, "target dropped: the price or the account's balance was unknown for a minute");
         } else if (target.retryNs() == 0) {
-            target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS));
+            target.setRetryNs(proposer.wakeAfter(leg, LegTimers.RETRY_NS));
         }
     }
 
@@ -237,7 +237,7 @@ public final class Rebalancer {
                 && has(leg, Behaviour.STUCK_LEGS);
         return reductionLots(leg) != 0
                 && !isOverdue
-                && !TargetLimitOrders.applies(leg)
+                && !TargetLimits.applies(leg)
                 && leg.target().failures() == 0
                 && leg.shard().inDoubt() == 0;
     }
@@ -329,10 +329,11 @@ public final class Rebalancer {
                 && (!target.isManual() || !leg.shard().account().isLeased())
                 && (isTemporary(gate)
                         || (gate == RejectReason.HALTED && target.isClosingOut() && areExitsSuspended(leg)))) {
-            target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS)); // the first rejection has reported the obstacle
+            target.setRetryNs(
+                    proposer.wakeAfter(leg, LegTimers.RETRY_NS)); // the first rejection has reported the obstacle
             return;
         }
-        if (TargetLimitOrders.applies(leg)) {
+        if (TargetLimits.applies(leg)) {
             if (!targetLimits.send(leg, lots, isLast, isReduction)) {
                 backOff(leg, true);
             }
@@ -367,7 +368,7 @@ public final class Rebalancer {
     private void backOff(PortfolioLeg leg, boolean isBrief) {
         final Target target = leg.target();
         final long doublings = isBrief ? 0 : Math.min(target.failures(), MAX_DOUBLINGS);
-        target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS << doublings));
+        target.setRetryNs(proposer.wakeAfter(leg, LegTimers.RETRY_NS << doublings));
         target.setFailures(target.failures() + 1);
     }
 

@@ -4,9 +4,9 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.EngineCandle;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import org.jspecify.annotations.Nullable;
@@ -185,13 +185,13 @@ public final class StrategyPortfolio {
             onTrade(shard, midTicks, 0);
         }
         final PortfolioLeg leg = shard.owners().find(strategyId);
-        if (leg != null && (leg.hasClosableRemainder() || TargetLimitOrders.isDue(leg))) {
+        if (leg != null && (leg.hasClosableRemainder() || TargetLimits.isDue(leg))) {
             leg.markChanged();
         }
     }
 
     /** @return the length of a bar that cannot be built from such candles; 0 if there is none */
-    public long onCandle(Shard shard, CandleInputs.Candle candle) {
+    public long onCandle(Shard shard, EngineCandle candle) {
         for (BarPeriod period : periods) {
             if (period.lengthNs() != candle.lengthNs() && period.lengthNs() % candle.lengthNs() != 0) {
                 return period.lengthNs();

@@ -6,13 +6,11 @@ import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TimeInForce;
-import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends, reprices and times out the order of a target with a {@link TargetLimit}. To the exits it is an ordinary limit order: they stay
@@ -41,18 +39,11 @@ final class TargetLimitOrders {
         this.proposer = proposer;
     }
 
-    /** Whether the leg's next order is a limit order. A reversal closes at market, because its exits belong to the next position. */
-    static boolean applies(PortfolioLeg leg) {
-        return leg.target().limit().isSet() && !leg.target().isClosingOut() && !isReversing(leg);
-    }
-
     /** Whether an earlier target's market entry still waits for a backstop's cancellation, and can give way to this limit. */
     static boolean replaces(PortfolioLeg leg, SyntheticOrder order) {
-        return applies(leg) && order.attempt().isDeferred() && order.side().sign() * leg.lots() >= 0;
-    }
-
-    private static boolean isReversing(PortfolioLeg leg) {
-        return Long.signum(leg.target().value()) * leg.side() < 0;
+        return TargetLimits.applies(leg)
+                && order.attempt().isDeferred()
+                && order.side().sign() * leg.lots() >= 0;
     }
 
     /**
@@ -66,26 +57,6 @@ final class TargetLimitOrders {
         return defeatsBackstop && scopes.backstopPpm(leg.shard(), leg.strategyId()) > 0;
     }
 
-    /** The target's order, if it waits in the engine. Like a resting order, it occupies a position slot and its cash. */
-    static @Nullable SyntheticOrder waiting(PortfolioLeg leg) {
-        final long orderId = leg.target().limit().orderId();
-        final SyntheticOrder order =
-                orderId == SyntheticOrder.NONE ? null : leg.portfolio().orders().findOpen(orderId);
-        return order != null && order.isHeld() ? order : null;
-    }
-
-    /** Whether the target's order waits in the engine, or is about to be sent again. */
-    static boolean isUnderWay(PortfolioLeg leg) {
-        return waiting(leg) != null
-                || (applies(leg) && leg.target().retryNs() != 0 && leg.target().failures() == 0);
-    }
-
-    /** Whether the market has reached the price of an order that waits in the engine. */
-    static boolean isDue(PortfolioLeg leg) {
-        final SyntheticOrder order = waiting(leg);
-        return order != null && TriggerList.isMarketable(order);
-    }
-
     void review(PortfolioLeg leg) {
         final TargetLimit limit = leg.target().limit();
         if (limit.dueNs() != 0 && limit.dueNs() < leg.portfolio().nowNs()) {
@@ -96,7 +67,7 @@ final class TargetLimitOrders {
             if (order.goal() != SyntheticOrder.Goal.CANCEL && isOutdated(leg, order)) {
                 limit.setWithdrawn();
                 desk.cancel(order);
-            } else if (isDue(leg)
+            } else if (TargetLimits.isDue(leg)
                     && !isBlocked(leg)
                     && !Rebalancer.isTemporary(risk.closed(leg.shard(), leg.strategyId()))) {
                 desk.release(order, order.leavesLots());
@@ -110,7 +81,7 @@ final class TargetLimitOrders {
             settle(leg, order);
         }
         limit.setOrder(SyntheticOrder.NONE, false);
-        if (applies(leg)
+        if (TargetLimits.applies(leg)
                 && Rebalancer.reductionLots(leg) != 0
                 && isHalted(leg)
                 && (limit.endsAtMarket() || !limit.isExpired())) {
@@ -139,7 +110,7 @@ final class TargetLimitOrders {
         final int side = order.side().sign();
         final long heldLots = leg.position().units() / leg.shard().instrument().unitsPerLot();
         final long roundingLots = Math.abs(heldLots - leg.lots());
-        return !applies(leg)
+        return !TargetLimits.applies(leg)
                 || leg.target().limit().isExpired()
                 || order.terms().isImmediate() != waitsInEngine(leg, side)
                 || order.terms().priceTicks() != priceTicks(leg, side)
@@ -156,7 +127,7 @@ final class TargetLimitOrders {
                 target.drop();
             }
         } else if (order.state() == OrderState.NOT_SENT || isExitCancelledAtVenue(leg, order) || hasMissed(order)) {
-            target.setRetryNs(proposer.wakeAfter(leg, Rebalancer.RETRY_NS));
+            target.setRetryNs(proposer.wakeAfter(leg, LegTimers.RETRY_NS));
         } else if (!target.limit().isWithdrawn()) {
             final boolean isByPerson = order.state() == OrderState.CANCELLED && order.reason() == RejectReason.NONE;
             end(leg, target.limit().endsAtMarket() && order.side().sign() * leg.lots() < 0 && !isByPerson);
@@ -186,7 +157,7 @@ final class TargetLimitOrders {
     private static void end(PortfolioLeg leg, boolean atMarket) {
         if (atMarket) {
             leg.target().continueAtMarket();
-        } else if (isReversing(leg)) {
+        } else if (TargetLimits.isReversing(leg)) {
             leg.requestTarget(Target.Kind.LOTS, 0);
         } else {
             leg.target().drop();

@@ -84,7 +84,7 @@ public final class TradeCommands {
             return commands().close(shard, ownerId, closingSide(held), lots, kept == 0);
         }
         final Target target = leg.target();
-        final boolean isTrading = target.isPending() && !TargetLimitOrders.applies(leg);
+        final boolean isTrading = target.isPending() && !TargetLimits.applies(leg);
         if (kept != 0 && (isTrading || target.isClosingOut() || target.orderId() != SyntheticOrder.NONE)) {
             return RejectReason.WRONG_STATE;
         }

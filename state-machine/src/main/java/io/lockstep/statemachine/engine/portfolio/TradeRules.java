@@ -153,7 +153,7 @@ public final class TradeRules {
     }
 
     private static boolean isOccupied(PortfolioLeg leg) {
-        if (leg.side() != 0 || leg.target().orderId() != SyntheticOrder.NONE || TargetLimitOrders.isUnderWay(leg)) {
+        if (leg.side() != 0 || leg.target().orderId() != SyntheticOrder.NONE || TargetLimits.isUnderWay(leg)) {
             return true;
         }
         for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {

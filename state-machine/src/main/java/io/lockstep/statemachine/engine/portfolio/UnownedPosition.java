@@ -3,7 +3,6 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.risk.ExitRules;
 
 /** The position that a shard's recovered fills, whose orders are not in the log, have left without a known owner. */
 public final class UnownedPosition {
@@ -89,7 +88,7 @@ public final class UnownedPosition {
 
     public void clearIfClosed(Shard shard) {
         if (exists()
-                && Math.abs(shard.owners().sharedLots(shard)) < ExitRules.stepLots(shard)
+                && Math.abs(shard.owners().sharedLots(shard)) < OrderSizes.stepLots(shard)
                 && (extent == Extent.SHARED_PART || shard.owners().areFlat())) {
             clear();
         }

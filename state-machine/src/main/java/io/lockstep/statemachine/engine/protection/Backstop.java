@@ -18,7 +18,7 @@ public record Backstop(BackstopState state, long ticks, long lots) {
         long lots = 0;
         long ticks = 0;
         for (SyntheticOrder order = shard.backstops().first(); order != null; order = orders.after(order)) {
-            if (Protection.ownerOf(order) == ownerId && order.state().isOnBook() && Protection.isStop(order)) {
+            if (OwnerStops.ownerOf(order) == ownerId && order.state().isOnBook() && OwnerStops.isStop(order)) {
                 lots += order.leavesLots();
                 ticks = order.terms().triggerTicks();
             }

@@ -15,9 +15,9 @@ public final class LostStops {
 
     /** To be called for an order that is about to be given up, or cancelled with its whole scope. */
     public void remember(SyntheticOrder order) {
-        if (Protection.isStop(order)) {
+        if (OwnerStops.isStop(order)) {
             put(
-                    Protection.ownerOf(order),
+                    OwnerStops.ownerOf(order),
                     -order.side().sign() * Math.max(1, order.terms().triggerTicks()));
         }
     }
@@ -36,8 +36,8 @@ public final class LostStops {
     }
 
     public void onOrder(SyntheticOrder order) {
-        if (!byOwner.isEmpty() && order.isArmed() && Protection.isStop(order)) {
-            byOwner.remove(Protection.ownerOf(order));
+        if (!byOwner.isEmpty() && order.isArmed() && OwnerStops.isStop(order)) {
+            byOwner.remove(OwnerStops.ownerOf(order));
         }
     }
 
@@ -52,7 +52,7 @@ public final class LostStops {
     }
 
     private void forgetIfClosed(Shard shard, int ownerId) {
-        if (Long.signum(signedTicks(ownerId)) * Protection.lotsOf(shard, ownerId) <= 0) {
+        if (Long.signum(signedTicks(ownerId)) * OwnerStops.lotsOf(shard, ownerId) <= 0) {
             byOwner.remove(ownerId);
         }
     }

@@ -20,7 +20,6 @@ import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
-import io.lockstep.statemachine.engine.portfolio.ShardOwners;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
@@ -29,7 +28,7 @@ import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.Strategies;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.time.Timers;
 import org.agrona.collections.Hashing;
@@ -46,7 +45,7 @@ public final class Protection {
     private final Slots<Shard> shards;
     private final RiskScopes scopes;
     private final SyntheticOrders orders;
-    private final StrategyRuntime strategies;
+    private final StrategyRegistry strategies;
     private final long nowNs;
     private final boolean exitsSurviveHalts;
     /** The stop that triggers first, by shard and owner. */
@@ -62,8 +61,8 @@ public final class Protection {
         strategies = state.strategies();
         nowNs = state.clock().nowNs();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
-            if (isStop(order)) {
-                final long key = Hashing.compoundKey(order.shard().shardId(), ownerOf(order));
+            if (OwnerStops.isStop(order)) {
+                final long key = Hashing.compoundKey(order.shard().shardId(), OwnerStops.ownerOf(order));
                 coveredLots.put(
                         key, Math.min(Long.MAX_VALUE - coveredLots(order), coveredLots.get(key)) + coveredLots(order));
                 final SyntheticOrder other = stops.get(key);
@@ -84,54 +83,10 @@ public final class Protection {
                                 < 0);
     }
 
-    /** Whether an order is a stop-loss or trailing stop of its owner's position. */
-    public static boolean isStop(SyntheticOrder order) {
-        return order.isStop() && isActive(order) && order.side().sign() * lotsOf(order.shard(), ownerOf(order)) < 0;
-    }
-
-    private static boolean isActive(SyntheticOrder order) {
-        return !order.isHeld() && !order.awaitsActivation() && order.goal() != SyntheticOrder.Goal.CANCEL;
-    }
-
     /** The most that an exit takes from its owner's position. A pending amendment has changed its extra part already. */
     public static long coveredLots(SyntheticOrder exit) {
         final long extraLots = exit.purpose().extraLots();
         return Math.max(0, (extraLots > 0 ? exit.wantedLots() - exit.filledLots() : exit.leavesLots()) - extraLots);
-    }
-
-    /** Whether a stop on this side triggers before another one. A price of 0 stands for no stop. */
-    public static boolean isNearer(Side side, long ticks, long otherTicks) {
-        return ticks > 0 && (otherTicks == 0 || side.sign() * (ticks - otherTicks) < 0);
-    }
-
-    /** The price of an owner's first stop, even if a kill has suspended it; 0 if there is none. */
-    public static long nearestStopTicks(SyntheticOrders orders, Shard shard, int ownerId) {
-        final PortfolioLeg leg = shard.owners().find(ownerId);
-        long nearest = leg != null && leg.reliesOnStop() ? leg.exits().level(ExitKind.STOP_LOSS) : 0;
-        for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
-            if (order.shard() == shard
-                    && ownerOf(order) == ownerId
-                    && isStop(order)
-                    && isNearer(order.side(), order.terms().triggerTicks(), nearest)) {
-                nearest = order.terms().triggerTicks();
-            }
-        }
-        return nearest;
-    }
-
-    public static int ownerOf(SyntheticOrder order) {
-        final ShardOwners owners = order.shard().owners();
-        final boolean isOwn =
-                owners.areSeparate() ? order.ownerId() != Owner.ANY : owners.find(order.strategyId()) != null;
-        return isOwn ? order.ownerId() : Owner.OPERATOR;
-    }
-
-    /** Rounded toward zero to the quantity step. */
-    public static long lotsOf(Shard shard, int ownerId) {
-        final long step = ownerId == Owner.OPERATOR && !shard.owners().areSeparate()
-                ? shard.instrument().quantityStepLots()
-                : ExitRules.stepLots(shard);
-        return shard.owners().units(ownerId) / shard.instrument().unitsPerLot() / step * step;
     }
 
     /** All open positions, ordered by shard and owner. */
@@ -171,7 +126,7 @@ public final class Protection {
     }
 
     private void add(Slots<OwnedPosition> found, Shard shard, int ownerId, boolean marksUnowned) {
-        final long lots = lotsOf(shard, ownerId);
+        final long lots = OwnerStops.lotsOf(shard, ownerId);
         if (lots == 0) {
             return;
         }
@@ -272,15 +227,16 @@ public final class Protection {
     private static long walletLots(SyntheticOrder order) {
         final boolean isSpotSale =
                 order.side() == Side.SELL && order.shard().instrument().kind().isSpot();
-        return isSpotSale && order.role() == OrderRole.STOP && isActive(order)
+        return isSpotSale && order.role() == OrderRole.STOP && OwnerStops.isActive(order)
                 ? Math.min(order.leavesLots(), order.purpose().extraLots())
                 : 0;
     }
 
     private StopState stateOf(SyntheticOrder stop, long lots) {
         final Shard shard = stop.shard();
-        final boolean isWhole = coveredLots.get(Hashing.compoundKey(shard.shardId(), ownerOf(stop))) >= Math.abs(lots);
-        if (!isWhole && shard.lostStops().signedTicks(ownerOf(stop)) != 0) {
+        final boolean isWhole =
+                coveredLots.get(Hashing.compoundKey(shard.shardId(), OwnerStops.ownerOf(stop))) >= Math.abs(lots);
+        if (!isWhole && shard.lostStops().signedTicks(OwnerStops.ownerOf(stop)) != 0) {
             return StopState.CANCELLED;
         } else if (stop.role() == OrderRole.STOP && lacksItsPrice(stop)) {
             return stop.isTriggered() ? StopState.BLOCKED : StopState.NO_PRICES;

@@ -37,8 +37,7 @@ public final class ChangeDesk {
     private final Corrections corrections;
     private final ValuationTerms terms;
     private final Outputs out;
-    private Slots<PendingChange> pending = new Slots<>();
-    private long nextChangeId = 1;
+    private final PendingChanges changes = new PendingChanges();
     private @Nullable VenueDesk venues;
 
     public ChangeDesk(
@@ -180,15 +179,14 @@ public final class ChangeDesk {
 
     /** Makes a change wait for approval by a second person. */
     public RejectReason propose(long sessionId, PendingChange.Wanted wanted) {
-        if (pending.end() >= limits.of(Limit.PENDING_CHANGES)) {
+        if (changes.pending().end() >= limits.of(Limit.PENDING_CHANGES)) {
             if (!(wanted instanceof PendingChange.NewState) || !levels.has(Behaviour.EXPIRING_REQUESTS)) {
                 return RejectReason.CAPACITY;
             }
             // Beyond the capacity, each scope has at most one request to resume.
             dropResumes(scopes.get(wanted.scope(), wanted.scopeId()), TradingState.HALTED, sessions.person(sessionId));
         }
-        final PendingChange change = new PendingChange(nextChangeId++, sessions.person(sessionId), wanted);
-        pending.add(change);
+        final PendingChange change = changes.add(sessions.person(sessionId), wanted);
         scheduleExpiry(change.changeId());
         out.changeProposed(change);
         return RejectReason.SECOND_PERSON;
@@ -196,8 +194,8 @@ public final class ChangeDesk {
 
     /** Requests from before {@link Behaviour#EXPIRING_REQUESTS} get their full lifetime when the level is raised. */
     public void scheduleExpiries() {
-        for (int i = 0; i < pending.end(); i++) {
-            scheduleExpiry(pending.get(i).changeId());
+        for (int i = 0; i < changes.pending().end(); i++) {
+            scheduleExpiry(changes.pending().get(i).changeId());
         }
     }
 
@@ -214,7 +212,7 @@ public final class ChangeDesk {
 
     /** Another person consents, or anybody drops it. */
     public RejectReason decide(long sessionId, long changeId, boolean approved) {
-        final PendingChange change = find(changeId);
+        final PendingChange change = changes.find(changeId);
         if (change == null) {
             return RejectReason.UNKNOWN_CHANGE;
         }
@@ -233,7 +231,7 @@ public final class ChangeDesk {
     }
 
     private void dropResumes(RiskScope scope, TradingState state, String person) {
-        final Slots<PendingChange> before = pending;
+        final Slots<PendingChange> before = changes.pending();
         for (int i = 0; i < before.end(); i++) {
             if (before.get(i).wanted() instanceof PendingChange.NewState to
                     && to.scope() == scope.kind()
@@ -246,7 +244,7 @@ public final class ChangeDesk {
 
     /** A request carries all of a shard's limits, so its approval would also undo those that are tightened now. */
     private void dropLooserLimits(RiskScope shard, long[] values, String person) {
-        final Slots<PendingChange> before = pending;
+        final Slots<PendingChange> before = changes.pending();
         for (int i = 0; i < before.end(); i++) {
             if (before.get(i).wanted() instanceof PendingChange.NewShardLimits to
                     && to.scopeId() == shard.id()
@@ -313,41 +311,12 @@ public final class ChangeDesk {
         }
     }
 
-    private @Nullable PendingChange find(long changeId) {
-        for (int i = 0; i < pending.end(); i++) {
-            if (pending.get(i).changeId() == changeId) {
-                return pending.get(i);
-            }
-        }
-        return null;
-    }
-
     private void remove(long changeId) {
         timers.cancel(timers.find(TimerKind.CHANGE_EXPIRY, changeId));
-        final Slots<PendingChange> old = pending;
-        pending = new Slots<>();
-        for (int i = 0; i < old.end(); i++) {
-            if (old.get(i).changeId() != changeId) {
-                pending.add(old.get(i));
-            }
-        }
+        changes.remove(changeId);
     }
 
-    /** Those that wait, the oldest first. */
-    public Slots<PendingChange> pending() {
-        return pending;
-    }
-
-    /** Of the change that was proposed last; 0 where none was. */
-    public long lastChangeId() {
-        return nextChangeId - 1;
-    }
-
-    public long nextChangeId() {
-        return nextChangeId;
-    }
-
-    public void restoreNextChangeId(long changeId) {
-        nextChangeId = changeId;
+    public PendingChanges state() {
+        return changes;
     }
 }

@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 
 /** Decides which orders the risk checks treat as exits, and how much of one is sent at once. */
@@ -67,13 +68,6 @@ public final class ExitRules {
     /** Whether this is a limit order of a bracket or OCO on the side that closes its owner's position. */
     boolean isTarget(CheckedOrder order) {
         return order.isLinked && order.terms().type() == OrderType.LIMIT && closableLots(order) > 0;
-    }
-
-    /** The quantity step of a market order. */
-    public static long stepLots(Shard shard) {
-        return Math.max(
-                shard.instrument().quantityStepLots(),
-                shard.instrument().filters().marketStepLots());
     }
 
     /** False for logs of earlier behaviour levels. */
@@ -154,7 +148,7 @@ public final class ExitRules {
     }
 
     private long partLots(CheckedOrder order) {
-        final long step = stepLots(order.shard());
+        final long step = OrderSizes.stepLots(order.shard());
         final long maxLots = Math.min(confirmedLots(order), exemptLots(order)) / step * step;
         return partLots(order.shard(), Math.min(order.lots, maxLots), maxStepsByValue(order));
     }
@@ -167,7 +161,7 @@ public final class ExitRules {
         final Instrument instrument = order.shard().instrument();
         final long netLots = -order.side().sign() * order.shard().position().lots() - order.othersLots();
         if (netLots >= order.lots
-                || netLots < Math.max(stepLots(order.shard()), instrument.minQuantityLots())
+                || netLots < Math.max(OrderSizes.stepLots(order.shard()), instrument.minQuantityLots())
                 || !order.terms().type().isStop()
                 || !order.terms().type().isAtMarket()
                 || instrument.kind().isSpot()
@@ -186,7 +180,7 @@ public final class ExitRules {
                 || (order.terms().type().isAtMarket() && !instrument.filters().marketHasMaxNotional())) {
             return Long.MAX_VALUE;
         }
-        final long stepUnits = instrument.notionalUnits(order.valuedTicks(), stepLots(order.shard()));
+        final long stepUnits = instrument.notionalUnits(order.valuedTicks(), OrderSizes.stepLots(order.shard()));
         return stepUnits <= 0
                 ? Long.MAX_VALUE
                 : Math.max(1, (maxUnits - maxUnits / NOTIONAL_HEADROOM_DIVISOR) / stepUnits);
@@ -200,7 +194,7 @@ public final class ExitRules {
     }
 
     private static long partLots(Shard shard, long lots, long maxStepsByValue) {
-        final long step = stepLots(shard);
+        final long step = OrderSizes.stepLots(shard);
         final long marketMax = shard.instrument().filters().marketMaxLots();
         final long max = Math.min(shard.instrument().maxQuantityLots(), shard.limit(RiskLimit.MAX_ORDER_LOTS));
         final long maxSteps = Math.min(maxStepsByValue, (marketMax > 0 ? Math.min(max, marketMax) : max) / step);

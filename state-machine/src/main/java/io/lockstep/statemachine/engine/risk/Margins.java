@@ -10,6 +10,8 @@ import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.sum.ShardSum;
 import io.lockstep.statemachine.engine.sum.Summation;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
+import io.lockstep.statemachine.engine.venue.MarginStatus;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -246,5 +248,17 @@ public final class Margins {
         }
         final ShardSum others = excludesIsolated ? sums(of).unlockedCollateral : sums(of).collateral;
         return others.total(of.accounts().walletUnits(), of, 0);
+    }
+
+    public MarginStatus status(Shard shard) {
+        final LeverageRequest request = shard.leverageRequest();
+        return new MarginStatus(
+                shard.marginMode(),
+                shard.leverage(),
+                request.mode(),
+                request.leverage(),
+                request.isPending(),
+                request.code(),
+                liquidationTicks(shard));
     }
 }

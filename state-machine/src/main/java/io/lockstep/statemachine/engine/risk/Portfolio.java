@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.budget.Budget;
 import io.lockstep.statemachine.engine.budget.BudgetUse;
 import io.lockstep.statemachine.engine.order.Side;
-import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.sum.ShardSum;
 import io.lockstep.statemachine.engine.sum.Summation;
@@ -30,12 +30,12 @@ public final class Portfolio {
     }
 
     private final Slots<Shard> shards;
-    private final StrategyRuntime strategies;
+    private final StrategyRegistry strategies;
     private final Valuation valuation;
     private final Summation summation;
     private final Long2ObjectHashMap<ScopeSums> byScope = new Long2ObjectHashMap<>();
 
-    public Portfolio(Slots<Shard> shards, StrategyRuntime strategies, Valuation valuation, Summation summation) {
+    public Portfolio(Slots<Shard> shards, StrategyRegistry strategies, Valuation valuation, Summation summation) {
         this.shards = shards;
         this.strategies = strategies;
         this.valuation = valuation;

@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.EngineCandle;
+import io.lockstep.statemachine.engine.portfolio.PortfolioAgenda;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** The bars that a strategy declared. Most have none, and then the market costs one look. */
@@ -51,7 +53,7 @@ final class BarList {
     }
 
     /** @return the length of a bar that cannot be built from such candles; 0 if there is none */
-    long onCandle(Shard shard, CandleInputs.Candle candle, StrategyRuntime runtime) {
+    long onCandle(Shard shard, EngineCandle candle, PortfolioAgenda agenda) {
         for (int i = 0; i < all.end(); i++) {
             final Bars bars = all.get(i);
             if (bars.shard() != shard) {
@@ -61,7 +63,7 @@ final class BarList {
                 return bars.lengthNs();
             }
             bars.onCandle(clock.nowNs(), candle);
-            runtime.agenda().expect(bars.dueNs());
+            agenda.expect(bars.dueNs());
         }
         return 0;
     }

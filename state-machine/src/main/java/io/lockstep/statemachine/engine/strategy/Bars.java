@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.EngineCandle;
 
 /**
  * OHLCV bars of a fixed duration, built from trades or mid prices and aligned to the Unix epoch in log time. The
@@ -80,7 +81,7 @@ public final class Bars {
     }
 
     /** Adds a whole candle, which counts as one trade. If the strategy started during it, it still begins the first bar. */
-    void onCandle(long nowNs, CandleInputs.Candle candle) {
+    void onCandle(long nowNs, EngineCandle candle) {
         final long[] values = memory.values;
         final int next = at + NEXT;
         if (values[next + CLOSE] == 0 && candle.openNs() == values[at + START_NS] - lengthNs()) {

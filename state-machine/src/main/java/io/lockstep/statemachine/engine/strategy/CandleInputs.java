@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.market.EngineCandle;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
@@ -12,8 +13,6 @@ import io.lockstep.statemachine.engine.time.EngineClock;
  * other input, the caller carries out the resulting proposals.
  */
 public final class CandleInputs {
-    /** A candle in the engine's ticks and lots. */
-    public record Candle(long openNs, long lengthNs, long open, long high, long low, long close, long volumeLots) {}
 
     private final EngineClock clock;
     private final OrderDesk desk;
@@ -62,14 +61,16 @@ public final class CandleInputs {
      *
      * @return the length of a bar that cannot be built from such candles; 0 if there is none
      */
-    public long addToBars(int instrumentId, Candle candle) {
+    public long addToBars(int instrumentId, EngineCandle candle) {
         final Subscriptions subscriptions = strategies.subscriptions(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);
             final StrategyPortfolio portfolio = slot.portfolio();
             final long unfitNs = portfolio != null
                     ? portfolio.onCandle(subscriptions.shard(i), candle)
-                    : slot.isActive() ? slot.context().bars().onCandle(subscriptions.shard(i), candle, strategies) : 0;
+                    : slot.isActive()
+                            ? slot.context().bars().onCandle(subscriptions.shard(i), candle, strategies.agenda())
+                            : 0;
             if (unfitNs != 0) {
                 return unfitNs;
             }

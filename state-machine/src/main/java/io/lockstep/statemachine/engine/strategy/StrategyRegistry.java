@@ -9,11 +9,13 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.hook.HookStrategy;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioAgenda;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import org.jspecify.annotations.Nullable;
 
 /** The defined strategies and their subscriptions. It constructs strategies, and replaces one version by the next. */
-final class StrategyRegistry {
+public final class StrategyRegistry {
     /** Builds the context of a strategy that is about to be constructed. */
     interface Contexts {
         StrategyContext create(int strategyId, Slots<Shard> shards);
@@ -25,6 +27,7 @@ final class StrategyRegistry {
     private final StrategyTraces traces;
     private final Contexts contexts;
     private final StrategyCalls calls;
+    private final PortfolioAgenda agenda;
     private final Slots<StrategySlot> strategies = new Slots<>();
     private final Slots<Subscriptions> byInstrument = new Slots<>();
 
@@ -34,8 +37,10 @@ final class StrategyRegistry {
             StrategyFactory factory,
             StrategyTraces traces,
             StrategyCalls calls,
+            PortfolioAgenda agenda,
             Contexts contexts) {
         this.calls = calls;
+        this.agenda = agenda;
         this.limits = limits;
         this.levels = levels;
         this.factory = factory;
@@ -44,7 +49,7 @@ final class StrategyRegistry {
     }
 
     /** See {@link StrategyRuntime#define}. */
-    RejectReason define(int strategyId, String kind, String name, Slots<Shard> shards) {
+    public RejectReason define(int strategyId, String kind, String name, Slots<Shard> shards) {
         final StrategySlot known = strategies.find(strategyId);
         if (known == null && !levels.admits(limits, Limit.STRATEGIES, strategyId)) {
             return RejectReason.CAPACITY;
@@ -185,5 +190,29 @@ final class StrategyRegistry {
 
     Slots<StrategySlot> strategies() {
         return strategies;
+    }
+
+    /** Null for an id that is not defined. */
+    public @Nullable StrategySlot find(int strategyId) {
+        return strategies.find(strategyId);
+    }
+
+    /** Every strategy's id is below this. */
+    public int end() {
+        return strategies.end();
+    }
+
+    /** Whether a strategy's proposals are executed; an operator's always are. */
+    public boolean mayPropose(int strategyId) {
+        final StrategySlot slot = strategies.find(strategyId);
+        return strategyId == SyntheticOrder.NO_STRATEGY || (slot != null && slot.isActive());
+    }
+
+    public PortfolioAgenda agenda() {
+        return agenda;
+    }
+
+    public StrategyCalls calls() {
+        return calls;
     }
 }

@@ -48,6 +48,7 @@ public final class StrategyRuntime implements OrderListener {
                 factory,
                 traces,
                 calls,
+                agenda,
                 (id, shards) -> new StrategyContext(
                         id,
                         new PortfolioHost(id, shards, levels, clock, orders, agenda, traces, out),
@@ -256,7 +257,7 @@ public final class StrategyRuntime implements OrderListener {
 
     /** Whether a strategy's proposals are to be heard; an operator's always are. */
     public boolean mayPropose(int strategyId) {
-        return strategyId == SyntheticOrder.NO_STRATEGY || active(strategyId) != null;
+        return registry.mayPropose(strategyId);
     }
 
     /** A strategy that faulted and was not taken yet; null when there is none. */
@@ -349,6 +350,10 @@ public final class StrategyRuntime implements OrderListener {
                 fault(slot, calls.leave(e));
             }
         }
+    }
+
+    public StrategyRegistry registry() {
+        return registry;
     }
 
     public StrategyCalls calls() {

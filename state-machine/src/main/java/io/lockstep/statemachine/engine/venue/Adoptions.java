@@ -6,19 +6,30 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
 import io.lockstep.statemachine.engine.ledger.ShardAccounts;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Turns unowned coins, or a derivative position that only the venue has, into an owner's position. No wallet changes. */
 public final class Adoptions {
     private final EngineState state;
+    private final ExitPolicies policies;
+    private final ChangeDesk changes;
     private final Bookkeeper bookkeeper;
     private final Resumptions resumptions;
 
-    Adoptions(EngineState state, Bookkeeper bookkeeper, Resumptions resumptions) {
+    Adoptions(
+            EngineState state,
+            Bookkeeper bookkeeper,
+            Resumptions resumptions,
+            ChangeDesk changes,
+            ExitPolicies policies) {
+        this.policies = policies;
+        this.changes = changes;
         this.state = state;
         this.bookkeeper = bookkeeper;
         this.resumptions = resumptions;
@@ -34,7 +45,7 @@ public final class Adoptions {
                 shard.instrument().quantityExponent(),
                 shard.instrument().priceExponent());
         final RejectReason reason = check(shard, change);
-        return reason == RejectReason.NONE ? state.changes().propose(sessionId, change) : reason;
+        return reason == RejectReason.NONE ? changes.propose(sessionId, change) : reason;
     }
 
     private RejectReason check(Shard shard, TermsChange.Adoption change) {
@@ -91,8 +102,7 @@ public final class Adoptions {
                 .book(change.priceTicks(), change.lots() * shard.instrument().unitsPerLot(), 0);
 
         // An assignment to the same owner publishes the position, and sets its stop.
-        final RejectReason assigned = state.exits()
-                .current()
+        final RejectReason assigned = policies.current()
                 .commands()
                 .assign(shard, change.ownerId(), change.ownerId(), Math.abs(change.lots()), change.stopTicks());
         if (!shard.instrument().kind().isSpot()

@@ -10,7 +10,9 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioAgenda;
 import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
+import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -19,15 +21,17 @@ import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 
 /** Passes requests for leverage to the lease holder until it reports a result. Repeating one at the venue is harmless. */
-public final class LeverageDesk {
+public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
     public static final String UNAVAILABLE = "setting leverage needs behaviour level 9: run lockstep command upgrade";
 
     private final EngineState state;
+    private final ChangeDesk changes;
     private final Leases leases;
     private final OrderWorker worker;
     private final Outputs out;
 
-    LeverageDesk(EngineState state, Leases leases, OrderWorker worker, Outputs out) {
+    LeverageDesk(EngineState state, Leases leases, OrderWorker worker, Outputs out, ChangeDesk changes) {
+        this.changes = changes;
         this.state = state;
         this.leases = leases;
         this.worker = worker;
@@ -47,7 +51,7 @@ public final class LeverageDesk {
                 ? request.exists() && !request.isMetBy(shard)
                 : shard.leverage() > 0
                         && (leverage > shard.leverage() || (mode == MarginMode.CROSS && shard.marginMode() != mode));
-        return loosens ? state.changes().propose(sessionId, change) : apply(change);
+        return loosens ? changes.propose(sessionId, change) : apply(change);
     }
 
     RejectReason apply(TermsChange.Leverage change) {
@@ -66,6 +70,7 @@ public final class LeverageDesk {
      *
      * @throws IllegalStateException below the behaviour level, or on spot
      */
+    @Override
     public void onStrategy(Shard shard, int strategyId, MarginMode mode, int leverage) {
         if (!state.levels().has(Behaviour.VENUE_EVENTS)) {
             throw new IllegalStateException(UNAVAILABLE);
@@ -89,6 +94,7 @@ public final class LeverageDesk {
     }
 
     /** A constructor also runs when a snapshot is loaded, so it must change nothing. A strategy that is not running is ignored. */
+    @Override
     public void onTickStrategy(PortfolioHost host, int strategyId, Shard shard, MarginMode mode, int leverage) {
         final StrategySlot slot = state.strategies().find(strategyId);
         if (slot == null || slot.context().host() != host) {
@@ -174,7 +180,7 @@ public final class LeverageDesk {
     }
 
     public RejectReason onQuery(long sessionId, Shard shard) {
-        out.marginInfo(sessionId, shard.shardId(), MarginStatus.of(new Margins(state), shard));
+        out.marginInfo(sessionId, shard.shardId(), new Margins(state).status(shard));
         return RejectReason.NONE;
     }
 }

@@ -1,9 +1,7 @@
 package io.lockstep.statemachine.engine.venue;
 
-import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.MarginMode;
-import io.lockstep.statemachine.engine.risk.Margins;
 
 /**
  * A shard's margin settings, for queries and monitoring.
@@ -20,17 +18,6 @@ public record MarginStatus(
         boolean isPending,
         int code,
         long liquidationTicks) {
-    public static MarginStatus of(Margins margins, Shard shard) {
-        final LeverageRequest request = shard.leverageRequest();
-        return new MarginStatus(
-                shard.marginMode(),
-                shard.leverage(),
-                request.mode(),
-                request.leverage(),
-                request.isPending(),
-                request.code(),
-                margins.liquidationTicks(shard));
-    }
 
     /** Whether entries are rejected, because the venue does not have the requested settings. */
     public boolean differs() {

@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
+import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
@@ -22,10 +23,12 @@ public final class Resumptions {
     private static final int MAX_WALLETS = 32;
 
     private final EngineState state;
+    private final ChangeDesk changes;
     private final Supervision supervision;
     private final Corrections corrections;
 
-    Resumptions(EngineState state, Supervision supervision, Corrections corrections) {
+    Resumptions(EngineState state, Supervision supervision, Corrections corrections, ChangeDesk changes) {
+        this.changes = changes;
         this.state = state;
         this.supervision = supervision;
         this.corrections = corrections;
@@ -50,8 +53,8 @@ public final class Resumptions {
     }
 
     public RejectReason request(long sessionId, RiskScope scope) {
-        return state.changes()
-                .propose(sessionId, TermsChange.Resumption.of(scope.kind(), scope.id(), new Slots<>(), state.assets()));
+        return changes.propose(
+                sessionId, TermsChange.Resumption.of(scope.kind(), scope.id(), new Slots<>(), state.assets()));
     }
 
     /** The request fixes the amounts, so that its approval cannot accept a later loss. */
@@ -75,10 +78,8 @@ public final class Resumptions {
         }
         return wallets.end() == 0
                 ? RejectReason.WRONG_STATE
-                : state.changes()
-                        .propose(
-                                sessionId,
-                                TermsChange.Resumption.of(Scope.ACCOUNT, accountId, wallets, state.assets()));
+                : changes.propose(
+                        sessionId, TermsChange.Resumption.of(Scope.ACCOUNT, accountId, wallets, state.assets()));
     }
 
     RejectReason apply(TermsChange.Resumption change, long changeId) {

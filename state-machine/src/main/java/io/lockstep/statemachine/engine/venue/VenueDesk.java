@@ -5,9 +5,11 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.Corrections;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.risk.TermsChange;
 
@@ -19,13 +21,19 @@ public final class VenueDesk {
     private final Adoptions adoptions;
     private final Outputs out;
 
-    public VenueDesk(ExitPolicies.Parts parts, Leases leases, Supervision supervision, Corrections corrections) {
+    public VenueDesk(
+            ExitParts parts,
+            Leases leases,
+            Supervision supervision,
+            Corrections corrections,
+            ChangeDesk changes,
+            ExitPolicies policies) {
         state = parts.state();
         out = parts.out();
-        leverage = new LeverageDesk(state, leases, parts.desk().worker(), out);
-        resumptions = new Resumptions(state, supervision, corrections);
-        adoptions = new Adoptions(state, parts.bookkeeper(), resumptions);
-        state.changes().attach(this);
+        leverage = new LeverageDesk(state, leases, parts.desk().worker(), out, changes);
+        resumptions = new Resumptions(state, supervision, corrections, changes);
+        adoptions = new Adoptions(state, parts.bookkeeper(), resumptions, changes, policies);
+        changes.attach(this);
         state.strategies().agenda().attach(leverage);
         leases.attach(this);
     }
