@@ -19,6 +19,7 @@ import io.lockstep.statemachine.engine.order.BackstopOrders;
 import io.lockstep.statemachine.engine.order.Backstops;
 import io.lockstep.statemachine.engine.order.DeferredAttempts;
 import io.lockstep.statemachine.engine.order.Executions;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -70,6 +71,7 @@ public final class Engine implements Inputs {
     private final Limits limits = new Limits();
     private final Levels levels = new Levels();
     private final ExitPolicies policies = new ExitPolicies(levels);
+    private final PassLimit passes = new PassLimit();
     private final EngineClock clock = new EngineClock();
     private final Timers timers = new Timers(limits);
     private final Sessions sessions = new Sessions(limits);
@@ -109,16 +111,15 @@ public final class Engine implements Inputs {
     private final VenueDesk venues;
     private final Retirements retirements;
 
-    public Engine(
-            Outputs out, StrategyFactory strategyFactory, ExitPolicies.Factory legacy, ExitPolicies.Factory today) {
+    public Engine(Outputs out, StrategyFactory strategyFactory, ExitParts.Factory legacy, ExitParts.Factory today) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
         outbox = new Outbox(clock, out, levels, policies);
-        final Portfolio portfolio = new Portfolio(shards, strategies, valuation, valuation.sums());
+        final Portfolio portfolio = new Portfolio(shards, strategies.registry(), valuation, valuation.sums());
         final Margins margins = new Margins(valuation, valuation.sums());
         risk = new RiskEngine(clock, scopes, portfolio, margins, levels, recoveryState, policies);
         desk = new OrderDesk(clock, limits, timers, orders, triggers, risk, scopes, outbox, out, strategies, levels);
         proposalDesk = new ProposalDesk(proposals, orders, strategies, desk, scopes, levels, out);
-        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk, scopes);
+        rebalancer = new Rebalancer(limits, orders, strategies, proposalDesk, desk, risk, scopes, policies, passes);
         supervision = new Supervision(clock, timers, scopes, shards, desk, levels, out);
         final Bookkeeper bookkeeper = new Bookkeeper(ledger, levels, policies, out);
         final Tolerances tolerances = new Tolerances(levels, scopes, shards);
@@ -134,7 +135,8 @@ public final class Engine implements Inputs {
                 timers,
                 backstopOrders,
                 new DeferredAttempts(clock, outbox, risk.exitRules(), executions),
-                desk.backstopAgenda());
+                desk.backstopAgenda(),
+                passes);
         leases = new Leases(clock, timers, accounts, shards, orders, outbox, scopes.budget(), levels, out, executions);
         final Flattening flattening = new Flattening(shards, portfolio, policies);
         lossReview = new LossReview(clock, timers, scopes, portfolio, supervision, flattening, levels);
@@ -148,15 +150,17 @@ public final class Engine implements Inputs {
         gateways = new GatewayHandler(
                 levels, accounts, shards, leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
-        retirements = new Retirements(state(), leases);
-        configuration = new ConfigurationHandler(state(), validator, leases, retirements);
-        commands = new CommandHandler(state(), proposals, desk, flattening, out);
-        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out);
+        retirements = new Retirements(state(), leases, strategies);
+        configuration =
+                new ConfigurationHandler(state(), validator, leases, retirements, strategies, changes, policies);
+        commands = new CommandHandler(state(), proposals, desk, flattening, out, strategies, changes, policies);
+        ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out, changes);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
-        final var parts = new ExitPolicies.Parts(state(), desk, proposalDesk, risk, backstopOrders, bookkeeper, out);
-        policies.install(parts, legacy, today);
-        venues = new VenueDesk(parts, leases, supervision, corrections);
+        final var parts =
+                new ExitParts(state(), strategies, desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);
+        policies.install(legacy.create(parts), today.create(parts));
+        venues = new VenueDesk(parts, leases, supervision, corrections, changes, policies);
     }
 
     /** What a snapshot holds. */
@@ -178,12 +182,10 @@ public final class Engine implements Inputs {
                 orders,
                 triggers,
                 valuation,
-                changes,
-                strategies,
-                outbox,
+                changes.state(),
+                strategies.registry(),
                 recoveryState,
-                deployments,
-                policies);
+                deployments);
     }
 
     @Override
@@ -289,6 +291,28 @@ public final class Engine implements Inputs {
 
     @Override
     public RejectReason carryOutProposals() {
+        final RejectReason reason = settle();
+        if (passes.isExceeded()) {
+            haltUnsettledShards();
+        }
+        passes.reset();
+        return reason;
+    }
+
+    /** One more round carries out the halts, and sends the exits that are due. What it leaves waits for the shard's next change. */
+    private void haltUnsettledShards() {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null && passes.isExceeded(shard)) {
+                supervision.haltUnsettled(shard);
+            }
+        }
+        passes.reset();
+        settle();
+    }
+
+    /** Repeats until nothing changes. That ends, because each of the three loops drops the work that exceeds its {@link PassLimit}. */
+    private RejectReason settle() {
         final ExitPolicy.Attempts exits = policies.current().attempts();
         exits.reconcile(); // a due stop goes before the orders that strategies propose on the same price
         final RejectReason reason = proposalDesk.carryOutAll();
@@ -356,6 +380,16 @@ public final class Engine implements Inputs {
     @Override
     public DeploymentDesk deployments() {
         return new DeploymentDesk(state(), commands);
+    }
+
+    /** For snapshots, which restore its entries. */
+    public Outbox outbox() {
+        return outbox;
+    }
+
+    /** For previews of orders. */
+    public ExitPolicies exits() {
+        return policies;
     }
 
     /** For backtests, which have no log. */

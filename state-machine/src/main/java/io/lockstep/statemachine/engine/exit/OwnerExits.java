@@ -1,7 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 
@@ -9,7 +9,7 @@ import io.lockstep.statemachine.engine.order.OrderWorker;
 public final class OwnerExits {
     private OwnerExits() {}
 
-    public static ExitPolicy create(ExitPolicies.Parts parts) {
+    public static ExitPolicy create(ExitParts parts) {
         final EngineState state = parts.state();
         final OrderWorker worker = parts.desk().worker();
         final RoleClassifier classifier = new RoleClassifier();
@@ -24,7 +24,8 @@ public final class OwnerExits {
                 lifetimes,
                 room,
                 sender,
-                parts.desk().backstopAgenda());
+                parts.desk().backstopAgenda(),
+                parts.passes());
         return new ExitPolicy(
                 new OrderAdmission(parts, exits),
                 new OrderFlow(parts, links, room, sender, reconciler),
@@ -32,6 +33,7 @@ public final class OwnerExits {
                 new Attribution(parts, lost, links, exits, reconciler),
                 new OwnerCommands(
                         parts, exits, new Halts(parts, lifetimes, reconciler), new Migration(parts, links), reconciler),
-                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits));
+                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits),
+                new PortfolioExits(parts));
     }
 }

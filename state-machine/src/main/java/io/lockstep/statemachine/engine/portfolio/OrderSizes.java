@@ -13,9 +13,7 @@ public final class OrderSizes {
 
     /** Rounds toward zero. */
     public static long toStep(Shard shard, long lots) {
-        final Instrument instrument = shard.instrument();
-        final long step =
-                Math.max(instrument.quantityStepLots(), instrument.filters().marketStepLots());
+        final long step = stepLots(shard);
         return lots / step * step;
     }
 
@@ -49,7 +47,7 @@ public final class OrderSizes {
      * The part of a quantity that fits into one order. A reduction is also split at the shard's maximum order, but an increase
      * is not: splitting it would defeat that limit.
      */
-    static long firstPart(Shard shard, long lots, boolean isReduction) {
+    public static long firstPart(Shard shard, long lots, boolean isReduction) {
         final Instrument instrument = shard.instrument();
         long max = bounded(instrument.maxQuantityLots(), instrument.filters().marketMaxLots());
         if (isReduction) {
@@ -77,7 +75,7 @@ public final class OrderSizes {
     }
 
     /** Whether the target or an open order adds to the position. */
-    static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
+    public static boolean mayGrow(PortfolioLeg leg, @Nullable SyntheticOrder working) {
         final int side = leg.side();
         boolean mayGrow = Long.signum(leg.target().value()) == side
                 || (working != null && working.side().sign() == side);
@@ -85,5 +83,12 @@ public final class OrderSizes {
             mayGrow |= order.side().sign() == side;
         }
         return mayGrow;
+    }
+
+    /** The quantity step of a market order. */
+    public static long stepLots(Shard shard) {
+        return Math.max(
+                shard.instrument().quantityStepLots(),
+                shard.instrument().filters().marketStepLots());
     }
 }

@@ -7,7 +7,7 @@ import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
-import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import org.jspecify.annotations.Nullable;
 
 /** One shard of a portfolio, with the strategy's own position, target and exits. Requests take effect after the callback. */
@@ -67,7 +67,7 @@ public final class PortfolioLeg {
                 value,
                 portfolio.nowNs(),
                 portfolio.orders().nextOrderId());
-        target.setRetryNs(Math.min(target.retryNs(), portfolio.nowNs() + Rebalancer.RETRY_NS));
+        target.setRetryNs(Math.min(target.retryNs(), portfolio.nowNs() + LegTimers.RETRY_NS));
         if (target.retryNs() != 0) {
             portfolio.agenda().expect(target.retryNs());
         }
@@ -86,8 +86,8 @@ public final class PortfolioLeg {
         if (side.sign() * lots() < 0
                 && Long.signum(target.value()) != side.sign()
                 && target.closeOut() != Target.CloseOut.EXIT_TRIGGERED
-                && Protection.isNearer(
-                        side, ticks, Protection.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
+                && OwnerStops.isNearer(
+                        side, ticks, OwnerStops.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
             requestExit(ExitKind.STOP_LOSS, ticks);
         }
     }
@@ -132,11 +132,11 @@ public final class PortfolioLeg {
         return target.closeOut() == Target.CloseOut.EXIT_TRIGGERED && !target.isManual() ? trade.triggeredExit() : null;
     }
 
-    boolean hasClosableRemainder() {
+    public boolean hasClosableRemainder() {
         return trade.hasRemainder() && side() != 0;
     }
 
-    void closeOut(Target.CloseOut cause) {
+    public void closeOut(Target.CloseOut cause) {
         target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
         target.setCloseOut(cause);
         target.setFailures(0);
@@ -244,7 +244,7 @@ public final class PortfolioLeg {
     }
 
     /** Whether a market order that is not sent yet would pass the target, because a trade from outside has changed the position. */
-    boolean wouldOvershoot(SyntheticOrder order) {
+    public boolean wouldOvershoot(SyntheticOrder order) {
         final boolean hasLots = target.isClosingOut() || (target.isPending() && target.kind() != Target.Kind.WEIGHT);
         return (order.state() == OrderState.WAITING || order.attempt().isDeferred())
                 && hasLots

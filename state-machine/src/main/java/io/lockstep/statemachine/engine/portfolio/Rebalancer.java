@@ -3,8 +3,11 @@ package io.lockstep.statemachine.engine.portfolio;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
@@ -17,7 +20,6 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
-import io.lockstep.statemachine.engine.time.Timers;
 
 /**
  * Turns the targets and exits of portfolio strategies into orders. It runs after an input's proposals, for the legs that have changed.
@@ -25,21 +27,21 @@ import io.lockstep.statemachine.engine.time.Timers;
  * market order at a time.
  */
 public final class Rebalancer {
-    static final long RETRY_NS = 1_000_000_000L;
 
     /** The pause doubles with each failure, up to 64 s. */
     private static final int MAX_DOUBLINGS = 6;
 
     private static final int MAX_PASSES = 1_000;
     /** How long increases wait for the order that reduces another leg. */
-    private static final long REDUCTION_TIMEOUT_NS = 10 * RETRY_NS;
+    private static final long REDUCTION_TIMEOUT_NS = 10 * LegTimers.RETRY_NS;
 
     private final SyntheticOrders orders;
     private final StrategyRuntime strategies;
     private final OrderDesk desk;
     private final RiskEngine risk;
+    private final PassLimit passes;
     private final PortfolioOrders proposer;
-    private final ExitOrders exits;
+    private final ExitPolicies policies;
     private final LimitOrders limitOrders;
     private final TargetLimitOrders targetLimits;
 
@@ -50,15 +52,22 @@ public final class Rebalancer {
             ProposalDesk proposals,
             OrderDesk desk,
             RiskEngine risk,
-            RiskScopes scopes) {
+            RiskScopes scopes,
+            ExitPolicies policies,
+            PassLimit passes) {
         this.orders = orders;
         this.strategies = strategies;
         this.desk = desk;
         this.risk = risk;
+        this.passes = passes;
         proposer = new PortfolioOrders(limits, orders, proposals);
         limitOrders = new LimitOrders(strategies, desk, risk.exitRules(), proposer);
         targetLimits = new TargetLimitOrders(orders, strategies, desk, risk, scopes, proposer);
-        exits = new ExitOrders(orders, desk, risk, proposer);
+        this.policies = policies;
+    }
+
+    private ExitPolicy.Portfolios exits() {
+        return policies.current().portfolios();
     }
 
     /**
@@ -80,9 +89,8 @@ public final class Rebalancer {
                             new IllegalStateException(
                                     "the strategy answers each rejection with another order, without end"));
                 }
-                if (slot.state() == StrategyState.EXITING && risk.exitRules().apply()) {
-                    CloseOuts.dropTargets(portfolio);
-                    CloseOuts.includeNewPositions(portfolio);
+                if (slot.state() == StrategyState.EXITING) {
+                    onExiting(portfolio);
                 }
                 work(portfolio);
                 if (slot.state() == StrategyState.EXITING && !CloseOuts.isClosingOut(portfolio)) {
@@ -93,16 +101,28 @@ public final class Rebalancer {
         return true;
     }
 
+    private void onExiting(StrategyPortfolio portfolio) {
+        for (PortfolioLeg leg : portfolio.legs()) {
+            if (hasPassesLeft(leg)) {
+                exits().onExiting(leg);
+            }
+        }
+    }
+
+    private boolean hasPassesLeft(PortfolioLeg leg) {
+        return !passes.isExceeded(PassLimit.Loop.REBALANCER, leg.shard());
+    }
+
     private void work(StrategyPortfolio portfolio) {
         boolean isReducing = false;
         for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
-            leg.isInPass = leg.needsWork;
+            leg.isInPass = leg.needsWork && passes.admits(PassLimit.Loop.REBALANCER, leg.shard());
             leg.needsWork = false;
             if (leg.isInPass) {
-                CloseOuts.keepRemainderDue(leg);
+                exits().beginPass(leg);
                 settleOrder(leg);
                 final long orderId = leg.target().orderId();
-                exits.review(leg);
+                exits().review(leg);
                 limitOrders.cancelSuperseded(leg);
                 targetLimits.review(leg);
                 convertWeight(leg);
@@ -116,12 +136,17 @@ public final class Rebalancer {
             isReducing |= isReducing(leg);
         }
         for (PortfolioLeg leg = portfolio.nextBusy(null); leg != null; leg = portfolio.nextBusy(leg)) {
-            if (!isReducing && leg.target().isPending()) {
+            if (!isReducing && leg.target().isPending() && hasPassesLeft(leg)) {
                 increase(leg);
             }
             if (leg.isInPass) {
                 limitOrders.release(leg);
-                exits.update(leg);
+                do {
+                    exits().update(leg);
+                } while (leg.trade().review() && passes.admits(PassLimit.Loop.REBALANCER, leg.shard()));
+            }
+            if (!hasPassesLeft(leg)) {
+                leg.exits().acceptChanges(); // no snapshot holds these marks
             }
             portfolio.endPass(leg);
         }
@@ -134,7 +159,7 @@ public final class Rebalancer {
         if (order != null && !order.isEnded()) {
             if ((order.state() == OrderState.WAITING && !target.owns(order.orderId()))
                     || TargetLimitOrders.replaces(leg, order)
-                    || (leg.wouldOvershoot(order) && risk.exitRules().apply())) {
+                    || exits().isOutOfDate(leg, order)) {
                 desk.cancel(order); // it has not reached the venue, and is out of date
             }
             return;
@@ -152,9 +177,7 @@ public final class Rebalancer {
             if (wasLast) {
                 target.drop();
             }
-        } else if (reductionLots(leg) != 0
-                && (target.isManual() || (isClosing(leg) && !areExitsSuspended(leg)))
-                && has(leg, Behaviour.PROTECTED_POSITIONS)) {
+        } else if (reductionLots(leg) != 0 && exits().retriesReduction(leg)) {
             if (order.filledLots() == 0) {
                 backOff(leg, true);
             }
@@ -164,10 +187,6 @@ public final class Rebalancer {
         } else {
             backOff(leg, false);
         }
-    }
-
-    private static boolean isClosing(PortfolioLeg leg) {
-        return leg.target().isClosingOut() || leg.target().value() == 0;
     }
 
     private boolean areExitsSuspended(PortfolioLeg leg) {
@@ -189,7 +208,7 @@ public final class Rebalancer {
         } else if (target.isExpired(leg.portfolio().nowNs())) {
             giveUp(leg, "target dropped: the price or the account's balance was unknown for a minute");
         } else if (target.retryNs() == 0) {
-            target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS));
+            target.setRetryNs(proposer.wakeAfter(leg, LegTimers.RETRY_NS));
         }
     }
 
@@ -218,7 +237,7 @@ public final class Rebalancer {
                 && has(leg, Behaviour.STUCK_LEGS);
         return reductionLots(leg) != 0
                 && !isOverdue
-                && !TargetLimitOrders.applies(leg)
+                && !TargetLimits.applies(leg)
                 && leg.target().failures() == 0
                 && leg.shard().inDoubt() == 0;
     }
@@ -228,28 +247,18 @@ public final class Rebalancer {
         if (target.orderId() != SyntheticOrder.NONE || leg.awaitsCancels()) {
             return;
         }
-        final SyntheticOrder exit = exits.triggered(leg);
+        final SyntheticOrder exit = exits().triggered(leg);
         final long lots = reductionLots(leg);
-        if (exit != null && awaitsMinimum(leg, exit)) {
-            if (exit.sliceTimerId() == Timers.NONE) {
-                strategies.note(
-                        leg.portfolio().strategyId(),
-                        leg.shard(),
-                        "exit delayed: the position is below the venue's minimum order");
-                desk.start(exit);
-            }
-        } else if (exit != null && target.isManual() && exit.state() == OrderState.WAITING) {
-            desk.cancel(exit); // a kill or stale prices may block it, but not the operator's order
-        } else if (exit != null) {
-            exits.startTriggered(leg, exit);
+        if (exit != null) {
+            exits().continueTriggered(leg, exit);
         } else if (lots == 0) {
             if (target.isClosingOut()) {
-                exits.reportRemainder(leg);
+                exits().reportRemainder(leg);
             }
             target.setCloseOut(Target.CloseOut.NONE);
         } else if (target.limit().orderId() != SyntheticOrder.NONE) {
             return;
-        } else if (target.retryNs() == 0 && risk.exitRules().apply() && leg.isClosedFromOutside()) {
+        } else if (target.retryNs() == 0 && exits().awaitsOutsideClose(leg)) {
             backOff(leg, true);
         } else if (target.retryNs() == 0) {
             final long part = OrderSizes.firstPart(leg.shard(), lots, true);
@@ -257,17 +266,6 @@ public final class Rebalancer {
                     !target.isClosingOut() && leg.lots() + part == OrderSizes.toStep(leg.shard(), target.value());
             send(leg, part, isLast, true);
         }
-    }
-
-    /** An exit that is worth too little waits for a better price, unless the strategy wants to trade the leg again. */
-    private boolean awaitsMinimum(PortfolioLeg leg, SyntheticOrder exit) {
-        return leg.side() == 0
-                && exit.state() == OrderState.WAITING
-                && exit.filledLots() == 0
-                && exit.leavesLots() == -exit.side().sign() * leg.lots()
-                && !leg.isInvested()
-                && leg.firstLimitOrder() == null
-                && has(leg, Behaviour.PROTECTED_POSITIONS);
     }
 
     private void increase(PortfolioLeg leg) {
@@ -331,17 +329,18 @@ public final class Rebalancer {
                 && (!target.isManual() || !leg.shard().account().isLeased())
                 && (isTemporary(gate)
                         || (gate == RejectReason.HALTED && target.isClosingOut() && areExitsSuspended(leg)))) {
-            target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS)); // the first rejection has reported the obstacle
+            target.setRetryNs(
+                    proposer.wakeAfter(leg, LegTimers.RETRY_NS)); // the first rejection has reported the obstacle
             return;
         }
-        if (TargetLimitOrders.applies(leg)) {
+        if (TargetLimits.applies(leg)) {
             if (!targetLimits.send(leg, lots, isLast, isReduction)) {
                 backOff(leg, true);
             }
             return;
         }
         if (lots == -leg.lots() && gate == RejectReason.NONE) {
-            exits.disarm(leg);
+            exits().disarm(leg);
         }
         final Proposal proposal = proposer.begin(leg, lots).market().retryUnsentFor(Proposal.RETRY_UNSENT_NS);
         if (target.isManual()) {
@@ -354,8 +353,7 @@ public final class Rebalancer {
             return;
         }
         target.setOrder(SyntheticOrder.NONE, false);
-        final boolean isUrgent =
-                (target.isClosingOut() || target.isManual()) && risk.exitRules().apply();
+        final boolean isUrgent = exits().isUrgent(leg);
         backOff(leg, isUrgent || isTemporary(reason) || !isReduction || reason == RejectReason.HALTED);
         final boolean isHopeless = reason == RejectReason.HALTED || (!isReduction && !isTemporary(reason));
         if (isHopeless
@@ -370,7 +368,7 @@ public final class Rebalancer {
     private void backOff(PortfolioLeg leg, boolean isBrief) {
         final Target target = leg.target();
         final long doublings = isBrief ? 0 : Math.min(target.failures(), MAX_DOUBLINGS);
-        target.setRetryNs(proposer.wakeAfter(leg, RETRY_NS << doublings));
+        target.setRetryNs(proposer.wakeAfter(leg, LegTimers.RETRY_NS << doublings));
         target.setFailures(target.failures() + 1);
     }
 
