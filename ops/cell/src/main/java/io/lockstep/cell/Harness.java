@@ -54,6 +54,10 @@ public enum Harness {
     OTHER_ASSETS_DEMO(
             DEMO, off("cell.daily-loss", "The wallet is in USDT, and a loss limit needs one settlement asset.")),
 
+    PAIR_DEMO(
+            DEMO,
+            new Setting("venue.spot-buy-fee-in-base", "false", "Its report shows both legs closed, without dust.")),
+
     UPKEEP(
             LOCAL,
             off("cell.daily-loss", "Its market makers pay fees at high speed, for hours."),

@@ -45,6 +45,9 @@ record DemoOptions(
     static final String DEMO_CELL = "demo";
 
     Harness harness() {
+        if ("spot-perp".equals(strategy)) {
+            return Harness.PAIR_DEMO;
+        }
         final CellConfig cell = choice.cell();
         if (cell != null
                 && !cell.instruments().stream()
