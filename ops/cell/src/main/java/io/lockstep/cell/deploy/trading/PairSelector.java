@@ -145,7 +145,7 @@ public final class PairSelector {
 
     private void select(AppliedPairList list, PairRule rule) throws IOException {
         final String exchange = exchange(deployment);
-        final HistorySettings settings = settings().at(exchange);
+        final HistorySettings settings = settings(deployment).at(exchange);
         final PairRule.Selection selection = new PairScanner(settings, exchange, Clock.SYSTEM, LOG::warn).select(rule);
         final boolean isOffline =
                 ConfigFiles.loadPartly("runner", deployment.file()).getBoolean("offline");
@@ -158,13 +158,15 @@ public final class PairSelector {
     }
 
     /** With the feed's proxy and record of bans. A service can write only to its data directory. */
-    private HistorySettings settings() {
+    static HistorySettings settings(Deployment deployment) {
+        final int feedId = deployment.all(ProcessKind.FEED).getFirst().id();
         final List<String> overrides = new ArrayList<>();
         if (System.getenv("LOCKSTEP_HISTORY") == null) {
             overrides.add("cache=" + deployment.dataDir().resolve("history"));
         }
         return HistorySettings.load(null, overrides)
-                .with(ConfigFiles.load("feed", deployment.file(), List.of()).getConfig("live"));
+                .with(ConfigFiles.load("feed", deployment.file(), List.of("source-id=" + feedId))
+                        .getConfig("live"));
     }
 
     @FunctionalInterface

@@ -79,6 +79,14 @@ final class TradingTest {
         return ConfigFiles.load(name, file(), List.of(settings));
     }
 
+    @Test
+    void shouldGivePairListsTheFeedsSettingsIfThisMachineHasTwoFeeds() {
+        init("--pairs=BTC/USDT --hosts=127.0.0.1,127.0.0.2,127.0.0.3").expect(0);
+
+        assertThat(PairSelector.settings(Deployment.load(file())).config().getString("live.bans"))
+                .isEqualTo(directory.resolve("data/paper/bans").toString());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "binance, SOL/USDT, BINANCE_SPOT, SOLUSDT",
