@@ -67,6 +67,7 @@ public final class Cell implements AutoCloseable {
     private final List<CellProcess> gateways = new ArrayList<>();
     private final List<CellProcess> readers = new ArrayList<>();
     private final StatusClient client = new StatusClient(Duration.ofSeconds(1));
+    private boolean hasStartedStandbys;
 
     /**
      * What a cell is fed with.
@@ -395,6 +396,7 @@ public final class Cell implements AutoCloseable {
 
     /** Starts members and venue, and feeds and the first gateway when those answer. */
     public void start() throws IOException {
+        hasStartedStandbys = false;
         for (CellProcess member : members) {
             member.start();
         }
@@ -417,6 +419,10 @@ public final class Cell implements AutoCloseable {
 
     /** Starts the gateways that stand by, when the first is elected for every account: one that dies is not half of two then. The edge, connectors and runners follow. */
     public void startStandbys() throws IOException {
+        if (hasStartedStandbys) {
+            return;
+        }
+        hasStartedStandbys = true;
         for (CellProcess standby : gateways.subList(1, gateways.size())) {
             await("the first gateway's election", gateways.getFirst(), () -> isElected(1));
             standby.start();

@@ -77,6 +77,10 @@ public enum Harness {
             new Setting("deployment.compact", "false", "A fault must strike the feed, the edge or the venue alone."),
             new Setting("runner.offline", "true", "The paper venue has no history to download.")),
 
+    UPGRADED_REFERENCE(
+            REFERENCE,
+            new Setting("feed.source-id", "1", "In 0.5.0, pair lists fail without it on a machine with two feeds.")),
+
     /** The scenario old-age, whose members also get a directory for cold storage. */
     AGING_REFERENCE(
             REFERENCE,
@@ -119,7 +123,20 @@ public enum Harness {
     POSITION_WORLD(
             SIMULATION,
             new Setting(
-                    "deployment.strict", "false", "Strategies without their own capital must compete for one wallet.")),
+                    "deployment.strict", "false", "Strategies without their own capital must compete for one wallet."),
+            new Setting(
+                    "trading.limits",
+                    "{ max-order-notional = 10000000000, max-position-notional = \"\", price-collar-ppm = 50000, max-orders = 1000, window = 10ms }",
+                    "Shard limits begin wide, and random commands tighten them."),
+            new Setting("trading.limits.place-within", "1s", "Short faults must make orders miss their deadlines."),
+            new Setting(
+                    "gateway",
+                    "{ dead-man-switch = 6s, open-orders-every = 10s }",
+                    "Both must act within a world's few minutes."),
+            new Setting(
+                    "gateway.foreign-orders",
+                    "HALT",
+                    "An own order that is taken for a foreign one must not go unnoticed.")),
 
     /** All other worlds. They also cover older cells, and a recorded seed must keep its world. */
     VARIED_WORLD(
@@ -169,6 +186,11 @@ public enum Harness {
     /** The settings of a process's section, each {@code path=value}. */
     public List<String> settings(String section) {
         return overrides(settings(List.of()), section);
+    }
+
+    /** A process's section, with the built-in defaults. */
+    public Config section(String name) {
+        return ConfigFiles.load(name, null, settings(name));
     }
 
     public boolean isStrict() {

@@ -7,12 +7,14 @@ import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.PlaceOrder;
+import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.SetStop;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.gatewayegress.account.AccountGateway;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
 import io.lockstep.simulation.world.CommandText;
 import io.lockstep.simulation.world.VirtualTime;
@@ -75,7 +77,18 @@ final class MonthCell implements AutoCloseable {
 
     void addShard(int id) {
         command(DefineShard.class, "id=" + id + " account=0 instrument=" + id);
-        command(new SetShardLimits(Integer.toString(id), "100", "1000000", "5%", "1000", "50", "1s", "5s", "5s"));
+        final CellConfig.Limits limits = Harness.SIMULATION.pairLimits(BigDecimal.valueOf(StrictExchange.WALLET_USDT));
+        command(new SetShardLimits(
+                Integer.toString(id),
+                limits.maxOrder(),
+                limits.maxOrderNotional(),
+                limits.priceCollarPpm() + "ppm",
+                limits.maxPosition(),
+                Long.toString(limits.maxOrders()),
+                limits.windowNs() + "ns",
+                limits.staleAfterNs() + "ns",
+                limits.placeWithinNs() + "ns"));
+        command(SetLimit.class, "limit=GROSS_EXPOSURE_UNITS shard=" + id + " value=" + limits.maxPositionNotional());
     }
 
     void startGateway(boolean isOther) {

@@ -1,10 +1,10 @@
 package io.lockstep.simulation.month;
 
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.account.AccountGateway;
-import io.lockstep.gatewayegress.account.AccountSettings;
 import io.lockstep.gatewayegress.account.AccountWatch;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
@@ -19,6 +19,7 @@ import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
 import io.lockstep.gatewayegress.venue.protocol.WireJournal;
+import io.lockstep.simulation.world.ModelledGateway;
 import io.lockstep.simulation.world.ModelledWire;
 import io.lockstep.simulation.world.VirtualTime;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class MonthGateway {
         account = new AccountGateway(
                 0,
                 id,
-                new AccountSettings(1, 10 * SECOND, 60 * SECOND, 30 * SECOND, false),
+                ModelledGateway.accountSettings(Harness.SIMULATION),
                 journal,
                 new AssetRiskGate(KillFiles.none(0), new GateLimits(500, 10_000, Long.MAX_VALUE, 20)),
                 session.writer,

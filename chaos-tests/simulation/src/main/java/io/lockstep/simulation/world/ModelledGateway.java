@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import com.typesafe.config.Config;
+import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
@@ -40,7 +42,8 @@ public final class ModelledGateway implements ClusterLink.Listener {
     public static final int CELL = 1;
 
     /** Of the venue's dead-man switch: shorter than the longest pause. */
-    public static final long COUNTDOWN_NS = 6 * VirtualTime.SECOND;
+    public static final long COUNTDOWN_NS =
+            accountSettings(Harness.POSITION_WORLD).countdownNs();
 
     /**
      * Who it is, and where.
@@ -81,10 +84,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
     private static final long ANSWER_TIMEOUT_NS = 2 * VirtualTime.SECOND;
     private static final long CLOCK_DIFFERENCE_NS = VirtualTime.SECOND / 2;
 
-    /** The venue's clock may be three seconds wrong, and it may do late what it did not answer. */
-    private static final long ABSENCE_MARGIN_NS = 10 * VirtualTime.SECOND;
-
-    private static final long OPEN_ORDERS_NS = 10 * VirtualTime.SECOND;
+    private static final AccountSettings ACCOUNT = accountSettings(Harness.POSITION_WORLD);
 
     private static final int HALF_A_RECORD = 12;
 
@@ -121,7 +121,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
         final AccountGateway gateway = new AccountGateway(
                 account,
                 place.id,
-                new AccountSettings(CELL, ABSENCE_MARGIN_NS, COUNTDOWN_NS, OPEN_ORDERS_NS, true),
+                ACCOUNT,
                 journal,
                 gate,
                 writer,
@@ -270,5 +270,15 @@ public final class ModelledGateway implements ClusterLink.Listener {
                 file.truncate(file.size() - HALF_A_RECORD);
             }
         }
+    }
+
+    public static AccountSettings accountSettings(Harness harness) {
+        final Config gateway = harness.section("gateway");
+        return new AccountSettings(
+                CELL,
+                gateway.getDuration("absence-margin").toNanos(),
+                gateway.getDuration("dead-man-switch").toNanos(),
+                gateway.getDuration("open-orders-every").toNanos(),
+                gateway.getString("foreign-orders").equals("HALT"));
     }
 }

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.world;
 
+import io.lockstep.cell.Harness;
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.PlainInstrument;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
@@ -11,6 +13,7 @@ import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.venue.FrontEnd;
@@ -36,6 +39,8 @@ public final class TradedWorld {
     public static final long UNITS_PER_LOT = 1_000;
 
     private static final long MUCH = Long.MAX_VALUE / 8;
+    private static final CellConfig.Limits LIMITS =
+            Harness.POSITION_WORLD.pairLimits(BigDecimal.valueOf(ModelledVenue.SMALL_WALLET_UNITS, 8));
 
     private TradedWorld() {}
 
@@ -141,13 +146,13 @@ public final class TradedWorld {
             operator.say(operator.begin(new RiskLimitsSetEncoder())
                     .shardId(id)
                     .maxOrderLots(MUCH)
-                    .maxOrderNotionalUnits(MUCH)
-                    .priceCollarPpm(50_000)
+                    .maxOrderNotionalUnits(Decimals.parse(LIMITS.maxOrderNotional(), -8))
+                    .priceCollarPpm(LIMITS.priceCollarPpm())
                     .maxPositionLots(MUCH)
-                    .maxOrdersPerWindow(1_000)
-                    .windowNs(VirtualTime.SECOND / 100)
-                    .staleAfterNs(10 * VirtualTime.SECOND)
-                    .placeWithinNs(VirtualTime.SECOND));
+                    .maxOrdersPerWindow(LIMITS.maxOrders())
+                    .windowNs(LIMITS.windowNs())
+                    .staleAfterNs(LIMITS.staleAfterNs())
+                    .placeWithinNs(LIMITS.placeWithinNs()));
         }
     }
 
