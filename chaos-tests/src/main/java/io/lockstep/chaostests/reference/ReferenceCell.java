@@ -52,17 +52,6 @@ public final class ReferenceCell {
     private static final int ACCOUNTS = 2;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(2);
 
-    /** What a user adds to the file that {@code init} wrote. The venue stands in for the heartbeat's monitor. */
-    private static final String FEATURES = """
-            trading.strategies.leveraged {
-              jar = "Leveraged.jar", pairs = ["BTC/USDT:USDT", "ETH/USDT:USDT", "ETH/USDT"], parameters.capital = 15000
-            }
-            deployment.connectors = ["127.0.0.1:%d"]
-            connect.notify.heartbeat.url = "%s/api/v3/ping"
-            gateway.%s
-            venue.%s
-            """;
-
     /** On the shard of the manual bracket. */
     private static final String MARKET_MAKER = """
             cell.strategies = [{
@@ -133,15 +122,28 @@ public final class ReferenceCell {
                 "--exchange=binance:" + venue,
                 "--data-dir=../data",
                 "--base-port=" + basePort);
+        append(features(basePort, venue));
+        append(MARKET);
+        append(Harness.REFERENCE.text());
+    }
+
+    /** What a user adds to the file that {@code init} wrote. The venue stands in for the heartbeat's monitor. */
+    private String features(int basePort, String venue) throws IOException {
         final VenueAccess key = VenueAccess.in(folder.resolve("keys"), VenueRegistry.DEFAULT);
-        append(FEATURES.formatted(
+        return """
+            trading.strategies.leveraged {
+              jar = "Leveraged.jar", pairs = ["BTC/USDT:USDT", "ETH/USDT:USDT", "ETH/USDT"], parameters.capital = 15000
+            }
+            deployment.connectors = ["127.0.0.1:%d"]
+            connect.notify.heartbeat.url = "%s/api/v3/ping"
+            gateway.%s
+            venue.%s
+            """.formatted(
                         basePort + portOffset(ProcessKind.CONNECT, 1),
                         venue,
                         key.gatewaySetting(ACCOUNTS),
                         key.venueSetting(ACCOUNTS))
-                .replace(folder + "/", ""));
-        append(MARKET);
-        append(Harness.REFERENCE.text());
+                .replace(folder + "/", ""); // a stored cell runs in another folder
     }
 
     /** {@code grow} copies the log of a member that has run. */
@@ -203,19 +205,25 @@ public final class ReferenceCell {
         final Deployment deployment = Deployment.load(file);
         final Cell cell = new Cell(
                 deployment, place, process -> processes.of(name(deployment, process), arguments(deployment, process)));
-        final TradingCell trading = new TradingCell(cell, events, true, null, new TradingCell.Watcher() {
+        return new TradingCell(cell, events, true, null, new TradingCell.Watcher() {
             @Override
             public void onObserver(CellObserver observer, String aeronDirectory) {}
 
             @Override
             public boolean configures() throws IOException {
-                lockstep("apply");
-                addMarketMaker();
+                openPositions(cell, events);
                 return true;
             }
         });
-        try (TraderChecks checks = new TraderChecks(cell, trading::poll, events)) {
+    }
 
+    private void openPositions(Cell cell, Consumer<String> events) throws IOException {
+        lockstep("apply");
+        addMarketMaker();
+        events.accept("starting the standby gateway, the edge, the notifier and the bot runners …");
+        cell.startStandbys();
+        try (TraderChecks checks = new TraderChecks(cell, () -> {}, events)) {
+            checks.awaitEntry(MAKER);
             lockstep(
                     "command",
                     "submit",
@@ -226,10 +234,6 @@ public final class ReferenceCell {
                     "--bracket-stop=57000",
                     "--bracket-take-profit=72000");
             checks.awaitProtection();
-            return trading;
-        } catch (IOException | RuntimeException e) {
-            trading.close();
-            throw e;
         }
     }
 
@@ -269,7 +273,7 @@ public final class ReferenceCell {
         return installation.run(folder, arguments);
     }
 
-    private void append(String lines) throws IOException {
+    void append(String lines) throws IOException {
         Files.writeString(file, "\n" + lines + "\n", StandardOpenOption.APPEND);
     }
 

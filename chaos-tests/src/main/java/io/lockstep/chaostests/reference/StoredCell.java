@@ -6,7 +6,11 @@ import io.lockstep.cell.ChildProcess;
 import io.lockstep.cell.ThisMachine;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.cell.scenario.ScenarioRunner;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.ProcessKind;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Leaves the files of a {@link ReferenceCell} that was killed with protected positions. A release stores them for later versions to open. */
@@ -27,11 +31,11 @@ public final class StoredCell {
                 TraderChecks checks = new TraderChecks(trading.cell(), trading::poll, run::report)) {
             run.started();
             trading.killLeader().start();
-            checks.awaitEntries();
+            checks.awaitEntry(ReferenceCell.BOT);
             // A later version must find the same positions after its start.
-            for (final String strategy : List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO)) {
-                reference.lockstep("command", "set", strategy, "active", "0");
-            }
+            reference.append("trading.strategies { rotation.parameters.active = 0, leveraged.parameters.active = 0 }");
+            reference.lockstep("apply", "--keep-removed");
+            trading.await("the bot's restart", () -> runsSecondVersion(trading.cell()));
             reference.lockstep("status", "--wait=2m");
             reference.lockstep("command", "snapshot");
 
@@ -40,5 +44,15 @@ public final class StoredCell {
             trading.cell().members().forEach(CellProcess::kill);
             trading.cell().gateways().forEach(CellProcess::kill);
         }
+    }
+
+    private static boolean runsSecondVersion(Cell cell) throws IOException {
+        for (final DeployedProcess runner : cell.deployment().all(ProcessKind.RUNNER)) {
+            if (Files.readString(Path.of(cell.process(runner).log()))
+                    .matches("(?s).*starting version 2.*running as.*")) {
+                return true;
+            }
+        }
+        return false;
     }
 }

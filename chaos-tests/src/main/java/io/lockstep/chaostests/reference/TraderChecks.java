@@ -66,7 +66,7 @@ public final class TraderChecks implements AutoCloseable {
         events.accept("checking processes, entries, stops and backstops");
         final Check processes =
                 Check.of("processes", "status lists every process as ready", await(this::unreadyProcesses));
-        final List<String> idle = awaitNewEntries();
+        final List<String> idle = awaitNewEntries(STRATEGIES);
         final Headline headline = status().headline();
         if (!idle.isEmpty()) {
             events.accept(idle + " did not enter again: " + String.join("; ", headline.lines()));
@@ -88,9 +88,9 @@ public final class TraderChecks implements AutoCloseable {
         return OwnerLedger.isEntry(order);
     }
 
-    /** @throws IOException unless every strategy enters */
-    void awaitEntries() throws IOException {
-        require("these strategies have not entered", awaitNewEntries());
+    /** @throws IOException unless the venue accepts a new entry of this strategy */
+    void awaitEntry(String strategy) throws IOException {
+        require("no entry has reached the venue", awaitNewEntries(List.of(strategy)));
     }
 
     /** @throws IOException unless every position has its stop and backstop */
@@ -113,16 +113,14 @@ public final class TraderChecks implements AutoCloseable {
     }
 
     /** Returns the strategies that did not enter. */
-    private List<String> awaitNewEntries() throws IOException {
+    private List<String> awaitNewEntries(List<String> strategies) throws IOException {
         final OwnerLedger before = ledger();
-        return await(() -> idleSince(before));
-    }
-
-    private List<String> idleSince(OwnerLedger before) throws IOException {
-        final OwnerLedger now = ledger();
-        return STRATEGIES.stream()
-                .filter(name -> now.entries(name) == before.entries(name))
-                .toList();
+        return await(() -> {
+            final OwnerLedger now = ledger();
+            return strategies.stream()
+                    .filter(name -> now.entries(name) == before.entries(name))
+                    .toList();
+        });
     }
 
     static List<String> unexplained(List<String> idle, Headline headline) {

@@ -71,7 +71,8 @@ public final class CheckUpgradeMain implements Callable<Integer> {
     private static void upgradeReferenceCell(ScenarioRunner run, ReleasedBuild released) throws IOException {
         final Installation old = new Installation(released.home());
         final ThisMachine here = ThisMachine.withFreePorts(Cell.logs(ReferenceCell.dataDir(run.directory())));
-        final ReferenceCell reference = new ReferenceCell(run.directory(), old, here, List.of());
+        final ReferenceCell reference =
+                new ReferenceCell(run.directory(), old, here, List.of(Harness.UPGRADED_REFERENCE.text()));
         final ReferenceCell.Processes processes = (name, arguments) -> {
             final Function<Installation, ChildProcess> of =
                     build -> new ChildProcess(name, here.logs(), build.command(reference.folder(), arguments));
