@@ -22,6 +22,7 @@ final class CapacityTest {
 
     @BeforeEach
     void openWorld() {
+        world.host().checkInvariants(false); // scanning full tables after each input takes quadratic time
         world.run("world");
         world.run("agreed limits 0 maxOrder=100 orders=10000 windowMs=1 withinMs=1000 staleMs=1000");
     }
