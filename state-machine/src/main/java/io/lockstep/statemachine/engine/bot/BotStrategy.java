@@ -77,7 +77,7 @@ public final class BotStrategy implements Strategy, PortfolioListener {
         checkpoint = new BotCheckpoint(blocks);
         staged = new StagedDecision(blocks);
         keys = new OrderKeys(blocks);
-        executor = new DecisionExecutor(this, staged, keys, context);
+        executor = new DecisionExecutor(this, staged, new IntentExecutor(context, keys, this::reject), context);
     }
 
     /** Null for no strategy, or for one that is not a bot. */

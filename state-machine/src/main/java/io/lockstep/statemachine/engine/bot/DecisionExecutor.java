@@ -18,10 +18,10 @@ final class DecisionExecutor {
 
     private final boolean[] isProtecting = new boolean[DecisionPart.MAX_INTENTS];
 
-    DecisionExecutor(BotStrategy bot, StagedDecision decision, OrderKeys keys, StrategyContext context) {
+    DecisionExecutor(BotStrategy bot, StagedDecision decision, IntentExecutor intents, StrategyContext context) {
         this.bot = bot;
         this.decision = decision;
-        intents = new IntentExecutor(context, keys, bot::reject);
+        this.intents = intents;
         this.context = context;
     }
 
