@@ -7,7 +7,6 @@ import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.chaostests.history.Check;
 import io.lockstep.chaostests.reference.OwnerLedger.Backstop;
-import io.lockstep.chaostests.reference.OwnerLedger.Key;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusClient;
@@ -144,8 +143,8 @@ public final class TraderChecks implements AutoCloseable {
         }
         ledger.trades().forEach((key, quantity) -> {
             final Optional<Double> stop = listed.stream()
-                    .filter(each ->
-                            key.equals(new Key(each.owner(), each.shard())) && each.stopState() == StopState.ARMED)
+                    .filter(each -> key.equals(new OwnerLedger.Key(each.owner(), each.shard()))
+                            && each.stopState() == StopState.ARMED)
                     .filter(each -> ledger.isDust(key, quantity - Double.parseDouble(each.quantity())))
                     .findFirst()
                     .map(CellStatus.Position::stop)
