@@ -52,7 +52,8 @@ final class StoredDeployment implements AutoCloseable {
         PathUtils.copyDirectory(release.resolve("deployment"), home);
         PathUtils.copyDirectory(release.resolve("strategies"), home);
         file = home.resolve("lockstep.conf");
-        Files.writeString(file, withFreePorts(file) + overrides());
+        // The checks of up resolve the venue's key from the current directory.
+        Files.writeString(file, withFreePorts(file).replace("\"keys/", "\"" + home + "/keys/") + overrides());
         InitMain.createSecrets(Firm.load(file), home.resolve("secrets"), List.of("operator", "operator-2"));
         VenueAccess.in(home.resolve("keys"), VenueRegistry.DEFAULT);
         if (runsBots) {
