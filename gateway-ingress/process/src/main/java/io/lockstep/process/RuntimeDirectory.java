@@ -112,8 +112,8 @@ public final class RuntimeDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether the process of a runtime directory is known to have died. */
-    public static boolean isAbandoned(Path directory) {
+    /** Whether the process of a runtime directory is known to have died. Synchronized, because two threads of a JVM cannot try one lock. */
+    public static synchronized boolean isAbandoned(Path directory) {
         if (OWN.contains(directory)) {
             return false;
         }
@@ -175,7 +175,7 @@ public final class RuntimeDirectory implements AutoCloseable {
     }
 
     /** One without a lock is an older build's, of which nobody can say from here whether it lives. */
-    private static void removeIfAbandoned(Path directory) {
+    private static synchronized void removeIfAbandoned(Path directory) {
         try (FileChannel file = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE);
                 FileLock lock = file.tryLock()) {
             if (lock != null) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,15 @@ final class RuntimeDirectoryTest {
     public static void main(String[] args) throws IOException {
         System.out.println(new RuntimeDirectory(Path.of(args[0]), "other").path());
         final int _ = System.in.read();
+    }
+
+    /** A kill of several cells has a thread for each. */
+    @Test
+    void shouldAnswerSeveralThreadsAtOnce() throws IOException {
+        Files.createFile(memory.resolve("lock"));
+
+        assertThat(IntStream.range(0, 20_000).parallel().allMatch(_ -> RuntimeDirectory.isAbandoned(memory)))
+                .isTrue();
     }
 
     @Test
