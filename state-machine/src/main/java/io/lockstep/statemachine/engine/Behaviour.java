@@ -278,7 +278,15 @@ public enum Behaviour {
     LATE_STOPS(
             9,
             "A stop that a bot sends with a stale signal applies to the open position, if that has no such stop or a farther one.",
-            "The stop was dropped with the signal.");
+            "The stop was dropped with the signal."),
+    ENDED_TRADES(
+            10,
+            "Every close cancels its trade's additions, keeps the stop until the position is flat, and is retried until it has filled.",
+            "`exit` cancelled a strategy's close and its stop, and a closed trade was bought again."),
+    OWNED_MONEY(
+            10,
+            "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",
+            "Dropping a pair shifted the loss limit, and a bracket lost its stop after a sale of the holder's coins.");
 
     private final int level;
     private final String what;
