@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="6" semanticVersion="1.4"
+                   package="io.lockstep.codecs.log" id="1101" version="7" semanticVersion="1.4"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -392,6 +392,13 @@
     </sbe:message>
 
     <sbe:message name="CancelEntries" id="93" sinceVersion="5" description="Cancels the open orders within a scope, except the exits of positions.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="scopeKind" id="2" type="Scope"/>
+        <field name="scopeId" id="3" type="ScopeId"/>
+        <field name="target" id="4" type="NameDigest" description="Of the shard or the strategy."/>
+    </sbe:message>
+
+    <sbe:message name="HaltEntries" id="99" sinceVersion="7" description="Cancels the entries within a scope and rejects new ones. Exits keep working, and a stricter state stays.">
         <field name="origin" id="1" type="origin"/>
         <field name="scopeKind" id="2" type="Scope"/>
         <field name="scopeId" id="3" type="ScopeId"/>

@@ -80,6 +80,10 @@ final class CellRoutingTest {
                     .isEqualTo(400);
             assertThat(recipients()).isEmpty();
 
+            browser.send("POST", "/v1/entry-halts", "{\"account\":1}");
+            assertThat(recipients()).containsExactly(futures);
+            browser.send("POST", "/v1/entry-halts", "{}");
+            assertThat(recipients()).containsExactlyInAnyOrder(futures, spot);
             assertThat(browser.send("POST", "/v1/halts", "{}").statusCode()).isEqualTo(200);
             assertThat(List.of(futures, spot)).allMatch(CellRoutingTest::isHalted);
         }

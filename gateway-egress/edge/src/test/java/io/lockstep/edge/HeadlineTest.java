@@ -73,7 +73,7 @@ final class HeadlineTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " --account 0", " --shard BTCUSDT.spot#0", " --strategy maker-btc-spot"})
     void shouldNameTheCommandThatResumes(String scope) {
-        StopCommandsTest.command(desk, 0, ("reduce" + scope).split(" "));
-        assertThat(lines().get(1)).endsWith("lockstep command unkill" + scope);
+        StopCommandsTest.command(desk, 0, ("halt" + scope).split(" "));
+        assertThat(lines().get(1)).endsWith("lockstep resume" + scope);
     }
 }

@@ -100,12 +100,16 @@ final class PlayCell implements OutputSink, Replica, Desk {
     }
 
     PlayCell(long startNs, long seed, CellConfig config, Consumer<Entry> log) throws IOException {
+        this(startNs, seed, config, log, Levels.NEWEST);
+    }
+
+    PlayCell(long startNs, long seed, CellConfig config, Consumer<Entry> log, int level) throws IOException {
         this.log = log;
         nowNs = startNs;
         random = new Random(seed);
         append(0, (engine, events) -> {
             events.onNewTerm(0, 0);
-            engine.onNewTerm(0, Levels.NEWEST);
+            engine.onNewTerm(0, level);
         });
         feedIngress = open("FEED:feed", (buffer, offset) -> feedWriter.onMessage(nowNs, buffer, offset));
         feedWriter.onSessionOpened(nowNs);

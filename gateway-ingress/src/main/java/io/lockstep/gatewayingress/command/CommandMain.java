@@ -96,7 +96,7 @@ public final class CommandMain {
         this(connector, List.of());
     }
 
-    /** @param runtimeParents where {@code kill} and {@code close} look for running deployments */
+    /** @param runtimeParents where {@code halt}, {@code kill} and {@code close} look for running deployments */
     public CommandMain(Connector connector, List<Path> runtimeParents) {
         this.connector = connector;
         this.runtimeParents = runtimeParents;
@@ -158,9 +158,11 @@ public final class CommandMain {
     }
 
     int close(OperatorCommand close) {
-        return dispatch(
-                () -> emergencyRecipients().find(config, Routing.of(close)),
-                call -> run(call, commands -> commands.execute(close)));
+        return runUrgent(Routing.of(close), commands -> commands.execute(close));
+    }
+
+    int runUrgent(Routing routing, Action action) {
+        return dispatch(() -> emergencyRecipients().find(config, routing), call -> run(call, action));
     }
 
     int dispatchKill(Routing routing, Dispatch.Task task) {

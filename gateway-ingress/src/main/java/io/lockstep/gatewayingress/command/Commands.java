@@ -7,6 +7,7 @@ import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
@@ -20,6 +21,7 @@ import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.LogInput;
+import io.lockstep.commands.session.HaltSteps;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.commands.validation.ValidCommand;
@@ -169,6 +171,22 @@ public final class Commands {
                 ? (orders.size() == 1 ? "order " : "orders ") + String.join(", ", orders) + " submitted: "
                         + valid.summary()
                 : valid.summary();
+    }
+
+    /** Unlike {@link #execute}, this also halts an older cell, and never confirms a change. */
+    String haltEntries(HaltEntries halt) throws IOException {
+        final HaltSteps steps = new HaltSteps(halt, directory().level());
+        final ValidCommand first = query(_ -> validator.validate(steps.first()));
+        final RejectReason reason =
+                RejectReason.valueOf(desk.carryOut(first.input().encode(desk)).name());
+        if (reason != RejectReason.NONE && reason != RejectReason.SECOND_PERSON) {
+            throw new RejectedCommandException(reason, first.subject(), rejection(first, reason));
+        }
+        String summary = first.summary();
+        for (final OperatorCommand step : steps.remaining(reason == RejectReason.NONE ? null : desk.pendingChange())) {
+            summary = execute(step);
+        }
+        return summary;
     }
 
     boolean hasSingleOperator() throws IOException {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the cells for {@code kill} and {@code close}, which must also work from any directory, and while the deployment file is invalid. */
+/** Finds the cells for {@code halt}, {@code kill} and {@code close}, which must also work from any directory, and while the deployment file is invalid. */
 record EmergencyRecipients(
         List<RunningDeployment> running,
         List<String> settings,

@@ -51,6 +51,16 @@ final class PositionReport {
         return lines.isEmpty() ? "" : "\npositions:\n  " + String.join("\n  ", lines);
     }
 
+    /** The positions that a halt leaves, to append to its output. */
+    static String open(Commands commands, Target target) {
+        try {
+            final List<String> lines = commands.query(cell -> lines(cell, target));
+            return lines.isEmpty() ? "" : "\nthese positions stay open:\n  " + String.join("\n  ", lines);
+        } catch (IOException e) {
+            return "\n" + NOT_LISTED + e.getMessage();
+        }
+    }
+
     /** The positions whose stops will not work even after {@code unkill}, to append to its output. */
     static String unprotected(Commands commands, Target target) {
         try {

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.commands.DecideChange;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.MoveFunds;
 import io.lockstep.commands.OperatorCommand;
@@ -56,6 +57,21 @@ final class RiskCommands {
         }
     }
 
+    @Command(
+            name = "halt",
+            description = "Cancels open entries and rejects new ones, while stops and other exits keep working."
+                    + " Needs no approval, and lasts until resume. It does not lift a kill, which suspends stops.")
+    static final class EntryHalt extends Subcommand {
+        @ArgGroup
+        ScopeOptions scope = new ScopeOptions();
+
+        @Override
+        public Integer call() {
+            final HaltEntries halt = new HaltEntries(scope.shard, scope.account(), scope.strategy);
+            return parent.runUrgent(Routing.of(halt), commands -> RiskReport.halt(commands, halt));
+        }
+    }
+
     @Command(name = "reduce", description = "Reduce-only mode: accepts only orders that reduce a position.")
     static final class Reduce extends Subcommand.Binding {
         @ArgGroup
@@ -68,10 +84,10 @@ final class RiskCommands {
     }
 
     @Command(
-            name = "unkill",
+            name = "resume",
             description =
-                    "Resumes trading in one scope, after four-eyes approval. Lists the scopes that stay halted, and unprotected positions.")
-    static final class Resume extends Subcommand {
+                    "Ends a halt, a kill or reduce-only mode in one scope, after four-eyes approval. Lists the scopes that stay halted, and unprotected positions.")
+    static class Resume extends Subcommand {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();
 
@@ -82,6 +98,9 @@ final class RiskCommands {
             return parent.run(Routing.of(resume), commands -> RiskReport.unkill(commands, resume));
         }
     }
+
+    @Command(name = "unkill", description = "The same as resume.")
+    static final class Unkill extends Resume {}
 
     @Command(
             name = "limit",

@@ -6,6 +6,7 @@ import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
@@ -40,6 +41,16 @@ final class RiskReport {
         } catch (IOException e) {
             return "\ncannot list halts, limits and pending approvals: " + e.getMessage();
         }
+    }
+
+    /** Halts entries, and reports the positions that stay open and the restrictions that are now in force. */
+    static String halt(Commands commands, HaltEntries halt) throws IOException {
+        final Target target = commands.target(halt);
+        final String summary = commands.haltEntries(halt);
+        PositionReport.warnOfUnprotected(commands, halt);
+        return summary
+                + PositionReport.open(commands, target)
+                + query(commands, report -> section("halts", report.halts()));
     }
 
     /** Requests that a scope resumes, and reports what remains restricted, also while the request awaits approval. */
@@ -142,11 +153,12 @@ final class RiskReport {
                 && directory.level() >= Behaviour.VENUE_EVENTS.level()) {
             return COMMAND + "unkill --account " + shard.accountId();
         }
+        final String command = scope.state() == TradingState.REDUCING ? "lockstep resume" : COMMAND + "unkill";
         return switch (scope.kind()) {
-            case ACCOUNT -> COMMAND + "unkill --account " + scope.id();
-            case SHARD -> COMMAND + "unkill --shard " + scope.id();
-            case STRATEGY -> COMMAND + "unkill --strategy " + scope.id();
-            default -> COMMAND + "unkill";
+            case ACCOUNT -> command + " --account " + scope.id();
+            case SHARD -> command + " --shard " + scope.id();
+            case STRATEGY -> command + " --strategy " + scope.id();
+            default -> command;
         };
     }
 

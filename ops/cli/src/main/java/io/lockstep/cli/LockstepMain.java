@@ -29,7 +29,7 @@ public final class LockstepMain implements Runnable {
     private static final List<Map.Entry<String, List<String>>> EVERYDAY = List.of(
             Map.entry("Develop a strategy", List.of("demo", "data", "strategy", "backtest", "bot")),
             Map.entry("Run a cell", List.of("init", "up", "apply", "go-live", "status", "doctor")),
-            Map.entry("Control trading", List.of("kill", "close", "command")),
+            Map.entry("Control trading", List.of("halt", "resume", "kill", "close", "command")),
             Map.entry("Review results", List.of("report")));
 
     @Option(names = "--all", description = "List all commands.")

@@ -182,6 +182,8 @@ final class LauncherTest {
 
         assertThat(lockstep(0, "kill", "--strategy", "a", "--config", "b c"))
                 .contains("[ aeron.jar cli.jar ]", "Main command --config b c kill --strategy a");
+        assertThat(lockstep(0, "halt", "--shard", "0")).contains("Main command halt --shard 0");
+        assertThat(lockstep(0, "resume", "--yes")).contains("Main command resume --yes");
         assertThat(lockstep(0, "close", "0", "--set=timeout=1s")).contains("Main command --set=timeout=1s close 0");
         assertThat(lockstep(0, "strategy", "stop", "exit")).contains("Main command strategy stop exit");
         assertThat(lockstep(0, "strategy", "exit", "a", "--force")).contains("Main command exit a --force");

@@ -22,10 +22,10 @@ final class LockstepMainTest {
     }
 
     @Test
-    void shouldListFifteenEverydayCommands() {
+    void shouldListOnlyTheEverydayCommands() {
         final String help = run(0, "--help");
         assertThat(run(0)).isEqualTo(help).contains("  kill ", "help --all");
-        assertThat(help.lines().filter(line -> line.matches("  [a-z].*"))).hasSize(15);
+        assertThat(help.lines().filter(line -> line.matches("  [a-z].*"))).hasSize(17);
     }
 
     @Test

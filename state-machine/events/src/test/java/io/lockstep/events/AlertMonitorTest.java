@@ -305,6 +305,24 @@ final class AlertMonitorTest {
     }
 
     @Test
+    void shouldReportAnEndlessLoopUntilTradingResumes() {
+        log.level = 9;
+        log.send(
+                OPERATOR,
+                log.begin(OPERATOR, new StrategyDefinedEncoder())
+                        .otherShardId(Shard.NONE)
+                        .kind(ScriptedLog.LOOPING_KIND)
+                        .name("trend"));
+        log.send(OPERATOR, log.begin(OPERATOR, new StrategyCommandEncoder()).action(StrategyAction.START));
+        price(60_001);
+        resume(Scope.STRATEGY);
+        final String title = " CRITICAL Trading halted on strategy trend: an engine defect kept changing its orders";
+        final List<Notification> all = notifications(Topic.HALT);
+        assertThat(lines(all)).containsExactly("1 FIRING" + title, "2 RESOLVED" + title);
+        assertThat(all.getFirst().text()).contains("Their exits still work.");
+    }
+
+    @Test
     void shouldReportLowDiskSpaceAndElections() {
         log.open(MEMBER, "MEMBER:member-0");
         for (final int space : new int[] {1, 2, 0}) {

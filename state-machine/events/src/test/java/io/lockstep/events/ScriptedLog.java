@@ -36,6 +36,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
+import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.OutputSink;
@@ -62,6 +63,9 @@ final class ScriptedLog {
     static final int APPROVER = 4;
     static final int MEMBER = 5;
     static final String FAULTY_KIND = "faulty";
+    /** Below behaviour level 10, its timer is always due. */
+    static final String LOOPING_KIND = "looping";
+
     static final int ENTRY_LENGTH = 100;
 
     private static final int ELECTION = -1;
@@ -78,6 +82,8 @@ final class ScriptedLog {
     private long tradeId;
 
     /** Begins with shard 0 on instrument 0 (BTC), ready to trade at 60,000. */
+    int level = Levels.NEWEST;
+
     ScriptedLog() {
         this(UnaryOperator.identity());
     }
@@ -261,7 +267,7 @@ final class ScriptedLog {
     /** @param snapshotPosition the decoder's engine is loaded from a snapshot that is taken here */
     void replay(EventListener listener, StreamStart start, long snapshotPosition) {
         final EngineHost earlier = host((_, _, _, _) -> {});
-        earlier.onNewTerm(0, Levels.NEWEST);
+        earlier.onNewTerm(0, level);
         long position = 0;
         while (position < snapshotPosition) {
             position += ENTRY_LENGTH;
@@ -271,7 +277,7 @@ final class ScriptedLog {
         final EngineHost host =
                 host((session, output, offset, length) -> sink.getFirst().onOutput(session, output, offset, length));
         if (position == 0) {
-            host.onNewTerm(0, Levels.NEWEST);
+            host.onNewTerm(0, level);
         } else {
             SnapshotWriter.write(earlier, false, new SnapshotReader(host)::read);
         }
@@ -298,10 +304,28 @@ final class ScriptedLog {
             }
         };
         return new EngineHost(
-                (kind, context) -> kind.equals(FAULTY_KIND) ? faulty : Strategies.create(kind, context),
+                (kind, context) -> switch (kind) {
+                    case FAULTY_KIND -> faulty;
+                    case LOOPING_KIND -> looping(context);
+                    default -> Strategies.create(kind, context);
+                },
                 sink,
                 new HashGuard(-1),
                 (_, _, _) -> {});
+    }
+
+    private static Strategy looping(StrategyContext context) {
+        return new Strategy() {
+            @Override
+            public void onQuote(Shard shard) {
+                onTimer(0);
+            }
+
+            @Override
+            public void onTimer(int tag) {
+                context.schedule(Long.MAX_VALUE, tag);
+            }
+        };
     }
 
     private Entry entry(long position) {

@@ -279,6 +279,14 @@ public enum Behaviour {
             9,
             "A stop that a bot sends with a stale signal applies to the open position, if that has no such stop or a farther one.",
             "The stop was dropped with the signal."),
+    ATOMIC_HALT(
+            10,
+            "One input halts a scope: it cancels the entries, rejects new ones, and drops the requests to resume. Exits keep working.",
+            "A halt took two inputs, so its entries stayed if the sender failed between them."),
+    DISTANT_TIMERS(
+            10,
+            "A strategy's timer never fires if its delay exceeds the range of the clock.",
+            "The deadline overflowed, so the timer fired at once."),
     ENDED_TRADES(
             10,
             "Every close cancels its trade's additions, keeps the stop until the position is flat, and is retried until it has filled.",

@@ -101,6 +101,19 @@ final class CommandHandler implements CommandInputs {
     }
 
     @Override
+    public RejectReason onHaltEntries(long sessionId, Scope kind, int scopeId) {
+        final RiskScope scope = scopes.find(kind, scopeId);
+        if (!levels.has(Behaviour.ATOMIC_HALT)) {
+            return RejectReason.MALFORMED;
+        } else if (scope == null) {
+            return RejectReason.UNKNOWN_SCOPE;
+        }
+        changes.blockEntries(sessionId, scope);
+        desk.policy().commands().cancelEntries(scope);
+        return RejectReason.NONE;
+    }
+
+    @Override
     public RejectReason onChangeDecided(long sessionId, long changeId, boolean approved) {
         return changes.decide(sessionId, changeId, approved);
     }

@@ -18,6 +18,9 @@ public interface CommandInputs {
      */
     RejectReason onTradingState(long sessionId, Scope scope, int scopeId, TradingState state);
 
+    /** Cancels a scope's entries and rejects new ones. Exits keep working. */
+    RejectReason onHaltEntries(long sessionId, Scope scope, int scopeId);
+
     /** A second person consents to a change that waits, or anybody drops it. */
     RejectReason onChangeDecided(long sessionId, long changeId, boolean approved);
 

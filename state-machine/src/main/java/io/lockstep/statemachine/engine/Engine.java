@@ -193,11 +193,39 @@ public final class Engine implements Inputs {
         levels.endRestore();
         clock.advance(timeNs);
         outbox.cause(0);
+        if (strategies.agenda().nextDueNs() <= clock.nowNs()) {
+            runAgenda();
+        }
+        if (timers.nextDeadlineNs() <= clock.nowNs()) {
+            runTimers();
+        }
+    }
+
+    /** Overdue bars close in the order of time, so only a pass that makes no progress counts as a repeat. */
+    private void runAgenda() {
+        long reachedNs = Long.MIN_VALUE;
+        int repeats = 0;
         while (strategies.agenda().nextDueNs() <= clock.nowNs()) {
+            if (strategies.agenda().nextDueNs() > reachedNs) {
+                reachedNs = strategies.agenda().nextDueNs();
+            } else if (++repeats > PassLimit.MAX_TIMER_REPEATS) {
+                timerLoops().haltPortfoliosDueBy(reachedNs);
+                carryOutProposals();
+                return;
+            }
             strategies.onDue();
             carryOutProposals();
         }
+    }
+
+    private void runTimers() {
+        final long firstNewId = timers.nextId();
+        int repeats = 0;
         while (timers.nextDeadlineNs() <= clock.nowNs()) {
+            if (timers.firstId() >= firstNewId && ++repeats > PassLimit.MAX_TIMER_REPEATS) {
+                timerLoops().postponeFirst();
+                continue;
+            }
             final TimerKind kind = timers.firstKind();
             final long subject = timers.firstSubject();
             timers.cancel(timers.firstId());
@@ -216,6 +244,13 @@ public final class Engine implements Inputs {
             }
             carryOutProposals();
         }
+        if (repeats > PassLimit.MAX_TIMER_REPEATS) {
+            carryOutProposals(); // outside the loop, because it can set more timers
+        }
+    }
+
+    private TimerLoops timerLoops() {
+        return new TimerLoops(state(), strategies, supervision);
     }
 
     /** When a timer or a bar is due next. */

@@ -5,6 +5,8 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.LegInvariants;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -31,7 +33,13 @@ public final class EngineInvariants {
                 return "shard " + id + ": " + violation;
             }
         }
-        return null;
+        for (int id = 0; id < state.scopes().end(Scope.STRATEGY); id++) {
+            final RiskScope scope = state.scopes().find(Scope.STRATEGY, id);
+            if (scope != null && scope.cause() == StateCause.PASS_LIMIT) {
+                return "strategy " + id + ": the timers did not settle";
+            }
+        }
+        return state.scopes().total().cause() == StateCause.PASS_LIMIT ? "the cell: the timers did not settle" : null;
     }
 
     private static @Nullable String ofShard(EngineState state, Shard shard) {

@@ -13,6 +13,9 @@ public final class PassLimit {
         BACKSTOPS
     }
 
+    /** How many timers of one input may be due as soon as they are set. Those that time has overtaken do not count. */
+    static final int MAX_TIMER_REPEATS = 10_000;
+
     /** Up to here only the total is counted, so that a normal input costs no lookup. */
     private static final int FREE_PASSES = 100_000;
 

@@ -25,7 +25,7 @@ public enum Obstacle {
             "no process applies its pair list, so it only manages its open trades",
             "List the bot in the deployment file, and run lockstep apply"),
     KILLED("the kill switch has halted %s, and suspends its stops", "To resume: lockstep command unkill%s"),
-    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep command unkill%s"),
+    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep resume%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT(
             "the daily loss limit has halted %s",
             "Trading resumes at midnight UTC, or after you raise the limit and run lockstep command unkill%s"),
@@ -74,7 +74,7 @@ public enum Obstacle {
                 + (listed < subjects.size() ? " and " + (subjects.size() - listed) + " more" : "");
         final String first = subjects.getFirst();
         return reason.replace("%s", all) + ". "
-                + remedy.replace("unkill%s", first.equals(WHOLE_CELL) ? "unkill" : "unkill --%s")
+                + remedy.replaceAll("(unkill|resume)%s", first.equals(WHOLE_CELL) ? "$1" : "$1 --%s")
                         .replace("%s", first);
     }
 

@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.ChangeDecidedDecoder;
 import io.lockstep.codecs.log.DirectoryQueryDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
+import io.lockstep.codecs.log.HaltEntriesDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryDecoder;
@@ -50,6 +51,7 @@ final class CommandDispatcher {
     private final TradeStopSetDecoder stopSet = new TradeStopSetDecoder();
     private final TradeCloseRequestedDecoder closeRequested = new TradeCloseRequestedDecoder();
     private final CancelEntriesDecoder cancelEntries = new CancelEntriesDecoder();
+    private final HaltEntriesDecoder haltEntries = new HaltEntriesDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final InstrumentQueryDecoder instrumentQuery = new InstrumentQueryDecoder();
     private final OpenAttemptsQueryDecoder openAttemptsQuery = new OpenAttemptsQueryDecoder();
@@ -132,6 +134,10 @@ final class CommandDispatcher {
                 blockLength < CancelEntriesDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
                         : onCancelEntries(cancelEntries.wrap(buffer, body, blockLength, version));
+            case HaltEntriesDecoder.TEMPLATE_ID ->
+                blockLength < HaltEntriesDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onHaltEntries(sessionId, haltEntries.wrap(buffer, body, blockLength, version));
             case ChangeDecidedDecoder.TEMPLATE_ID ->
                 blockLength < ChangeDecidedDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -240,6 +246,16 @@ final class CommandDispatcher {
         return targets.isOther(scope, message.scopeId(), message.target())
                 ? RejectReason.OTHER_TARGET
                 : inputs.onTradingState(sessionId, scope, message.scopeId(), state);
+    }
+
+    private RejectReason onHaltEntries(long sessionId, HaltEntriesDecoder message) {
+        final Scope scope = WireEnums.of(SCOPES, message.scopeKindRaw());
+        if (scope == null) {
+            return RejectReason.INVALID_VALUE;
+        }
+        return targets.isOther(scope, message.scopeId(), message.target())
+                ? RejectReason.OTHER_TARGET
+                : inputs.onHaltEntries(sessionId, scope, message.scopeId());
     }
 
     private RejectReason onSubmitOrders(DirectBuffer buffer, int body, int length, int blockLength, int version) {

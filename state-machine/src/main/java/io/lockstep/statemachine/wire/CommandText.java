@@ -12,6 +12,7 @@ import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.ChangeDecidedDecoder;
 import io.lockstep.codecs.log.DirectoryQueryDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
+import io.lockstep.codecs.log.HaltEntriesDecoder;
 import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LevelRaisedDecoder;
 import io.lockstep.codecs.log.ListKind;
@@ -106,6 +107,12 @@ final class CommandText implements InputText.Family {
             case ParametersQueryDecoder.TEMPLATE_ID -> {
                 final var m = new ParametersQueryDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other("ParametersQuery", "parameters of " + names.strategy(m.strategyId()));
+            }
+            case HaltEntriesDecoder.TEMPLATE_ID -> {
+                final var m = new HaltEntriesDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield other(
+                        "HaltEntries",
+                        "halt the entries of " + names.scope(m.scopeKind().name(), m.scopeId()));
             }
             case CancelEntriesDecoder.TEMPLATE_ID -> {
                 final var m = new CancelEntriesDecoder().wrapAndApplyHeader(buffer, offset, header);

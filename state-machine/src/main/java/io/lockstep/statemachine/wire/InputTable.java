@@ -32,6 +32,7 @@ import io.lockstep.codecs.log.FillIdsReportDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
+import io.lockstep.codecs.log.HaltEntriesDecoder;
 import io.lockstep.codecs.log.HistorySuppliedDecoder;
 import io.lockstep.codecs.log.HoldingAdoptedDecoder;
 import io.lockstep.codecs.log.HoldingsSampledDecoder;
@@ -131,6 +132,7 @@ final class InputTable {
         add(PositionAssignedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(TradeStopSetDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(TradeCloseRequestedDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
+        add(HaltEntriesDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(CancelEntriesDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(PositionsQueryDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
         add(CancelAllDecoder.TEMPLATE_ID, COMMANDS, OPERATOR);
@@ -229,6 +231,7 @@ final class InputTable {
             case SpotFundsReportDecoder.TEMPLATE_ID -> Behaviour.SHARED_WALLETS.level();
             case TradeStopSetDecoder.TEMPLATE_ID, TradeCloseRequestedDecoder.TEMPLATE_ID ->
                 Behaviour.TRADE_MANAGEMENT.level();
+            case HaltEntriesDecoder.TEMPLATE_ID -> Behaviour.ATOMIC_HALT.level();
             case PositionAssignedDecoder.TEMPLATE_ID -> Behaviour.RECOVERED_OWNERS.level();
             case CancelEntriesDecoder.TEMPLATE_ID, PositionsQueryDecoder.TEMPLATE_ID ->
                 Behaviour.VISIBLE_PROTECTION.level();

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lockstep.statemachine.engine.EngineInvariants;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.exit.OwnerExits;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.time.Timers;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -32,6 +35,8 @@ final class DefectiveRulesTest {
 
     private BiConsumer<ExitParts, SyntheticOrder> onStopChanged = (_, _) -> {};
     private Consumer<ExitParts> onBackstopPlan = _ -> {};
+    private Consumer<ExitParts> onReconcile = _ -> {};
+    private BiConsumer<ExitParts, PortfolioLeg> onLegPass = (_, _) -> {};
     private final StoryWorld world = new StoryWorld(new PortfolioStrategies(), this::defectiveRules);
 
     @BeforeEach
@@ -83,6 +88,67 @@ final class DefectiveRulesTest {
     }
 
     @Test
+    void shouldHaltAnOrdersEndlessTimerAndStillSendTheStop() {
+        world.run(KILL_FILE);
+        world.run(CRASH);
+        final SyntheticOrder stop =
+                Objects.requireNonNull(world.host().state().orders().findOpen(STOP_ID));
+        onReconcile = parts -> {
+            if (stop.shard().scope().cause() == null) {
+                parts.desk().worker().cancelWake(stop);
+                parts.desk().worker().wakeAfter(stop, 0);
+            }
+        };
+        assertThat(world.run("time +1s")).contains(HALT);
+        world.run("report 3/EA-1 CANCELLED");
+        assertThat(world.run("renew 0 1 0").toString() + world.run("time +1s"))
+                .contains("place 2/EA-1 BTCUSDT.spot#0 SELL 6@0");
+    }
+
+    @Test
+    void shouldHaltAPortfoliosEndlessRetryAndStillSendTheStop() {
+        onLegPass = (parts, leg) -> {
+            leg.target().setRetryNs(parts.state().clock().nowNs());
+            parts.strategies().agenda().expect(parts.state().clock().nowNs());
+        };
+        world.run("call 1 stop 0 91");
+        assertThat(world.run("time +1ms")).anyMatch(line -> line.contains("FAULTED"));
+        assertThat(EngineInvariants.violation(world.host().state())).isEqualTo("strategy 1: the timers did not settle");
+        assertThat(world.run(CRASH)).anyMatch(line -> line.contains("place 2/EA-1 BTCUSDT.spot#0 SELL 6@0"));
+    }
+
+    @Test
+    void shouldHaltTheCellForAnEndlessAgendaWithoutAnOwner() {
+        onReconcile = parts -> parts.strategies().agenda().expect(0);
+        world.run("quote 0 50@99 50@101");
+        assertThat(world.run("time +1ms")).contains("trading HALTED on everything because PASS_LIMIT");
+    }
+
+    @Test
+    void shouldNotLoopOnATimerBeyondTheRangeOfTheClock() {
+        assertThat(afterDistantTimer(9)).anyMatch(line -> line.endsWith("because PASS_LIMIT"));
+        assertThat(afterDistantTimer(10)).isEmpty();
+    }
+
+    private static List<String> afterDistantTimer(int level) {
+        final StoryWorld cell = new StoryWorld((_, context) -> new Strategy() {
+            @Override
+            public void onQuote(Shard shard) {
+                onTimer(0);
+            }
+
+            @Override
+            public void onTimer(int tag) {
+                context.schedule(Long.MAX_VALUE, tag);
+            }
+        });
+        List.of("begun-at-level " + level, "world", "strategy 1 sleeper 0", "start 1", CRASH)
+                .forEach(cell::run);
+        cell.host().checkInvariants(false);
+        return cell.run("time +1ms");
+    }
+
+    @Test
     void shouldReportAnExitThatNothingWouldRetry() {
         List.of("cancel 3", "report 3/EA-1 CANCELLED", KILL_FILE, CRASH).forEach(world::run);
         world.host().checkInvariants(true);
@@ -106,9 +172,11 @@ final class DefectiveRulesTest {
 
     private ExitPolicy defectiveRules(ExitParts parts) {
         final ExitPolicy real = OwnerExits.create(parts);
+        final ExitPolicy.Attempts attempts =
+                before(ExitPolicy.Attempts.class, real.attempts(), "reconcile", _ -> onReconcile.accept(parts));
         return new ExitPolicy(
                 real.admission(),
-                before(ExitPolicy.Attempts.class, real.attempts(), "onChange", arguments -> {
+                before(ExitPolicy.Attempts.class, attempts, "onChange", arguments -> {
                     if (arguments[0] instanceof SyntheticOrder order && order.orderId() == STOP_ID) {
                         onStopChanged.accept(parts, order);
                     }
@@ -117,7 +185,11 @@ final class DefectiveRulesTest {
                 real.trades(),
                 real.commands(),
                 before(ExitPolicy.BackstopRules.class, real.backstops(), "plan", _ -> onBackstopPlan.accept(parts)),
-                real.portfolios());
+                before(
+                        ExitPolicy.Portfolios.class,
+                        real.portfolios(),
+                        "update",
+                        arguments -> onLegPass.accept(parts, (PortfolioLeg) arguments[0])));
     }
 
     private static <T> T before(Class<T> type, T real, String name, Consumer<Object[]> defect) {

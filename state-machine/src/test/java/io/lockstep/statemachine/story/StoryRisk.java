@@ -3,6 +3,7 @@ package io.lockstep.statemachine.story;
 import static io.lockstep.statemachine.story.StoryWords.scopeId;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.log.HaltEntriesEncoder;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.OpenAttemptsQueryEncoder;
@@ -26,6 +27,13 @@ final class StoryRisk {
     boolean execute(String[] w) {
         switch (w[0]) {
             case "trading" -> tradingState(w);
+            case "halt-entries" ->
+                log.send(
+                        world.as(StoryWorld.OPERATOR),
+                        log.begin(new HaltEntriesEncoder())
+                                .scopeKind(w.length == 1 ? Scope.TOTAL : Scope.valueOf(w[1].toUpperCase(Locale.ROOT)))
+                                .scopeId(scopeId(w, 2))
+                                .target(0));
             case "limit" ->
                 log.send(
                         world.as(StoryWorld.OPERATOR),

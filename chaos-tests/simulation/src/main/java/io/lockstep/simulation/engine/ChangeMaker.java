@@ -102,7 +102,9 @@ final class ChangeMaker {
 
     Input state() {
         final Scope scope = Scope.values()[chance.weighted(1, 3, 2, 6)];
-        return new Input.SetState(scope, orders.scopeId(scope), TradingState.values()[chance.weighted(2, 5, 3)]);
+        return chance.oneIn(4)
+                ? new Input.HaltEntries(scope, orders.scopeId(scope))
+                : new Input.SetState(scope, orders.scopeId(scope), TradingState.values()[chance.weighted(2, 5, 3)]);
     }
 
     Input limit() {

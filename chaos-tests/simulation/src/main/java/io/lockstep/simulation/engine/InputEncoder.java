@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.CancelAllEncoder;
 import io.lockstep.codecs.log.CancelOrderEncoder;
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
 import io.lockstep.codecs.log.FundsMovedEncoder;
+import io.lockstep.codecs.log.HaltEntriesEncoder;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
 import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.LevelRaisedEncoder;
@@ -93,6 +94,10 @@ final class InputEncoder {
             case Input.Cancel m -> begin(new CancelOrderEncoder()).orderId(m.order());
             case Input.CancelAll m ->
                 begin(new CancelAllEncoder())
+                        .scopeKind(Scope.get(code(m.scope())))
+                        .scopeId(m.id());
+            case Input.HaltEntries m ->
+                begin(new HaltEntriesEncoder())
                         .scopeKind(Scope.get(code(m.scope())))
                         .scopeId(m.id());
             case Input.SetState m ->

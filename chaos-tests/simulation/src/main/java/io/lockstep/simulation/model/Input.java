@@ -96,6 +96,8 @@ public sealed interface Input {
 
     record SetState(Scope scope, int id, TradingState state) implements Input {}
 
+    record HaltEntries(Scope scope, int id) implements Input {}
+
     record Decide(long change, boolean approved) implements Input {}
 
     record Adjust(int account, String asset, long amount) implements Input {}

@@ -325,6 +325,7 @@ public final class Model {
                 }
                 yield scope == null ? RejectReason.UNKNOWN_SCOPE : RejectReason.NONE;
             }
+            case Input.HaltEntries halt -> changes.haltEntries(halt);
             case Input.SetState set -> changes.setState(person, set);
             case Input.SetLimit set -> changes.setLimit(person, set);
             case Input.ShardLimits set -> changes.setShardLimits(person, set);

@@ -98,13 +98,40 @@ final class ModelChanges {
             return propose(new Pending(person, set, () -> enter(scope, set.state())));
         }
         if (set.state() == TradingState.ACTIVE && !haltedShards(scope).isEmpty()) {
-            return propose(person, () -> {
-                haltedShards(scope).forEach(each -> enter(each, TradingState.ACTIVE));
-                return RejectReason.NONE;
-            });
+            return propose(person, new ResumeShards(scope));
         }
         dropResumes(scope, set.state());
         return enter(scope, set.state());
+    }
+
+    private final class ResumeShards implements Supplier<RejectReason> {
+        private final ModelScope within;
+
+        ResumeShards(ModelScope within) {
+            this.within = within;
+        }
+
+        @Override
+        public RejectReason get() {
+            haltedShards(within).forEach(each -> enter(each, TradingState.ACTIVE));
+            return RejectReason.NONE;
+        }
+    }
+
+    RejectReason haltEntries(Input.HaltEntries halt) {
+        final ModelScope scope = world.scope(halt.scope(), halt.id());
+        if (scope == null) {
+            return RejectReason.UNKNOWN_SCOPE;
+        }
+        dropResumes(scope, TradingState.REDUCING);
+        pending.values()
+                .removeIf(each -> each.deed instanceof ResumeShards resume
+                        && haltedShards(resume.within).contains(scope));
+        if (scope.state == TradingState.ACTIVE) {
+            scope.state = TradingState.REDUCING;
+        }
+        orders.cancelEntries(scope);
+        return RejectReason.NONE;
     }
 
     private List<ModelScope> haltedShards(ModelScope within) {

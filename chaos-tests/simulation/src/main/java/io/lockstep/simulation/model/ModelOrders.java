@@ -277,6 +277,18 @@ final class ModelOrders {
         cancelExcept(scope, _ -> false);
     }
 
+    /** Keeps the orders that reduce a position, and those that wait to close what their parent fills. */
+    void cancelEntries(ModelScope scope) {
+        cancelExcept(
+                scope,
+                order -> order.aim != ModelOrder.Aim.END
+                        && (order.isReduction
+                                || (order.held
+                                        && order.parent != null
+                                        && order.parent.shard == order.shard
+                                        && order.parent.leg.side() != order.leg.side())));
+    }
+
     /** The strategies' limit orders that can add to a position. */
     void cancelQuotes(ModelInstrument instrument) {
         cancelExcept(

@@ -2,6 +2,7 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.commands.CancelAll;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.simulation.world.TradedWorld;
@@ -32,7 +33,11 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
     }
 
     void restrict() {
-        console.send(SetTradingState.class, "state=" + (random.nextInt(4) == 0 ? "REDUCING" : "HALTED") + scope());
+        switch (random.nextInt(4)) {
+            case 0 -> console.send(SetTradingState.class, "state=REDUCING" + scope());
+            case 1 -> console.send(HaltEntries.class, scope());
+            default -> console.send(SetTradingState.class, "state=HALTED" + scope());
+        }
     }
 
     void limit() {

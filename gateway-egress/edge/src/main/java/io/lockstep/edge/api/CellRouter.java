@@ -2,6 +2,7 @@ package io.lockstep.edge.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
@@ -73,6 +74,9 @@ public final class CellRouter {
                     .flatten()) {
                 AccessControl.check(request, access.session(request), Scope.TRADE);
             }
+            return haltAll(plain);
+        } else if (route.body() == HaltEntries.class && fields.isEmpty()) {
+            AccessControl.check(request, access.session(request), route);
             return haltAll(plain);
         }
         return api(route(fields).orElseGet(() -> cellOf(request))).answer(plain);

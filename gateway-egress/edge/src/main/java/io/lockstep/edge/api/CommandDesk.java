@@ -1,9 +1,11 @@
 package io.lockstep.edge.api;
 
 import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.input.LogInput;
+import io.lockstep.commands.session.HaltSteps;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.ValidCommand;
 import io.lockstep.edge.desk.Desk;
@@ -128,6 +130,32 @@ public final class CommandDesk {
      */
     public CommandResult send(Person person, OperatorCommand command) {
         return send(person, validate(() -> validator.validate(command)), TIMEOUT_SECONDS);
+    }
+
+    Reply<CommandResult> halt(Call call, HaltEntries halt) {
+        return halt(call.caller().person(), halt, first -> execute(call, first));
+    }
+
+    /** Unlike {@link #send(Person, OperatorCommand)}, this also halts an older cell. */
+    public CommandResult halt(Person person, HaltEntries halt) {
+        return halt(person, halt, first -> Reply.of(200, send(person, first))).body();
+    }
+
+    private Reply<CommandResult> halt(
+            Person person, HaltEntries halt, Function<OperatorCommand, Reply<CommandResult>> sender) {
+        final HaltSteps steps =
+                new HaltSteps(halt, replica.ask(host -> host.state().levels().current()));
+        final Reply<CommandResult> first = sender.apply(steps.first());
+        CommandResult result = first.body();
+        if (result.outcome() == CommandResult.Outcome.UNKNOWN) {
+            return first;
+        }
+        // Also for a repeated request, because the first one may have ended before these steps.
+        for (final OperatorCommand step :
+                steps.remaining(first.headers().containsKey(REPLAYED) ? null : result.change())) {
+            result = send(person, step);
+        }
+        return new Reply<>(result.outcome() == CommandResult.Outcome.DONE ? 200 : 202, result, first.headers());
     }
 
     /** A command that is invalid now may also have been executed before. */

@@ -2,24 +2,24 @@ package io.lockstep.edge.api;
 
 import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.ClosePosition;
-import io.lockstep.commands.DecideChange;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.ScopedCommand;
-import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.EngineQueries;
+import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.session.Flatten;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.model.CommandResult;
 import io.lockstep.edge.model.ShardPosition;
-import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Accounts;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.status.FlatConfirmation;
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,6 +65,10 @@ final class HaltRoutes {
                         .requires(Scope.HALT)
                         .body(HaltTrading.class)
                         .command(this::halt),
+                Route.post("/v1/entry-halts", "Halt entries: cancel open ones and reject new ones. Stops keep working")
+                        .requires(Scope.HALT)
+                        .body(HaltEntries.class)
+                        .command(call -> haltEntries(call, call.body(HaltEntries.class))),
                 Route.post("/v1/kills", "Kill switch: halt trading, and suspend stops")
                         .requires(Scope.HALT)
                         .body(HaltTrading.class)
@@ -76,32 +80,34 @@ final class HaltRoutes {
         return withPositions(call, desk.execute(call, cancel), cancel, "");
     }
 
-    /** Sets REDUCING, because an operator's HALTED would suspend the stops. */
     private Reply<CommandResult> halt(Call call) {
         final HaltTrading halt = call.body(HaltTrading.class);
         if (!isStrict || halt.flatten() || cell.directory().level() < Behaviour.VISIBLE_PROTECTION.level()) {
             return kill(call);
         }
-        final Reply<CommandResult> reply = desk.execute(
-                call, new SetTradingState(TradingState.REDUCING, halt.shard(), halt.account(), halt.strategy()));
-        if (reply.body().outcome() == CommandResult.Outcome.UNKNOWN) {
-            return reply;
-        }
-        final Person person = call.caller().person();
-        final Long change = reply.body().change();
-        if (change != null && !reply.headers().containsKey(CommandDesk.REPLAYED)) {
-            // The scope is already halted, so the engine has taken this as a request to loosen that.
-            desk.send(person, new DecideChange(change, DecideChange.Decision.DROP));
-        }
-        // Also for a repeated request, because the first one may have ended before this step.
-        final CommandResult result =
-                desk.send(person, new CancelAll(halt.shard(), halt.account(), halt.strategy(), true));
-        final int status = result.outcome() == CommandResult.Outcome.DONE ? 200 : 202;
+        return haltEntries(call, new HaltEntries(halt.shard(), halt.account(), halt.strategy()));
+    }
+
+    private Reply<CommandResult> haltEntries(Call call, HaltEntries halt) {
+        final Reply<CommandResult> reply = desk.halt(call, halt);
         return withPositions(
                 call,
-                new Reply<>(status, result, reply.headers()),
+                reply,
                 halt,
-                change == null ? "" : "Trading was already halted. After a kill, stops stay suspended.");
+                isHalted(halt) ? "Trading was already halted. After a kill, stops stay suspended." : "");
+    }
+
+    private boolean isHalted(ScopedCommand command) {
+        try {
+            final Target target = Problem.unlessInvalid(() -> validator.target(command));
+            return !replica.isBehind()
+                    && replica.ask(host -> {
+                        final RiskScope scope = host.state().scopes().find(target.scope(), target.id());
+                        return scope != null && scope.state() == TradingState.HALTED;
+                    });
+        } catch (Problem _) {
+            return false; // the command holds, even if the replica cannot be read
+        }
     }
 
     private Reply<CommandResult> kill(Call call) {

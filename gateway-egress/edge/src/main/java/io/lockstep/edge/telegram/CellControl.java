@@ -1,11 +1,9 @@
 package io.lockstep.edge.telegram;
 
-import io.lockstep.commands.CancelAll;
 import io.lockstep.commands.CloseTrade;
 import io.lockstep.commands.ControlStrategy;
-import io.lockstep.commands.DecideChange;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.OperatorCommand;
-import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.edge.api.CommandDesk;
@@ -185,12 +183,12 @@ public final class CellControl {
                         : "");
     }
 
-    /** Sets REDUCING, because an operator's HALTED would suspend the stops. */
     private CommandResult restrict(Person person) {
-        final CommandResult result = send(person, new SetTradingState(TradingState.REDUCING, null, null, null));
-        if (result.change() != null) {
-            // The cell is already halted, so the engine has taken this as a request to loosen that.
-            send(person, new DecideChange(result.change(), DecideChange.Decision.DROP));
+        requireLevel();
+        final CommandResult result = desk.halt(person, new HaltEntries(null, null, null));
+        if (result.outcome() == CommandResult.Outcome.DONE
+                && !replica.isBehind()
+                && replica.ask(host -> host.state().scopes().total().state()) == TradingState.HALTED) {
             final boolean isKilled =
                     replica.ask(host -> host.state().scopes().total().suspendsExits());
             throw new Problem(
@@ -199,9 +197,7 @@ public final class CellControl {
                                     + (isKilled ? ", and the kill switch SUSPENDS ALL STOPS except backstops" : ""))
                     .withRemedy("It stays halted until an operator resumes it. See /status; /close still works.");
         }
-        return result.outcome() == CommandResult.Outcome.DONE
-                ? send(person, new CancelAll(null, null, null, true))
-                : result;
+        return result;
     }
 
     private Action action(String text, OperatorCommand command) {
@@ -209,6 +205,11 @@ public final class CellControl {
     }
 
     private CommandResult send(Person person, OperatorCommand command) {
+        requireLevel();
+        return desk.send(person, command);
+    }
+
+    private void requireLevel() {
         if (!replica.ask(host -> host.state().levels().has(Behaviour.VISIBLE_PROTECTION))) {
             throw replica.isBehind()
                     ? Replica.notCurrent()
@@ -217,6 +218,5 @@ public final class CellControl {
                                     "keeping the stops needs behaviour level " + Behaviour.VISIBLE_PROTECTION.level())
                             .withRemedy("Run lockstep command upgrade.");
         }
-        return desk.send(person, command);
     }
 }

@@ -6,7 +6,7 @@ import { call, cell, command, explain, note } from './live.js';
 import { decimals } from './parts.js';
 
 export async function haltEverything() {
-  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open, and their STOPS ARE SUSPENDED. To stop only entries, use Reduce-only on the Risk page.';
+  const text = 'All open orders are cancelled and new orders are rejected. Positions stay open, and their STOPS ARE SUSPENDED. To stop only entries, use Halt on the Risk page.';
   if (await confirmed(cell.name ? `Kill all trading in all ${cell.names.length} cells?` : 'Kill all trading?', text, 'Kill and suspend stops')) {
     await command('Kill switch', 'POST', '/v1/kills', {}, () => 'All trading halted');
   }

@@ -1,6 +1,7 @@
 package io.lockstep.commands.validation;
 
 import io.lockstep.codecs.log.ChangeDecidedEncoder;
+import io.lockstep.codecs.log.HaltEntriesEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingStateSetEncoder;
 import io.lockstep.commands.AcceptBalances;
@@ -16,6 +17,7 @@ import io.lockstep.commands.CorrectLedger;
 import io.lockstep.commands.DecideChange;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
+import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.MoveFunds;
@@ -40,6 +42,8 @@ import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -76,6 +80,7 @@ public final class CommandValidator {
             case ClosePosition close -> orders.close(close);
             case CloseTrade close -> new TradeValidator(cell, arguments).close(close);
             case SetStop set -> new TradeValidator(cell, arguments).setStop(set);
+            case HaltEntries halt -> haltEntries(arguments.target(halt, cell));
             case HaltTrading halt -> halt(halt, arguments);
             case SetTradingState set -> tradingState(arguments.target(set, cell), set.state());
             case DecideChange decide -> decide(decide);
@@ -127,6 +132,25 @@ public final class CommandValidator {
      */
     public static void checkUsage(PlaceOrder order, Conventions conventions) {
         new OrderBuilder(order, new Arguments(conventions)).checkUsage();
+    }
+
+    private ValidCommand haltEntries(Target target) {
+        final int level = cell.directory().level();
+        if (level < Behaviour.ATOMIC_HALT.level()) {
+            throw InvalidCommandException.rejected(
+                    RejectReason.LEVEL_UNKNOWN,
+                    "nothing was halted, because behaviour level " + level + " has no halt that keeps stops",
+                    "Use lockstep kill or lockstep command reduce now, and run lockstep command upgrade later.");
+        }
+        final LogInput input = writer -> writer.begin(new HaltEntriesEncoder())
+                .scopeKind(CommandEncoder.wire(Scope.class, target.scope()))
+                .scopeId(target.id())
+                .target(target.digest());
+        return ValidCommand.of(
+                        input,
+                        "halt of " + target.name(),
+                        target.name() + ": new entries are rejected, and open ones are being cancelled")
+                .urgent();
     }
 
     private ValidCommand halt(HaltTrading halt, Arguments arguments) {

@@ -339,6 +339,9 @@ final class TraderTasks {
         you.go("risk");
         final String states = "section[aria-label=\"Trading states\"]";
         you.await("document.querySelector('" + states + " button.danger')");
+        you.ask("document.querySelector('" + states + " button.danger').previousElementSibling.click()");
+        you.confirm("Its entries are cancelled");
+        you.awaitText("Trading is reduce-only.");
         you.ask("document.querySelector('" + states + " button.danger').click()");
         you.confirm("Kill all trading?");
         you.await(Dashboard.shows("Halted by cell") + " && !document.querySelector('" + states + " .state.good')");

@@ -89,6 +89,22 @@ public final class ChangeDesk {
         return RejectReason.NONE;
     }
 
+    /** Blocks entries until an operator requests otherwise. A scope that is already restricted keeps its state and cause. */
+    public void blockEntries(long sessionId, RiskScope scope) {
+        final String person = sessions.person(sessionId);
+        supervision.keepHalted(scope);
+        dropResumes(scope, TradingState.REDUCING, person);
+        final Slots<PendingChange> before = changes.pending();
+        for (int i = 0; i < before.end() && scope.kind() == Scope.SHARD; i++) {
+            if (venues != null && venues.resumptions().mayResume(before.get(i).wanted(), scope.id())) {
+                drop(before.get(i), person);
+            }
+        }
+        if (scope.state() == TradingState.ACTIVE) {
+            supervision.set(scope, TradingState.REDUCING, StateCause.COMMAND);
+        }
+    }
+
     public RejectReason setLimit(long sessionId, RiskScope scope, RiskLimit limit, long value) {
         if (!limit.permits(value) || !limit.isSetAloneOn(scope.kind())) {
             return RejectReason.INVALID_VALUE;

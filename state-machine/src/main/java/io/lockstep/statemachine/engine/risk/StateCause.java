@@ -24,6 +24,6 @@ public enum StateCause {
     SEND_JOURNAL_LOSS,
     /** The venue has repeatedly rejected or cancelled a backstop. */
     BACKSTOP_MISSING,
-    /** The engine's rules kept changing a shard's orders within one input, which is a defect. */
+    /** The engine's rules kept changing orders, or firing timers, within one input, which is a defect. */
     PASS_LIMIT
 }

@@ -81,7 +81,7 @@ public final class Supervision {
     }
 
     /** A scope that is halted already keeps its first cause, but no longer resumes by itself. */
-    void halt(RiskScope scope, StateCause cause) {
+    public void halt(RiskScope scope, StateCause cause) {
         if (scope.state() == TradingState.HALTED) {
             keepHalted(scope);
         } else {

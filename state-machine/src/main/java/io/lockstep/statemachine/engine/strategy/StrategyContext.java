@@ -328,7 +328,9 @@ public final class StrategyContext {
     /** Sets a timer. {@link Strategy#onTimer} receives the tag after the delay, and never in the same event. */
     public void schedule(long delayNs, int tag) {
         final long subject = StrategyTimer.subject(strategyId, generation, tag);
-        if (timers.schedule(clock.nowNs() + Math.max(1, delayNs), TimerKind.STRATEGY, subject) == Timers.NONE) {
+        final long dueNs = clock.nowNs() + Math.max(1, delayNs);
+        final boolean isNever = dueNs < clock.nowNs() && levels.has(Behaviour.DISTANT_TIMERS);
+        if (timers.schedule(isNever ? Long.MAX_VALUE : dueNs, TimerKind.STRATEGY, subject) == Timers.NONE) {
             throw new IllegalStateException("the cell's capacity TIMERS is used up: set fewer timers, or raise it");
         }
     }

@@ -137,7 +137,7 @@ public final class StrategySlot {
     }
 
     /** Whether it is told what happens, and its proposals are heard. */
-    boolean isActive() {
+    public boolean isActive() {
         return state == StrategyState.RUNNING || state == StrategyState.EXITING;
     }
 

@@ -1,7 +1,7 @@
 package io.lockstep.statemachine.engine.strategy;
 
 /** A strategy's timer's subject: strategy id (16 bits), generation (16 bits), the strategy's own tag (32 bits). */
-final class StrategyTimer {
+public final class StrategyTimer {
     static final int MAX_GENERATION = 0xFFFF;
 
     private StrategyTimer() {}
@@ -10,7 +10,7 @@ final class StrategyTimer {
         return ((long) strategyId << 48) | ((long) generation << 32) | (tag & 0xFFFF_FFFFL);
     }
 
-    static int strategyId(long subject) {
+    public static int strategyId(long subject) {
         return (int) (subject >>> 48);
     }
 

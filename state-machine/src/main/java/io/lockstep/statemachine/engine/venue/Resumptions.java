@@ -43,6 +43,16 @@ public final class Resumptions {
         return false;
     }
 
+    /** Whether the approval of a resumption or an adoption could end a shard's halt. */
+    public boolean mayResume(PendingChange.Wanted change, int shardId) {
+        if (change instanceof TermsChange.Adoption && change.scopeId() == shardId) {
+            final Shard shard = state.shards().get(shardId);
+            return shard.scope().cause() == StateCause.DIFFERENCE
+                    && !shard.instrument().kind().isSpot();
+        }
+        return change instanceof TermsChange.Resumption && isHaltedWithin(shardId, change.scope(), change.scopeId());
+    }
+
     private boolean isHaltedWithin(int shardId, Scope kind, int scopeId) {
         final Shard shard = state.shards().find(shardId);
         return shard != null

@@ -84,6 +84,14 @@ function NewLimit({ scopes, types }) {
 }
 
 /** @param {Api<'ScopeState'>} row */
+async function halt(row) {
+  const action = `Halt ${scopeName(row.scope)}`;
+  if (await confirmed(`${action}?`, 'Its entries are cancelled, and new ones are rejected until you resume. Its positions and their stops stay.', 'Halt entries')) {
+    await command(action, 'POST', '/v1/entry-halts', scope(row));
+  }
+}
+
+/** @param {Api<'ScopeState'>} row */
 async function kill(row) {
   const action = `Kill ${scopeName(row.scope)}`;
   if (row.scope === 'everything') {
@@ -106,6 +114,7 @@ export function Page() {
         (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
           ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
           ${row.state === 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => reduce(row)}>Reduce-only</button>`}
+          ${row.state !== 'HALTED' && may('halt') && html`<button class="small" onClick=${() => halt(row)}>Halt</button>`}
           ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => kill(row)}>Kill</button>`}</span></li>`,
       )}</ul>
     <//>
