@@ -33,7 +33,7 @@ final class HaltTest {
         }
     }
 
-    /** A market maker may still offer its position, so that order does not count. */
+    /** Counts neither the stop, nor the order with which a market maker offers its position. */
     private static int openEntries(PlayCell cell) {
         run(cell);
         return cell.ask(host -> {
@@ -41,7 +41,7 @@ final class HaltTest {
             int count = 0;
             for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
                 final long lots = order.shard().position().lots();
-                count += order.leavesLots() > (order.side() == Side.SELL ? lots : -lots) ? 1 : 0;
+                count += !order.isArmed() && order.leavesLots() > (order.side() == Side.SELL ? lots : -lots) ? 1 : 0;
             }
             return count;
         });
