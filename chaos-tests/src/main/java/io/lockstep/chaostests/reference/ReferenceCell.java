@@ -52,11 +52,11 @@ public final class ReferenceCell {
     private static final int ACCOUNTS = 2;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(2);
 
-    /** On the shard of the manual bracket. */
+    /** On the shard of the manual bracket. It quotes wide until that is placed, because an order that meets its quote is a self-trade. */
     private static final String MARKET_MAKER = """
             cell.strategies = [{
               id = 2, name = maker, kind = market-maker, shard = 0, start = true
-              parameters { quantityLots = "0.002", maxPositionLots = "0.02", halfSpreadPpm = 20, requotePpm = 1, requoteIntervalNs = 100ms }
+              parameters { quantityLots = "0.002", maxPositionLots = "0.02", halfSpreadPpm = 10000, requotePpm = 1, requoteIntervalNs = 100ms }
             }]
             """;
 
@@ -233,6 +233,7 @@ public final class ReferenceCell {
                     "--type=MARKET",
                     "--bracket-stop=57000",
                     "--bracket-take-profit=72000");
+            lockstep("command", "set", MAKER, "halfSpreadPpm", "20");
             checks.awaitProtection();
         }
     }
