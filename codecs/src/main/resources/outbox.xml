@@ -125,6 +125,7 @@
             <validValue name="LEVERAGE_LIMIT">89</validValue>
             <validValue name="RETIRED">90</validValue>
             <validValue name="IN_USE">91</validValue>
+            <validValue name="TRADE_ENDED">92</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>

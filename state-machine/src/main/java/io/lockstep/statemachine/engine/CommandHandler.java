@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.TradeCommands;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
+import io.lockstep.statemachine.engine.risk.LossReview;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
@@ -44,6 +45,7 @@ final class CommandHandler implements CommandInputs {
     private final EngineState state;
 
     private final Flattening flattening;
+    private final LossReview losses;
 
     private final TradeCommands trades;
 
@@ -52,6 +54,7 @@ final class CommandHandler implements CommandInputs {
             Proposals proposals,
             OrderDesk desk,
             Flattening flattening,
+            LossReview losses,
             Outputs out,
             StrategyRuntime strategies,
             ChangeDesk changes,
@@ -70,6 +73,7 @@ final class CommandHandler implements CommandInputs {
         this.proposals = proposals;
         this.desk = desk;
         this.flattening = flattening;
+        this.losses = losses;
         this.out = out;
         trades = new TradeCommands(shards, policies, levels);
     }
@@ -78,6 +82,13 @@ final class CommandHandler implements CommandInputs {
     public RejectReason onStrategyCommand(int strategyId, StrategyAction action) {
         final RejectReason reason = strategies.command(strategyId, action);
         final StrategySlot slot = strategies.find(strategyId);
+        if (reason == RejectReason.NONE
+                && slot != null
+                && slot.exitsWithoutCode(action)
+                && levels.has(Behaviour.ENDED_TRADES)) {
+            desk.policy().commands().onExited(slot, true, action == StrategyAction.FORCE_EXIT);
+            return reason;
+        }
         if (reason == RejectReason.NONE && !strategies.mayPropose(strategyId)) {
             desk.cancelAllOf(strategyId);
         }
@@ -208,6 +219,10 @@ final class CommandHandler implements CommandInputs {
 
     @Override
     public RejectReason onLevelRaised(int level) {
+        return levels.has(Behaviour.OWNED_MONEY) ? raiseLevel(level) : losses.keepingLosses(() -> raiseLevel(level));
+    }
+
+    private RejectReason raiseLevel(int level) {
         final int before = levels.current();
         final ExitPolicy policy = desk.policy();
         final RejectReason reason = levels.raise(level);
@@ -217,6 +232,9 @@ final class CommandHandler implements CommandInputs {
         }
         if (!desk.policy().equals(policy)) {
             desk.policy().commands().takeOver();
+        }
+        if (levels.current() != before && levels.has(Behaviour.OWNED_MONEY)) {
+            desk.policy().commands().reviewAll();
         }
         return reason;
     }

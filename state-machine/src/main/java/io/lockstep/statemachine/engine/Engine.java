@@ -153,7 +153,8 @@ public final class Engine implements Inputs {
         retirements = new Retirements(state(), leases, strategies);
         configuration =
                 new ConfigurationHandler(state(), validator, leases, retirements, strategies, changes, policies);
-        commands = new CommandHandler(state(), proposals, desk, flattening, out, strategies, changes, policies);
+        commands = new CommandHandler(
+                state(), proposals, desk, flattening, lossReview, out, strategies, changes, policies);
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out, changes);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);

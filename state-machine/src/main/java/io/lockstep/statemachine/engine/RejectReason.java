@@ -172,13 +172,14 @@ public enum RejectReason {
             "Close the position, and remove the instrument from its strategies."),
     LEVERAGE_PENDING("the venue has not yet confirmed the requested leverage", "Check the gateway's log."),
     LEVERAGE_DIFFERS(
-            "the venue's leverage or margin mode is not the requested one",
+            "the venue's leverage or margin mode is not the requested one, or another owner's trade keeps it from changing",
             "Request it again with command leverage, or withdraw the request with --release."),
     LEVERAGE_LIMIT("the leverage is above MAX_LEVERAGE", "Lower it with command leverage, or raise the limit."),
     RETIRED("the shard or strategy is retired", "Define it again to use it."),
     IN_USE(
             "a position, an order or a backstop remains, or a strategy still uses it",
-            "Close the position and cancel the orders. Stop a strategy, or remove a shard from its strategies.");
+            "Close the position and cancel the orders. Stop a strategy, or remove a shard from its strategies."),
+    TRADE_ENDED("the entry was cancelled, because its owner's position was closed");
 
     private final String meaning;
     private final String remedy;

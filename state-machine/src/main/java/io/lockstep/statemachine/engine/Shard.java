@@ -228,6 +228,7 @@ public final class Shard {
 
     public void setRetired(boolean retired) {
         isRetired = retired;
+        dependents.invalidate();
     }
 
     /** Whether gateways are not sent this shard. A retired shard is withheld from the next lease on, to save their requests. */

@@ -48,6 +48,15 @@ public enum Obstacle {
     INSTRUMENT_CLOSED("the venue does not trade %s", "If it was delisted, remove it from the strategy"),
     DELISTING("the venue is delisting %s", "Close the position, and remove it from the strategy"),
     LEVERAGE("the leverage of %s is not the requested one, or is above its limit", "See lockstep command leverage"),
+    SHARED_LEVERAGE(
+            "another owner's trade on %s has another leverage",
+            "Wait for its end, request the same leverage, or use another account"),
+    SHARED_BACKSTOP(
+            "another owner has the only backstop on %s", "Wait for the end of its trade, or use another account"),
+    NO_PAIRS("its pair list has selected no pair", "Loosen its filters"),
+    STALE_VALUATION(
+            "a limit needs the value of the position on %s, whose price is stale",
+            "Check the feed, or close that position with --force"),
     STALE_PRICES("the prices of %s are stale", "Check the feed and its log"),
     PRICES_NOT_LIVE("the prices of %s are not the exchange's", "Run only feeds whose source is the exchange"),
     NO_BUDGET("%s has no budget from the firm's risk service", "Check the service and its log"),

@@ -10,6 +10,8 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
+import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.StateCause;
@@ -18,11 +20,16 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 import io.lockstep.statemachine.wire.Names;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds in the engine's state what would stop any entry. Limits that depend on the order are not considered. */
 public final class Obstacles {
@@ -30,6 +37,7 @@ public final class Obstacles {
 
     private final EngineState state;
     private final Names names;
+    private final Map<RiskScope, Optional<Shard>> unpriced = new HashMap<>();
 
     private Obstacles(EngineState state) {
         this.state = state;
@@ -78,7 +86,32 @@ public final class Obstacles {
         }
         final StrategyPortfolio portfolio = slot.portfolio();
         final Obstacle ofShard = ofShard(shard, slot.strategyId(), portfolio == null || portfolio.legs()[leg].isWarm());
-        return new Found(ofShard, ofShard == Obstacle.NONE ? "" : names.shard(shard.shardId()));
+        if (ofShard != Obstacle.NONE) {
+            return new Found(ofShard, names.shard(shard.shardId()));
+        } else if (portfolio != null
+                && portfolio.rules().pairs().exists()
+                && portfolio.rules().pairs().count() == 0) {
+            return new Found(Obstacle.NO_PAIRS, "");
+        }
+        return Stream.of(state.scopes().of(shard, slot.strategyId()))
+                .flatMap(scope -> unpriced.computeIfAbsent(scope, this::findUnpriced).stream())
+                .findFirst()
+                .map(stale -> new Found(Obstacle.STALE_VALUATION, names.shard(stale.shardId())))
+                .orElse(new Found(Obstacle.NONE, ""));
+    }
+
+    private Optional<Shard> findUnpriced(RiskScope scope) {
+        final boolean hasFunds = scope.limits().has(RiskLimit.FUNDS_UNITS);
+        if (!hasFunds
+                && !scope.limits().has(RiskLimit.GROSS_EXPOSURE_UNITS)
+                && !scope.limits().has(RiskLimit.NET_EXPOSURE_UNITS)) {
+            return Optional.empty();
+        }
+        final Portfolio portfolio = new Portfolio(state);
+        return IntStream.range(0, state.shards().end())
+                .mapToObj(state.shards()::find)
+                .filter(shard -> shard != null && portfolio.lacksPrice(scope, shard, hasFunds))
+                .findFirst();
     }
 
     private Obstacle ofStrategy(StrategySlot slot) {
@@ -152,7 +185,9 @@ public final class Obstacles {
             return Obstacle.INSTRUMENT_CLOSED;
         } else if (instrument.isDelisting() && state.levels().has(Behaviour.VENUE_EVENTS)) {
             return Obstacle.DELISTING;
-        } else if (hasWrongLeverage(shard, strategyId)) {
+        } else if (SharedLeverage.isBlocked(state.shards(), shard, strategyId)) {
+            return Obstacle.SHARED_LEVERAGE;
+        } else if (!SharedLeverage.differsFor(shard, strategyId) && hasWrongLeverage(shard, strategyId)) {
             return Obstacle.LEVERAGE;
         } else if (!shard.book().isFresh(nowNs, shard.limit(RiskLimit.STALE_AFTER_NS))) {
             return Obstacle.STALE_PRICES;
@@ -162,6 +197,8 @@ public final class Obstacles {
             return Obstacle.UNOWNED_POSITION;
         } else if (shard.inDoubt() > 0) {
             return Obstacle.IN_DOUBT;
+        } else if (OwnerStops.areBackstopsTaken(state.scopes(), shard, strategyId)) {
+            return Obstacle.SHARED_BACKSTOP;
         }
         return isWarm ? Obstacle.NONE : Obstacle.WARMING_UP;
     }

@@ -37,8 +37,8 @@ final class OwnerTables {
     private static void write(SnapshotRows rows, int shardId, Owner owner) {
         final OwnerRowEncoder row =
                 rows.begin(new OwnerRowEncoder()).shardId(shardId).ownerId(owner.id());
-        final OwnerRowEncoder.ValuesEncoder values = row.valuesCount(owner.state().length);
-        for (long value : owner.state()) {
+        final OwnerRowEncoder.ValuesEncoder values = row.valuesCount(owner.storedLength());
+        for (long value : Arrays.copyOf(owner.state(), owner.storedLength())) {
             values.next().value(value);
         }
         rows.done(row);

@@ -29,6 +29,7 @@ public final class PortfolioStrategies implements StrategyFactory {
     @Override
     public @Nullable Strategy create(String kind, StrategyContext context) {
         return switch (kind) {
+            case "sells-and-exits" -> new SellsAndExits(context);
             case "scripted" -> new HostedStrategy(context, Scripted::new);
             case "averages@1" -> new HostedStrategy(context, portfolio -> new Averages(portfolio, false));
             case "averages@2" -> new HostedStrategy(context, portfolio -> new Averages(portfolio, true));

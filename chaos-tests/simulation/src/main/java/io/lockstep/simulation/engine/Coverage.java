@@ -27,6 +27,7 @@ final class Coverage implements RiskTrace {
             RejectReason.IN_USE,
             RejectReason.DELISTING,
             RejectReason.LEVERAGE_PENDING,
+            RejectReason.TRADE_ENDED,
             RejectReason.LEVERAGE_DIFFERS,
             RejectReason.LEVERAGE_LIMIT,
             RejectReason.SIGNAL_DUPLICATE,

@@ -13,6 +13,10 @@ final class ModelCoins {
         this.world = world;
     }
 
+    boolean isKnown(ModelShard shard) {
+        return world.ledger.isOpened(shard.account.id, shard.instrument.quantityAsset());
+    }
+
     private BigInteger owned(ModelShard shard) {
         return world.position(shard).max(BigInteger.ZERO);
     }
@@ -46,9 +50,7 @@ final class ModelCoins {
 
     /** What must leave the position because the wallet lacks it. */
     BigInteger missing(ModelShard shard) {
-        return world.ledger.isOpened(shard.account.id, shard.instrument.quantityAsset())
-                ? unowned(shard).negate().max(BigInteger.ZERO).min(owned(shard))
-                : BigInteger.ZERO;
+        return isKnown(shard) ? unowned(shard).negate().max(BigInteger.ZERO).min(owned(shard)) : BigInteger.ZERO;
     }
 
     /**

@@ -33,6 +33,10 @@ public final class ModelDomain {
                         || !world.shards.containsKey(define.shard())
                         || world.strategies.containsKey(define.strategy());
             case Input.CommandStrategy command -> !closesPosition(command);
+            case Input.PublicTrade trade ->
+                trade.lots() != ModelProber.EXITS_AT
+                        || world.open.values().stream()
+                                .noneMatch(order -> order.isReduction && order.strategy != ModelWorld.OPERATORS);
             default -> true;
         };
     }
@@ -40,7 +44,8 @@ public final class ModelDomain {
     private boolean closesPosition(Input.CommandStrategy command) {
         final ModelProber strategy = world.strategies.get(command.strategy());
         return strategy != null
-                && strategy.heldLots != 0
+                && (strategy.heldLots != 0
+                        || world.open.values().stream().anyMatch(order -> order.strategy == strategy.id))
                 && (command.action() == StrategyAction.GRACEFUL_EXIT || command.action() == StrategyAction.FORCE_EXIT);
     }
 
@@ -62,7 +67,10 @@ public final class ModelDomain {
                     && against(shard, leg.side()).findAny().isEmpty();
         }
         final boolean isClose = submit.kind() == ListKind.SINGLE && leg.reduceOnly() && ModelReductions.isUrgent(leg);
-        return !isClose || leg.quantity() > held || world.working(shard, leg.side()) <= held - leg.quantity();
+        return !isClose
+                || leg.quantity() > held
+                || (world.working(shard, leg.side()) <= held - leg.quantity()
+                        && !ModelReductions.isClose(ModelWorld.OPERATORS, leg));
     }
 
     private boolean includesFill(Input.Report fill) {
@@ -77,7 +85,10 @@ public final class ModelDomain {
             return false;
         } else if (order == null) {
             final boolean isOfLostAttempt = named != null && named.shard == shard && named.leg.side() == side;
+            final boolean awaitsWallet =
+                    shard.instrument.isSpot() && shard.account.mayLackFills && !new ModelCoins(world).isKnown(shard);
             return !isOfLostAttempt
+                    && !(awaitsWallet && side == Side.SELL)
                     && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);
 
         } else if (order.isReduction && fill.lots() > world.closable(shard, order.strategy, side)) {

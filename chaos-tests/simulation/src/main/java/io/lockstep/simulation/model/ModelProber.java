@@ -6,12 +6,14 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TimeInForce;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import java.math.BigInteger;
 
 /** A strategy of the one kind that runs here, as the engine's {@code Prober} is. */
 public final class ModelProber {
     static final String KIND = "prober";
     static final String PARAMETER = "lots";
     static final long MOST_LOTS = 15;
+    static final long EXITS_AT = 103;
 
     public final int id;
     final ModelShard shard;
@@ -19,12 +21,22 @@ public final class ModelProber {
     public long lots = 1;
     /** Its position. */
     public long heldLots;
+
+    BigInteger cost = BigInteger.ZERO;
+
+    /** After fees and funding. */
+    BigInteger realised = BigInteger.ZERO;
+
     /** The order that its quotes are about; 0 after it was stopped. */
     public long latest;
 
     ModelProber(int id, ModelShard shard) {
         this.id = id;
         this.shard = shard;
+    }
+
+    BigInteger units() {
+        return shard.instrument.units(Amounts.whole(heldLots));
     }
 
     boolean isActive() {
@@ -60,7 +72,7 @@ public final class ModelProber {
         if (trade.lots() == 101) {
             throw new ModelStrategies.Fault();
         }
-        if (trade.lots() == 103) {
+        if (trade.lots() == EXITS_AT) {
             on.exit(this);
         }
         while (trade.lots() == 102) {

@@ -112,6 +112,13 @@ final class ModelReductions {
         return held > 0 && whole(wish.lots()).add(others(wish)).compareTo(whole(held)) <= 0;
     }
 
+    /** The same for its sender's own position and orders. */
+    boolean reducesSender(Wish wish) {
+        return reducesOwner(wish)
+                || (world.closable(wish.shard(), wish.strategy(), wish.side()) > 0
+                        && wish.lots() <= free(wish.shard(), wish.strategy(), wish.side()) + wish.reserved());
+    }
+
     boolean reduces(Wish wish) {
         return reducesOwner(wish) || reducesShard(wish);
     }

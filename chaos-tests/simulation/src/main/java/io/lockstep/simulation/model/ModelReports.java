@@ -191,13 +191,24 @@ final class ModelReports {
             return RejectReason.UNKNOWN_SHARD;
         }
         final String settle = shard.instrument.settleAsset();
-        return book(
+        final ModelShard funded = funded(shard, funding.amount());
+        final RejectReason reason = book(
                 shard.account,
                 funding.transaction(),
                 funding.amount(),
                 funding.venueNs(),
-                new LedgerKey(LedgerKind.FUNDING, funded(shard, funding.amount()).id, settle),
+                new LedgerKey(LedgerKind.FUNDING, funded.id, settle),
                 settle);
+        for (ModelProber strategy : world.strategies.values()) {
+            if (reason == RejectReason.NONE
+                    && strategy.shard == funded
+                    && world.position(funded).signum() != 0) {
+                strategy.realised = strategy.realised.add(strategy.units()
+                        .multiply(Amounts.whole(funding.amount()))
+                        .divide(world.position(funded)));
+            }
+        }
+        return reason;
     }
 
     /** In hedge mode, funding belongs to the open side; if both are open, to the one that the rate makes pay or receive it. */

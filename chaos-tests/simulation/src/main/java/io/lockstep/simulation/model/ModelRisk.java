@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import java.math.BigInteger;
 import java.util.Collections;
@@ -289,7 +290,12 @@ final class ModelRisk {
         }
         final boolean reduces = reductions.reduces(wish);
         for (ModelScope scope : world.scopesOf(shard, wish.strategy)) {
-            final RejectReason reason = scope(scope, wish, reduces);
+            final RejectReason reason = scope(
+                    scope,
+                    wish,
+                    scope.kind == Scope.STRATEGY && scope.id != ModelWorld.OPERATORS
+                            ? reductions.reducesSender(wish)
+                            : reduces);
             if (reason != RejectReason.NONE) {
                 return reason;
             }

@@ -37,6 +37,11 @@ public final class ModelShard {
     /** The part of the position that trades outside Lockstep opened. */
     BigInteger suspense = BigInteger.ZERO;
 
+    // The fees in one third asset whose value was fixed at their fills.
+    String convertedAsset = "";
+    BigInteger converted = BigInteger.ZERO;
+    BigInteger convertedValue = BigInteger.ZERO;
+
     long greatestTradeRank;
 
     final Set<Long> trades = new LinkedHashSet<>();

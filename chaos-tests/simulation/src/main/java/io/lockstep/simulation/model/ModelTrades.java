@@ -30,7 +30,8 @@ final class ModelTrades {
         final BigInteger unowned =
                 instrument.isSpot() && side == Side.SELL ? unowned(shard, order, fill) : BigInteger.ZERO;
         final BigInteger bought = traded.subtract(unowned).multiply(whole(side.sign()));
-        final BigInteger fee = whole(fill.fee());
+        final BigInteger capitalFee = whole(fill.fee()).multiply(unowned).divide(traded);
+        final BigInteger fee = whole(fill.fee()).subtract(capitalFee);
         final LedgerKey wallet = new LedgerKey(LedgerKind.WALLET, shard.account.id, feeAsset);
         final LedgerKey fees = new LedgerKey(LedgerKind.FEES, shard.id, feeAsset);
         final boolean isFeeInBase = instrument.isSpot() && feeAsset.equals(instrument.quantityAsset());
@@ -46,9 +47,8 @@ final class ModelTrades {
                     unowned.negate(),
                     instrument.value(fill.price(), bought).subtract(ofSale));
         }
-        if (bought.signum() == 0) {
-            world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), fee);
-        } else if (isFeeInBase && fee.signum() != 0) {
+        world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), capitalFee);
+        if (isFeeInBase && fee.signum() != 0) {
             exchange(
                     shard,
                     after,
@@ -61,6 +61,7 @@ final class ModelTrades {
         if (!world.ledger.post()) {
             return false;
         }
+        final BigInteger feeValue = isFeeInBase ? BigInteger.ZERO : world.values.fixFee(shard, feeAsset, fee);
         if (order == null || order.strategy == ModelWorld.OPERATORS) {
             final boolean onlyReduces = order != null && order.leg.reduceOnly();
             coins.divide(
@@ -69,24 +70,37 @@ final class ModelTrades {
                     order == null || (!onlyReduces && shard.isLate(fill)),
                     order == null || onlyReduces);
         } else {
-            Objects.requireNonNull(world.strategies.get(order.strategy)).heldLots += side.sign() * fill.lots();
+            book(
+                    Objects.requireNonNull(world.strategies.get(order.strategy)),
+                    side.sign() * fill.lots(),
+                    fill.price(),
+                    feeValue);
         }
         shard.isUnowned |= order == null && isOfLostOrder(fill);
         reviewOwner(shard);
         return true;
     }
 
+    private static void book(ModelProber strategy, long lots, long price, BigInteger fee) {
+        final ModelInstrument instrument = strategy.shard.instrument;
+        final BigInteger units = instrument.units(whole(lots));
+        final BigInteger realised = realised(instrument, new Holding(strategy.units(), strategy.cost), units, price);
+        strategy.heldLots += lots;
+        strategy.cost = strategy.cost.add(instrument.value(price, units)).add(realised);
+        strategy.realised = strategy.realised.add(realised).subtract(fee);
+    }
+
     private static boolean isOfLostOrder(Input.Report fill) {
         return fill.order() != 0 && fill.origin() == FillOrigin.ORDER;
     }
 
-    /** The coins of a spot sale that belong to no position. A plain sale in Lockstep has none: it opens a short. */
+    /** The coins of a spot sale that belong to no position. Until the wallet is known, a plain sale opens a short. */
     private BigInteger unowned(ModelShard shard, @Nullable ModelOrder order, Input.Report fill) {
         final BigInteger sold = shard.instrument.units(whole(fill.lots()));
         if (order == null) {
             return isOfLostOrder(fill) ? BigInteger.ZERO : coins.soldFromWallet(shard, sold);
         }
-        return order.leg.reduceOnly() ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
+        return order.leg.reduceOnly() || coins.isKnown(shard) ? coins.beyondPosition(shard, sold) : BigInteger.ZERO;
     }
 
     private void reviewOwner(ModelShard shard) {
@@ -101,11 +115,12 @@ final class ModelTrades {
                 >= 0;
     }
 
-    /** After each input, no spot position exceeds its wallet, and no suspense account is short. */
+    /** After each input, no spot position exceeds its wallet, and neither the suspense account nor the operator is short. */
     void writeOffMissingCoins() {
         for (ModelShard shard : world.shards.values()) {
             if (shard.instrument.isSpot()) {
                 writeOff(shard, shard.suspense.min(BigInteger.ZERO));
+                writeOff(shard, coins.isKnown(shard) ? world.position(shard).min(BigInteger.ZERO) : BigInteger.ZERO);
                 writeOff(shard, coins.missing(shard));
             }
         }

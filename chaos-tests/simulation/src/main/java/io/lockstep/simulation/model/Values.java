@@ -6,10 +6,12 @@ import static io.lockstep.simulation.model.Amounts.whole;
 
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.risk.Scope;
 import java.math.BigInteger;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What things are worth in the reporting asset; null is not known. */
@@ -33,8 +35,62 @@ final class Values {
         this.world = world;
     }
 
-    private @Nullable BigInteger inReporting(String asset, @Nullable BigInteger amount) {
-        return inReporting(asset, amount, FRESH);
+    /** Returns a fill's fee in the settlement asset. One in a third asset keeps this value; without a price it is 0. */
+    BigInteger fixFee(ModelShard shard, String asset, BigInteger fee) {
+        final String settle = shard.instrument.settleAsset();
+        if (asset.equals(settle)) {
+            return fee;
+        }
+        final BigInteger value = Objects.requireNonNullElse(convert(asset, fee, settle, LAST), BigInteger.ZERO);
+        if (value.signum() != 0 && (shard.converted.signum() == 0 || shard.convertedAsset.equals(asset))) {
+            shard.convertedAsset = asset;
+            shard.converted = shard.converted.add(fee);
+            shard.convertedValue = shard.convertedValue.add(value);
+        }
+        return value;
+    }
+
+    /** A spot remainder that cannot be sold needs no fresh price. */
+    private boolean isDormant(ModelShard shard) {
+        final ModelInstrument instrument = shard.instrument;
+        final BigInteger lots = world.positionLots(shard).abs();
+        return instrument.isSpot()
+                && world.working(shard, Side.BUY) == 0
+                && world.working(shard, Side.SELL) == 0
+                && (lots.compareTo(whole(Math.max(
+                                        instrument.rules.minQuantityLots(), instrument.rules.quantityStepLots())))
+                                < 0
+                        || instrument
+                                        .notional(instrument.lastTicks(world.nowNs), lots)
+                                        .compareTo(whole(instrument.rules.minNotionalUnits()))
+                                < 0);
+    }
+
+    /** What the orders of one sender may still trade. */
+    long working(ModelShard shard, int strategy, Side side) {
+        return world.open.values().stream()
+                .filter(order -> order.shard == shard && order.strategy == strategy && order.leg.side() == side)
+                .mapToLong(ModelOrder::reserved)
+                .sum();
+    }
+
+    /** A strategy's scope has that strategy's part, and the operator's what all strategies leave. */
+    private @Nullable BigInteger partOf(
+            ModelScope scope,
+            ModelShard shard,
+            @Nullable BigInteger ofShard,
+            Function<ModelProber, @Nullable BigInteger> ofStrategy) {
+        BigInteger rest = ofShard;
+        for (ModelProber strategy : world.strategies.values()) {
+            if (scope.kind == Scope.STRATEGY && strategy.shard == shard) {
+                final BigInteger part = ofStrategy.apply(strategy);
+                if (strategy.id == scope.id) {
+                    return part;
+                }
+                rest = part == null ? null : sum(rest, part.negate());
+            }
+        }
+        return rest;
     }
 
     private @Nullable BigInteger inReporting(String asset, @Nullable BigInteger amount, Prices prices) {
@@ -45,7 +101,9 @@ final class Values {
     }
 
     private @Nullable BigInteger fee(ModelShard shard, String asset, Prices prices) {
-        final BigInteger amount = world.ledger.balance(LedgerKind.FEES, shard.id, asset);
+        final BigInteger amount = world.ledger
+                .balance(LedgerKind.FEES, shard.id, asset)
+                .subtract(asset.equals(shard.convertedAsset) ? shard.converted : BigInteger.ZERO);
         final String settle = shard.instrument.settleAsset();
         if (reportingAsset != null || asset.equals(settle)) {
             return inReporting(asset, amount, prices);
@@ -66,12 +124,12 @@ final class Values {
     }
 
     /** Of a shard's lots: long is positive, also where inverse. */
-    private @Nullable BigInteger exposure(ModelShard shard, BigInteger lots) {
+    private @Nullable BigInteger exposure(ModelShard shard, BigInteger lots, Prices prices) {
         if (lots.signum() == 0) {
             return BigInteger.ZERO;
         }
         final ModelInstrument instrument = shard.instrument;
-        final long ticks = instrument.valuationTicks(world.nowNs);
+        final long ticks = prices.of(instrument, world.nowNs);
         final BigInteger units = known(instrument.units(lots));
         if (ticks == 0 || units == null || !Amounts.fits(lots)) {
             return null;
@@ -80,12 +138,20 @@ final class Values {
         if (value == null) {
             return null;
         }
-        return inReporting(instrument.settleAsset(), instrument.isInverse() ? value.negate() : value);
+        return inReporting(instrument.settleAsset(), instrument.isInverse() ? value.negate() : value, prices);
     }
 
-    private @Nullable BigInteger exposureWith(ModelShard shard, Side side, long more) {
-        final BigInteger working = whole(world.working(shard, side)).add(whole(more));
-        return exposure(shard, world.positionLots(shard).add(whole(side.sign()).multiply(working)));
+    private @Nullable BigInteger exposureWith(ModelScope scope, ModelShard shard, Side side, long more) {
+        final BigInteger working = whole(
+                        scope.kind == Scope.STRATEGY ? working(shard, scope.id, side) : world.working(shard, side))
+                .add(whole(more));
+        final BigInteger held = partOf(scope, shard, world.positionLots(shard), strategy -> whole(strategy.heldLots));
+        return held == null
+                ? null
+                : exposure(
+                        shard,
+                        held.add(whole(side.sign()).multiply(working)),
+                        more == 0 && isDormant(shard) ? LAST : FRESH);
     }
 
     boolean isWithin(ModelShard shard, ModelScope scope) {
@@ -97,9 +163,9 @@ final class Values {
         };
     }
 
-    private @Nullable BigInteger larger(ModelShard shard, Side side, long more) {
-        final BigInteger up = exposureWith(shard, Side.BUY, side == Side.BUY ? more : 0);
-        final BigInteger down = exposureWith(shard, Side.SELL, side == Side.SELL ? more : 0);
+    private @Nullable BigInteger larger(ModelScope scope, ModelShard shard, Side side, long more) {
+        final BigInteger up = exposureWith(scope, shard, Side.BUY, side == Side.BUY ? more : 0);
+        final BigInteger down = exposureWith(scope, shard, Side.SELL, side == Side.SELL ? more : 0);
         return up == null || down == null ? null : up.abs().max(down.abs());
     }
 
@@ -109,7 +175,7 @@ final class Values {
         BigInteger total = BigInteger.ZERO;
         for (ModelShard shard : world.shards.values()) {
             if (isWithin(shard, scope)) {
-                total = sum(total, larger(shard, side, shard == on ? more : 0));
+                total = sum(total, larger(scope, shard, side, shard == on ? more : 0));
             }
         }
         return total;
@@ -121,7 +187,7 @@ final class Values {
         BigInteger total = BigInteger.ZERO;
         for (ModelShard shard : world.shards.values()) {
             if (isWithin(shard, scope)) {
-                final BigInteger worth = larger(shard, side, shard == on ? more : 0);
+                final BigInteger worth = larger(scope, shard, side, shard == on ? more : 0);
                 total = sum(total, worth == null ? null : worth.divide(whole(Math.max(1, shard.leverage))));
             }
         }
@@ -134,7 +200,7 @@ final class Values {
         BigInteger total = BigInteger.ZERO;
         for (ModelShard shard : world.shards.values()) {
             if (isWithin(shard, scope)) {
-                total = sum(total, exposureWith(shard, side, shard == on ? more : 0));
+                total = sum(total, exposureWith(scope, shard, side, shard == on ? more : 0));
             }
         }
         return total == null ? null : total.multiply(whole(side.sign()));
@@ -146,10 +212,25 @@ final class Values {
         BigInteger total = BigInteger.ZERO;
         for (ModelShard shard : world.shards.values()) {
             if (isWithin(shard, scope)) {
-                total = sum(total, profit(shard, prices));
+                total = sum(
+                        total,
+                        partOf(
+                                scope,
+                                shard,
+                                profit(shard, isDormant(shard) ? LAST : prices),
+                                strategy -> profit(strategy, prices)));
             }
         }
         return total;
+    }
+
+    private @Nullable BigInteger profit(ModelProber strategy, Prices prices) {
+        final ModelInstrument instrument = strategy.shard.instrument;
+        final long ticks = prices.of(instrument, world.nowNs);
+        final BigInteger unrealised = strategy.heldLots == 0
+                ? BigInteger.ZERO
+                : ticks == 0 ? null : sum(known(instrument.value(ticks, strategy.units())), strategy.cost.negate());
+        return inReporting(instrument.settleAsset(), sum(strategy.realised, unrealised), prices);
     }
 
     private @Nullable BigInteger profit(ModelShard shard, Prices prices) {
@@ -157,6 +238,7 @@ final class Values {
         final BigInteger settled = world.ledger
                 .balance(LedgerKind.REALISED, shard.id, settle)
                 .add(world.ledger.balance(LedgerKind.FUNDING, shard.id, settle))
+                .add(shard.convertedValue)
                 .negate();
         BigInteger profit = inReporting(settle, sum(known(settled), unrealised(shard, prices)), prices);
         for (String asset : assets) {

@@ -62,7 +62,7 @@ public final class ShardParts {
             if (own != null) {
                 parts.strategies.put(
                         owner.id(),
-                        new Part(own, own.units(), own.costUnits(), own.realisedUnits(), own.bookedFeesUnits()));
+                        new Part(own, own.units(), own.costUnits(), owner.realisedUnits(), own.bookedFeesUnits()));
             }
         }
         Stream.concat(parts.strategies.keySet().stream(), Stream.of(SHARED))

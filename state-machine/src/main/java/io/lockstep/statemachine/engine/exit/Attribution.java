@@ -1,7 +1,10 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -20,6 +23,7 @@ import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.risk.ExitRules;
+import io.lockstep.statemachine.engine.risk.Valuation;
 import org.jspecify.annotations.Nullable;
 
 /** Rules 1 and 2: whose position a trade changes. */
@@ -30,6 +34,10 @@ final class Attribution implements ExitPolicy.Trades {
     private final LostFills lost;
     private final Links links;
     private final NewExits exits;
+    private final TradeEnds ends;
+    private final Coins coins;
+    private final Levels levels;
+    private final Valuation valuation;
     private final Reconciler reconciler;
     private final Transfers transfers = new Transfers();
 
@@ -39,9 +47,25 @@ final class Attribution implements ExitPolicy.Trades {
     private long filledLots;
     private long bookedUnits;
     private boolean mayPrecedeSuspense;
+    private int traderId;
+
+    /** The fee that the owner of the order pays alone: at behaviour level 9 all of it, and since then none. */
+    private long ownFeeUnits;
+
     private @Nullable SyntheticOrder recovered;
 
-    Attribution(ExitParts parts, LostFills lost, Links links, NewExits exits, Reconciler reconciler) {
+    Attribution(
+            ExitParts parts,
+            LostFills lost,
+            Links links,
+            NewExits exits,
+            TradeEnds ends,
+            Coins coins,
+            Reconciler reconciler) {
+        this.ends = ends;
+        this.coins = coins;
+        levels = parts.state().levels();
+        valuation = parts.state().valuation();
         shards = parts.state().shards();
         orders = parts.state().orders();
         out = parts.out();
@@ -64,7 +88,9 @@ final class Attribution implements ExitPolicy.Trades {
     @Override
     public long unownedUnits(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill) {
         if (!Holdings.isSpotSale(shard, order == null ? fill.side() : order.side())
-                || (order != null && !onlyCloses(order))) {
+                || (order != null
+                        && !onlyCloses(order)
+                        && !(order.ownerId() == Owner.ANY && coins.areCapital(shard)))) {
             return 0;
         }
         final long soldUnits = Math.max(
@@ -74,17 +100,21 @@ final class Attribution implements ExitPolicy.Trades {
             if (known != null) {
                 return unownedUnits(shard, known, fill);
             }
-            return LostFills.includes(fill) ? 0 : Coins.unownedPart(shard, soldUnits);
+            return LostFills.includes(fill) ? 0 : coins.unownedPart(shard, soldUnits);
         }
         return Coins.unownedPart(order, soldUnits);
     }
 
     @Override
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
-        if (order != null && order.role() == OrderRole.ENTRY && bookToSoleHolder(order, trade)) {
+        final boolean sharesFee = levels.has(Behaviour.OWNED_MONEY);
+        final long feeUnits = trade.feeUnits() + (sharesFee ? convertFee(shard, trade) : 0);
+        if (order != null && order.role() == OrderRole.ENTRY && bookToSoleHolder(order, trade, feeUnits)) {
             return;
         }
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
+        transfers.shareFee(sharesFee ? feeUnits : 0);
+        ownFeeUnits = sharesFee ? 0 : feeUnits;
         filledLots = fill.quantityLots();
         bookedUnits = Math.abs(transfers.restUnits());
         // A fill also looks late if the venue's clock has stepped back.
@@ -92,6 +122,7 @@ final class Attribution implements ExitPolicy.Trades {
         final boolean isLost = order == null && LostFills.includes(fill);
         recovered = isLost ? lost.order(shard, fill) : null;
         final SyntheticOrder known = order == null ? recovered : order;
+        traderId = known == null ? ExitPolicy.Commands.NO_OWNER : OwnerStops.ownerOf(known);
         if (known != null) {
             attributeOrder(known, trade);
         } else if (isLost && lost.ownerId(shard, fill) != ExecutionReport.UNKNOWN_OWNER) {
@@ -107,8 +138,18 @@ final class Attribution implements ExitPolicy.Trades {
         Transfers.finish(shard);
     }
 
+    /** Returns the value of a fee in a third asset at its last price; 0 without one. */
+    private long convertFee(Shard shard, Trade trade) {
+        final long valueUnits = valuation.feeInSettlement(shard, trade.feeAssetId(), trade.thirdAssetFeeUnits());
+        if (valueUnits == 0 || valueUnits == Money.OVERFLOW) {
+            return 0;
+        }
+        shard.owners().operator().convertFee(trade.feeAssetId(), trade.thirdAssetFeeUnits(), valueUnits);
+        return valueUnits;
+    }
+
     /** The usual case needs no division: the owner's position is the ledger's. Returns whether it applies. */
-    private boolean bookToSoleHolder(SyntheticOrder entry, Trade trade) {
+    private boolean bookToSoleHolder(SyntheticOrder entry, Trade trade, long feeUnits) {
         final Shard shard = entry.shard();
         final Owner owner = shard.owners().get(entry.ownerId());
         if (owner.leg() != null
@@ -116,7 +157,7 @@ final class Attribution implements ExitPolicy.Trades {
                 || !shard.owners().isSoleHolder(owner, trade.unitsBefore())) {
             return false;
         }
-        owner.follow(shard.position(), trade.realisedUnits(), trade.feeUnits());
+        owner.follow(shard.position(), trade.realisedUnits(), feeUnits);
         openedLots = 0;
         Transfers.finish(shard);
         return true;
@@ -128,14 +169,14 @@ final class Attribution implements ExitPolicy.Trades {
         final Side opened = order.side().opposite();
         final long unitsBefore = order.side().sign() * transfers.heldUnits(shard, ownerId);
         if (onlyCloses(order) && (order.isBackstop() || order.attempt().isReduceOnly() || isOneSided(shard))) {
-            close(shard, ownerId, trade);
+            close(shard, ownerId);
         } else if (order.role() == OrderRole.REDUCTION
                 && ownerId == Owner.OPERATOR
                 && -unitsBefore < Math.abs(transfers.restUnits())) {
             transfers.reduce(shard, ownerId, 0);
-            open(shard, Owner.ANY, order.side(), trade);
+            open(shard, Owner.ANY, order.side());
         } else {
-            open(shard, ownerId, order.side(), trade);
+            open(shard, ownerId, order.side());
         }
         if (ownerId == Owner.ANY && ExitRules.isOperatorReduction(order.strategyId(), order.terms())) {
             crossIfFlat(shard, trade.priceTicks());
@@ -156,12 +197,12 @@ final class Attribution implements ExitPolicy.Trades {
         if (cannotOpen(shard, fill)
                 || (Holdings.isSpotSale(shard, fill.side())
                         && (ownerId == Owner.OPERATOR || shard.owners().find(ownerId) != null))) {
-            close(shard, ownerId, trade);
+            close(shard, ownerId);
             if (fill.attempt() == Attempt.BACKSTOP) {
                 lost.reportStop(shard, ownerId, fill.side().opposite()); // it may have filled only in part
             }
         } else {
-            open(shard, ownerId, fill.side(), trade);
+            open(shard, ownerId, fill.side());
             lost.reportStop(shard, shard.owners().get(ownerId).id(), fill.side());
         }
         if (ownerId == Owner.ANY) {
@@ -194,7 +235,7 @@ final class Attribution implements ExitPolicy.Trades {
     }
 
     /** The trade may open a position. */
-    private void open(Shard shard, int ownerId, Side side, Trade trade) {
+    private void open(Shard shard, int ownerId, Side side) {
         if (mayPrecedeSuspense || shard.positionSide() != PositionSide.NET) {
             transfers.reduceSuspense(shard); // an outside trade that closed it was reported first
         }
@@ -207,14 +248,14 @@ final class Attribution implements ExitPolicy.Trades {
                 && shard.owners().find(ownerId) == null) {
             transfers.give(shard, ownerId, units, 0); // the trade and then a fee in coins, at the ledger's average cost
         }
-        transfers.give(shard, ownerId, transfers.restUnits(), trade.feeUnits());
+        transfers.give(shard, ownerId, transfers.restUnits(), ownFeeUnits);
     }
 
     /** The venue let the trade only reduce, so on a derivative any excess has closed the positions of others. */
-    private void close(Shard shard, int ownerId, Trade trade) {
+    private void close(Shard shard, int ownerId) {
         final boolean isSpot = shard.instrument().kind().isSpot();
         if (ownerId != Owner.ANY) {
-            transfers.reduce(shard, ownerId, trade.feeUnits());
+            transfers.reduce(shard, ownerId, ownFeeUnits);
         }
         if (ownerId == Owner.ANY || !isSpot) {
             transfers.reduceAll(shard);
@@ -285,6 +326,9 @@ final class Attribution implements ExitPolicy.Trades {
         } else if (isSignalExit(order)) {
             links.shrinkBrackets(shard, order.ownerId(), order.side(), lots);
         }
+        if (order.reason() == RejectReason.TRADE_ENDED) {
+            ends.onLateFill(order, lots);
+        }
     }
 
     /** The part of the current fill that has changed no position. */
@@ -332,6 +376,7 @@ final class Attribution implements ExitPolicy.Trades {
         } else if (order != null) {
             lost.reportStop(shard, OwnerStops.ownerOf(order), order.side());
         }
+        ends.afterTransfer(shard, traderId);
         reconciler.onTrade(shard);
     }
 
@@ -342,6 +387,7 @@ final class Attribution implements ExitPolicy.Trades {
         transfers.give(shard, Owner.OPERATOR, transfers.restUnits(), 0);
         Transfers.finish(shard);
         out.positionChanged(shard);
+        ends.afterTransfer(shard, ExitPolicy.Commands.NO_OWNER);
         reconciler.add(shard);
     }
 

@@ -25,9 +25,10 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     private final LostFills lost;
     private final Links links;
     private final NewExits exits;
+    private final TradeEnds ends;
     private final LimitExits limits;
 
-    BackstopEvents(ExitParts parts, OwnerPlan plan, LostFills lost, Links links, NewExits exits) {
+    BackstopEvents(ExitParts parts, OwnerPlan plan, LostFills lost, Links links, NewExits exits, TradeEnds ends) {
         this.parts = parts;
         orders = parts.state().orders();
         worker = parts.desk().worker();
@@ -35,6 +36,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         this.lost = lost;
         this.links = links;
         this.exits = exits;
+        this.ends = ends;
         limits = new LimitExits(parts.state().scopes());
     }
 
@@ -99,7 +101,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     @Override
     public boolean reconsidersCancel(Shard shard) {
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (order.attempt().isDeferred() && limits.hasMissed(order)) {
+            if (order.attempt().isDeferred() && wouldFail(order)) {
                 return true;
             }
         }
@@ -135,10 +137,17 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
     public boolean isOutOfDate(SyntheticOrder deferred) {
         final Shard shard = deferred.shard();
         return shard.account().hasKillFile(shard.shardId())
-                || limits.hasMissed(deferred)
+                || wouldFail(deferred)
                 || (deferred.role().reduces()
                         && deferred.attempt().quantityLots()
                                 > Holdings.closableLots(deferred) + Holdings.openingLots(deferred));
+    }
+
+    /** Rule 9: whether the venue is known to reject an order, or to end it unfilled. */
+    private boolean wouldFail(SyntheticOrder order) {
+
+        return limits.hasMissed(order)
+                || ((LimitExits.missesItsPrice(order) || order.shard().account().isRefused()) && ends.apply());
     }
 
     /** Adopts a lost backstop, and restores the stop that it followed. The gateway has reported the shard's fills before. */

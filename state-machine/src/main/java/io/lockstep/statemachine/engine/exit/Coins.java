@@ -1,25 +1,35 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
 import io.lockstep.statemachine.engine.order.ExitParts;
+import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 
-/** Rule 3: spot positions never have more coins than their wallet, and coins that leave from outside open no short. */
+/** Rule 3: spot positions never have more coins than their wallet, and a sale of the holder's own coins opens no short. */
 final class Coins {
     private final Bookkeeper bookkeeper;
     private final OrderWorker worker;
     private final RoleClassifier classifier;
     private final Outputs out;
+    private final TradeEnds ends;
+    private final Levels levels;
+    private final RecoveryState recovery;
     private final Transfers transfers = new Transfers();
 
-    Coins(ExitParts parts, RoleClassifier classifier) {
+    Coins(ExitParts parts, RoleClassifier classifier, TradeEnds ends) {
+        this.ends = ends;
+        levels = parts.state().levels();
+        recovery = parts.state().recovery();
         bookkeeper = parts.bookkeeper();
         worker = parts.desk().worker();
         out = parts.out();
@@ -27,7 +37,18 @@ final class Coins {
     }
 
     /** How much of an outside sale reduces no position. To be called before it is booked. */
-    static long unownedPart(Shard shard, long soldUnits) {
+    long unownedPart(Shard shard, long soldUnits) {
+        if (!shard.accounts().isHeldKnown()
+                && recovery.awaitsComparison(shard.account().accountId())
+                && levels.has(Behaviour.OWNED_MONEY)) {
+            // The wallet will show what the owners have lost. Recovered entries wait in the suspense account.
+            return soldUnits
+                    - Math.clamp(
+                            shard.owners().suspenseUnits()
+                                    - shard.owners().unowned().units(),
+                            0,
+                            soldUnits);
+        }
         final long beyondSuspense =
                 Math.max(0, soldUnits - Math.max(0, shard.owners().suspenseUnits()));
         final long unownedUnits = Math.clamp(Holdings.unownedUnits(shard), 0, beyondSuspense);
@@ -43,14 +64,38 @@ final class Coins {
         return Holdings.sellsWallet(sale) ? soldUnits : soldUnits - Math.clamp(heldUnits, 0, soldUnits);
     }
 
-    /** False if the wallet has the coins of all positions and of all open sales besides, and the suspense account is not short. */
-    static boolean needsReview(Shard shard) {
+    /** Whether what the operator sells beyond all positions is known to be the holder's own coins. */
+    boolean areCapital(Shard shard) {
+        return shard.accounts().isHeldKnown()
+                && shard.instrument().kind().isSpot()
+                && levels.has(Behaviour.OWNED_MONEY);
+    }
+
+    boolean isOperatorShort(Shard shard) {
+        return areCapital(shard) && shard.owners().units(Owner.OPERATOR) < 0;
+    }
+
+    /** Whether the operator has sold with an exit that buys the coins back, and so means to be short. */
+    private static boolean hasBuyBack(Shard shard) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.ownerId() == Owner.OPERATOR
+                    && order.side() == Side.BUY
+                    && order.role().isExit()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** False if the wallet has the coins of all positions and of all open sales besides, and nothing is short that may not be. */
+    boolean needsReview(Shard shard) {
         if (!shard.instrument().kind().isSpot()) {
             return false;
         }
         final long offeredUnits = Money.multiply(
                 shard.exposure().workingLots(Side.SELL), shard.instrument().unitsPerLot());
         return shard.owners().suspenseUnits() < 0
+                || isOperatorShort(shard)
                 || (shard.accounts().isHeldKnown()
                         && (offeredUnits == Money.OVERFLOW || Holdings.unownedUnits(shard) < offeredUnits));
     }
@@ -62,6 +107,9 @@ final class Coins {
         final long suspenseUnits = shard.owners().suspenseUnits();
         if (suspenseUnits < 0) {
             writeOff(shard, suspenseUnits);
+        }
+        if (isOperatorShort(shard) && !hasBuyBack(shard)) {
+            writeOff(shard, shard.owners().units(Owner.OPERATOR));
         }
         final long missingUnits = shard.accounts().isHeldKnown() ? -Holdings.unownedUnits(shard) : 0;
         if (missingUnits > 0) {
@@ -108,6 +156,7 @@ final class Coins {
             transfers.reduceAll(shard);
             Transfers.finish(shard);
             out.positionChanged(shard);
+            ends.afterTransfer(shard, ExitPolicy.Commands.NO_OWNER);
         }
     }
 }

@@ -37,9 +37,10 @@ final class ExitSender {
     private final Links links;
     private final Room room;
     private final NewExits exits;
+    private final TradeEnds ends;
     private final PassLimit passes;
 
-    ExitSender(ExitParts parts, Links links, Room room, NewExits exits) {
+    ExitSender(ExitParts parts, Links links, Room room, NewExits exits, TradeEnds ends) {
         orders = parts.state().orders();
         worker = parts.desk().worker();
         risk = parts.risk();
@@ -49,6 +50,7 @@ final class ExitSender {
         this.links = links;
         this.room = room;
         this.exits = exits;
+        this.ends = ends;
     }
 
     /** Takes a resting exit off the book if it may not stay there. */
@@ -205,7 +207,9 @@ final class ExitSender {
         final boolean mayRecover = exit.terms().type().isTriggered()
                 && exit.filledLots() == 0
                 && reason == RejectReason.NOTIONAL_BELOW_MINIMUM;
-        if (exit.strategyId() == Owner.OPERATOR || exit.shard().owners().isExit(exit) || mayGrow || mayRecover) {
+        if (exit.ownerId() == Owner.ANY && ends.apply()) {
+            worker.cancel(exit, reason); // it would later take from the position of any owner
+        } else if (exit.strategyId() == Owner.OPERATOR || exit.shard().owners().isExit(exit) || mayGrow || mayRecover) {
             pause(exit, reason, SECOND_NS);
         } else if (exit.role() == OrderRole.TARGET) {
             worker.cancel(exit, reason);

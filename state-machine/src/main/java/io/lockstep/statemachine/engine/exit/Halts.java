@@ -59,15 +59,22 @@ final class Halts {
                 && (!isKill || ExitRules.isOperatorClose(shard, order.strategyId(), order.terms()));
     }
 
-    /** An exit without a position has no further use. */
     void onStrategyStopped(RiskScope scope) {
+        cancelExcept(scope, Halts::protectsPosition);
+    }
+
+    void onStrategyExited(RiskScope scope) {
         cancelExcept(
-                scope,
-                order -> order.role().isExit()
-                        && (order.isHeld()
-                                || order.shard().owners().isExit(order)
-                                || Holdings.lots(order) > 0
-                                || Claims.awaitsEntry(order)));
+                scope, order -> protectsPosition(order) || TradeEnds.isClose(order, order.ownerId(), order.side()));
+    }
+
+    /** An exit without a position has no further use. */
+    private static boolean protectsPosition(SyntheticOrder order) {
+        return order.role().isExit()
+                && (order.isHeld()
+                        || order.shard().owners().isExit(order)
+                        || Holdings.lots(order) > 0
+                        || Claims.awaitsEntry(order));
     }
 
     void cancelEntries(RiskScope scope) {

@@ -37,6 +37,13 @@ final class LimitExits {
         return isExit && !TriggerList.isMarketable(order) && !mayRest(order, order.reservedLots());
     }
 
+    /** Whether an IOC or FOK order cannot trade, or a post-only order would. */
+    static boolean missesItsPrice(SyntheticOrder order) {
+        return TriggerList.isMarketable(order)
+                ? order.terms().isPostOnly()
+                : order.terms().isImmediate();
+    }
+
     /** Whether its owner's stops need a backstop. */
     private boolean hasBackstop(SyntheticOrder exit) {
         final Shard shard = exit.shard();

@@ -109,7 +109,8 @@ final class Links {
                 worker.release(order);
             }
         }
-        if (!isCovered) {
+        if (!isCovered && entry.reason() != RejectReason.TRADE_ENDED) { // TradeEnds closes the fills of its entries
+
             final SyntheticOrder close = exits.close(shard, entry.strategyId(), entry.ownerId(), lots, false);
             close.link(entry.listKind(), SyntheticOrder.NONE, entry.orderId(), SyntheticOrder.NONE);
             cancelEntryOf(close);

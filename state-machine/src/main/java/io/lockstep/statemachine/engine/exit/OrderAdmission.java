@@ -15,27 +15,33 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.portfolio.Owner;
-import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.PortfolioAgenda;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
+import io.lockstep.statemachine.engine.venue.SharedLeverage;
 
 /** Gives new orders their roles, and rejects those that would interfere with another owner or with a due exit. */
 final class OrderAdmission implements ExitPolicy.Admission {
     private final RiskScopes scopes;
     private final StrategyRegistry strategies;
     private final RiskEngine risk;
+    private final PortfolioAgenda agenda;
     private final BackstopAgenda backstops;
     private final NewExits exits;
+    private final TradeEnds ends;
 
-    OrderAdmission(ExitParts parts, NewExits exits) {
+    OrderAdmission(ExitParts parts, NewExits exits, TradeEnds ends) {
         scopes = parts.state().scopes();
         strategies = parts.state().strategies();
         risk = parts.risk();
+        agenda = parts.strategies().agenda();
         backstops = parts.desk().backstopAgenda();
         this.exits = exits;
+        this.ends = ends;
     }
 
     @Override
@@ -66,9 +72,22 @@ final class OrderAdmission implements ExitPolicy.Admission {
                 return RejectReason.TRIGGER_PRICE;
             } else if (!isHeld && opposesPortfolio(shard, senderId, terms)) {
                 return RejectReason.OPPOSITE_POSITION;
+            } else if (senderId != Owner.OPERATOR && !obtainsLeverage(shard, senderId, terms)) {
+                return RejectReason.LEVERAGE_DIFFERS;
             }
         }
         return RejectReason.NONE;
+    }
+
+    /** Another owner may have changed the leverage since the strategy's request, which its entry therefore repeats. */
+    private boolean obtainsLeverage(Shard shard, int senderId, OrderTerms terms) {
+        if (!SharedLeverage.differsFor(shard, senderId)
+                || terms.purpose().role().reduces()
+                || terms.quantityLots() <= Claims.freeLots(shard, senderId, terms.side())) {
+            return true;
+        }
+        agenda.repeatLeverage(shard, shard.owners().get(senderId));
+        return !SharedLeverage.differsFor(shard, senderId);
     }
 
     /** Such an order is usually meant for the portfolio's position, which it would not protect. */
@@ -121,32 +140,9 @@ final class OrderAdmission implements ExitPolicy.Admission {
     private boolean sharesBackstop(Proposal entry) {
         final Shard shard = entry.shard();
         final int senderId = entry.strategyId();
-        long free = scopes.backstopOwners(shard, senderId);
-        if (free == Long.MAX_VALUE
-                || !Holdings.isFlat(shard, senderId)
-                || entry.quantityLots()
-                        <= Holdings.lots(shard, entry.terms().purpose().ownerId(senderId), entry.side())) {
-            return false;
-        }
-        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
-            free -= owner.id() != senderId && usesStop(shard, owner) && scopes.backstopPpm(shard, owner.id()) > 0
-                    ? 1
-                    : 0;
-        }
-        return free <= 0;
-    }
-
-    /** Includes the stop of an entry that has not filled yet. */
-    private static boolean usesStop(Shard shard, Owner owner) {
-        final PortfolioLeg leg = owner.leg();
-        final boolean hasLevel = leg != null && leg.exits().hasStop();
-        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (order.ownerId() == owner.id()
-                    && (hasLevel || order.isStop() || order.role() == OrderRole.PROTECTED_ENTRY)) {
-                return true;
-            }
-        }
-        return false;
+        return OwnerStops.areBackstopsTaken(scopes, shard, senderId)
+                && entry.quantityLots()
+                        > Holdings.lots(shard, entry.terms().purpose().ownerId(senderId), entry.side());
     }
 
     @Override
@@ -159,6 +155,8 @@ final class OrderAdmission implements ExitPolicy.Admission {
                         ? last.side() == Side.SELL
                         : shard.owners().count() > 0)) {
             backstops.keepTargetInEngine(last);
+        } else if (count == 1) {
+            ends.onAccepted(last);
         }
     }
 
@@ -190,7 +188,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
         if (asClose != RejectReason.NONE && asClose != RejectReason.REDUCE_ONLY) {
             return false;
         }
-        exits.open(proposal.orderId(), shard, senderId, terms);
+        ends.onAccepted(exits.open(proposal.orderId(), shard, senderId, terms));
         return true;
     }
 

@@ -5,12 +5,14 @@ import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 
 /** Sends and retries entries and plain reductions, which end when a check fails. It leaves exits to the reconciler. */
@@ -21,9 +23,11 @@ final class OrderFlow implements ExitPolicy.Attempts {
     private final Links links;
     private final Room room;
     private final ExitSender sender;
+    private final TradeEnds ends;
     private final Reconciler reconciler;
 
-    OrderFlow(ExitParts parts, Links links, Room room, ExitSender sender, Reconciler reconciler) {
+    OrderFlow(ExitParts parts, Links links, Room room, ExitSender sender, TradeEnds ends, Reconciler reconciler) {
+        this.ends = ends;
         orders = parts.state().orders();
         worker = parts.desk().worker();
         risk = parts.risk();
@@ -77,6 +81,11 @@ final class OrderFlow implements ExitPolicy.Attempts {
             sender.onRemainder(order);
         } else if (attempt.state() == OrderState.FILLED) {
             sendRest(order);
+        } else if (attempt.state() == OrderState.NOT_SENT
+                && attempt.venueCode() == NotSentCause.BACKSTOP.code()
+                && LimitExits.missesItsPrice(order)
+                && ends.apply()) {
+            worker.end(order, OrderState.EXPIRED, RejectReason.NONE); // as it would have at the venue
         } else if (worker.unsent().mayRetry(order)) {
             worker.unsent().awaitRetry(order);
         } else if (order.retriesLeft() > 0 && attempt.isWorthRetrying()) {
@@ -126,6 +135,9 @@ final class OrderFlow implements ExitPolicy.Attempts {
     public void onEnd(SyntheticOrder order) {
         if (order.listKind() != ListKind.SINGLE) {
             links.onEnd(order);
+        }
+        if (order.ownerId() == Owner.OPERATOR) {
+            reconciler.onManualOrderEnd(order.shard());
         }
     }
 

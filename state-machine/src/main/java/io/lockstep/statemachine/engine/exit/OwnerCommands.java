@@ -7,7 +7,6 @@ import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.OrderDesk;
-import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -28,15 +27,18 @@ final class OwnerCommands implements ExitPolicy.Commands {
     private final OrderDesk desk;
     private final ExitRules rules;
     private final NewExits exits;
+    private final TradeEnds ends;
     private final Halts halts;
     private final Migration migration;
     private final Reconciler reconciler;
 
-    OwnerCommands(ExitParts parts, NewExits exits, Halts halts, Migration migration, Reconciler reconciler) {
+    OwnerCommands(
+            ExitParts parts, NewExits exits, TradeEnds ends, Halts halts, Migration migration, Reconciler reconciler) {
         this.parts = parts;
         desk = parts.desk();
         rules = parts.risk().exitRules();
         this.exits = exits;
+        this.ends = ends;
         this.halts = halts;
         this.migration = migration;
         this.reconciler = reconciler;
@@ -51,6 +53,17 @@ final class OwnerCommands implements ExitPolicy.Commands {
                 migration.convert(shard);
                 adoptTrades(shard);
                 reconciler.add(shard);
+            }
+        }
+    }
+
+    @Override
+    public void reviewAll() {
+        final Slots<Shard> shards = parts.state().shards();
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null) {
+                reconciler.onTrade(shard);
             }
         }
     }
@@ -133,9 +146,13 @@ final class OwnerCommands implements ExitPolicy.Commands {
     /** Only a close of the whole position may follow another that is open. */
     @Override
     public RejectReason close(Shard shard, int ownerId, Side side, long lots, boolean isWhole) {
+        if (isWhole && ends.apply()) {
+            ends.close(shard, ownerId, true);
+            return RejectReason.NONE;
+        }
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (!isWhole
-                    && isClose(order, ownerId, side)
+                    && TradeEnds.isClose(order, ownerId, side)
                     && OrderSizes.isTradable(shard, side.sign() * order.leavesLots())) {
                 return RejectReason.WRONG_STATE;
             }
@@ -147,12 +164,27 @@ final class OwnerCommands implements ExitPolicy.Commands {
         return RejectReason.NONE;
     }
 
-    private static boolean isClose(SyntheticOrder order, int ownerId, Side side) {
-        return order.role().reduces()
-                && order.terms().type() == OrderType.MARKET
-                && Claims.isOf(order, ownerId, side)
-                && !Claims.isLeaving(order)
-                && !order.isHeld();
+    @Override
+    public void endTrade(PortfolioLeg leg, boolean isForced) {
+        ends.close(leg.shard(), leg.strategyId(), isForced);
+    }
+
+    /** The strategy can no longer retry its own close, so the engine's follows it. A remainder below the venue's minimum stays. */
+    @Override
+    public void onExited(StrategySlot slot, boolean wasRequested, boolean isForced) {
+        final int ownerId = slot.strategyId();
+        for (int i = 0; i < slot.shards().end(); i++) {
+            final Shard shard = slot.shards().get(i);
+            if (!wasRequested && !TradeEnds.isClosing(shard, ownerId)) {
+                continue;
+            }
+            if (OrderSizes.isTradable(shard, -OwnerStops.lotsOf(shard, ownerId))) {
+                ends.close(shard, ownerId, isForced);
+            } else {
+                ends.cancelEntries(shard, ownerId);
+            }
+        }
+        halts.onStrategyExited(parts.state().scopes().get(Scope.STRATEGY, ownerId));
     }
 
     @Override
@@ -160,6 +192,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
         if (!Holdings.isFlat(shard, Owner.ANY) || Holdings.holders(shard) == 0) {
             return RejectReason.REDUCE_ONLY;
         }
+        ends.abandonAll(shard);
         new Transfers().cross(shard, Transfers.valuationTicks(shard));
         publish(shard);
         return RejectReason.NONE;
@@ -168,6 +201,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
     private void publish(Shard shard) {
         Transfers.finish(shard);
         parts.out().positionChanged(shard);
+        ends.afterTransfer(shard, NO_OWNER);
         reconciler.add(shard);
     }
 
@@ -177,7 +211,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
         for (int i = 0; i < slot.shards().end(); i++) {
             final Shard shard = slot.shards().get(i);
             if (isForced || !rules.areSuspended(shard, Owner.OPERATOR)) {
-                closeAll(shard, slot.strategyId(), isForced);
+                ends.close(shard, slot.strategyId(), isForced);
             } else if (!Holdings.isFlat(shard, slot.strategyId())) {
                 reason = RejectReason.HALTED;
             }
@@ -193,26 +227,8 @@ final class OwnerCommands implements ExitPolicy.Commands {
                     && owner.leg() == null
                     && OrderSizes.isTradable(shard, -OwnerStops.lotsOf(shard, owner.id()))
                     && !rules.areSuspended(shard, owner.id())) {
-                closeAll(shard, owner.id(), false);
+                ends.close(shard, owner.id(), false);
             }
-        }
-    }
-
-    /** The close takes whatever other orders leave, so only an equal one makes it unnecessary. */
-    private void closeAll(Shard shard, int ownerId, boolean isForced) {
-        final Side side = Holdings.closingSide(shard, ownerId);
-        final long lots = Holdings.lots(shard, ownerId, side);
-        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            if (order.role() == OrderRole.CLOSE
-                    && order.ownerId() == ownerId
-                    && isClose(order, ownerId, side)
-                    && order.leavesLots() >= lots
-                    && (!isForced || ExitRules.isOperatorClose(shard, order.strategyId(), order.terms()))) {
-                return;
-            }
-        }
-        if (lots > 0) {
-            exits.close(shard, Owner.OPERATOR, ownerId, lots, isForced);
         }
     }
 

@@ -15,25 +15,27 @@ public final class OwnerExits {
         final RoleClassifier classifier = new RoleClassifier();
         final LostFills lost = new LostFills(state);
         final NewExits exits = new NewExits(parts);
+        final TradeEnds ends = new TradeEnds(parts, exits);
+        final Coins coins = new Coins(parts, classifier, ends);
         final Links links = new Links(parts, exits);
         final Lifetimes lifetimes = new Lifetimes(worker, links, exits);
         final Room room = new Room(state.orders(), worker);
-        final ExitSender sender = new ExitSender(parts, links, room, exits);
-        final Reconciler reconciler = new Reconciler(
-                new Coins(parts, classifier),
-                lifetimes,
-                room,
-                sender,
-                parts.desk().backstopAgenda(),
-                parts.passes());
+        final ExitSender sender = new ExitSender(parts, links, room, exits, ends);
+        final Reconciler reconciler =
+                new Reconciler(coins, lifetimes, room, sender, parts.desk().backstopAgenda(), parts.passes());
         return new ExitPolicy(
-                new OrderAdmission(parts, exits),
-                new OrderFlow(parts, links, room, sender, reconciler),
+                new OrderAdmission(parts, exits, ends),
+                new OrderFlow(parts, links, room, sender, ends, reconciler),
                 classifier,
-                new Attribution(parts, lost, links, exits, reconciler),
+                new Attribution(parts, lost, links, exits, ends, coins, reconciler),
                 new OwnerCommands(
-                        parts, exits, new Halts(parts, lifetimes, reconciler), new Migration(parts, links), reconciler),
-                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits),
+                        parts,
+                        exits,
+                        ends,
+                        new Halts(parts, lifetimes, reconciler),
+                        new Migration(parts, links),
+                        reconciler),
+                new BackstopEvents(parts, new OwnerPlan(state, classifier), lost, links, exits, ends),
                 new PortfolioExits(parts));
     }
 }

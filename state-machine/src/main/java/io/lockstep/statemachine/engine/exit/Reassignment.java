@@ -157,6 +157,7 @@ final class Reassignment {
         if (units != suspenseUnits) {
             final long ticks = Transfers.averageTicks(
                     shard, from.position().costUnits(), from.position().units());
+            Transfers.markIfReduced(shard, from, -units);
             from.book(ticks, suspenseUnits - units, 0);
             transfers.begin(units - suspenseUnits, ticks);
             transfers.give(shard, toId, units - suspenseUnits, 0);

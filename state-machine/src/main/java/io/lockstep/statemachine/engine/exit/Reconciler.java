@@ -55,10 +55,16 @@ final class Reconciler {
 
     /** To be called when a shard's position or wallet has changed. */
     void onTrade(Shard shard) {
-        if (shard.orders().followPosition() || Coins.needsReview(shard)) {
+        if (shard.orders().followPosition() || coins.needsReview(shard)) {
             add(shard);
         } else {
             backstops.onTrade(shard);
+        }
+    }
+
+    void onManualOrderEnd(Shard shard) {
+        if (coins.isOperatorShort(shard)) {
+            add(shard);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 
@@ -12,10 +14,27 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 final class Transfers {
     private long priceTicks;
     private long restUnits;
+    private long restFeeUnits;
 
     void begin(long units, long ticks) {
         restUnits = units;
         priceTicks = ticks;
+        restFeeUnits = 0;
+    }
+
+    /** Each owner then pays a part of this fee, in proportion to its quantity. */
+    void shareFee(long feeUnits) {
+        restFeeUnits = feeUnits;
+    }
+
+    /** Removes a quantity from the rest, and returns its part of the fee. */
+    private long take(long units) {
+        final long feeUnits = restFeeUnits == 0 || Math.abs(units) >= Math.abs(restUnits)
+                ? restFeeUnits
+                : Money.multiplyDivide(restFeeUnits, Math.abs(units), Math.abs(restUnits));
+        restUnits -= units;
+        restFeeUnits -= feeUnits;
+        return feeUnits;
     }
 
     /** The part of the change that no owner has yet. */
@@ -37,13 +56,31 @@ final class Transfers {
                     units - Owner.closingPart(units, owner.position().units());
             ownUnits -= Owner.closingPart(beyondUnits, shard.owners().suspenseUnits() - restUnits);
         }
-        if (ownUnits != 0 || feeUnits != 0) {
-            book(owner, priceTicks, ownUnits, feeUnits);
+        final long ownFeeUnits = feeUnits + take(units);
+        if (ownUnits != 0 || ownFeeUnits != 0) {
+            book(shard, owner, priceTicks, ownUnits, ownFeeUnits);
         }
-        restUnits -= units;
     }
 
-    private static void book(Owner owner, long ticks, long units, long feeUnits) {
+    /** The sign of an owner's trade with this position; 0 for a remainder. */
+    static int tradeSide(Shard shard, Owner owner, long units) {
+        final PortfolioLeg leg = owner.leg();
+        return leg != null
+                ? leg.trade().side()
+                : Long.signum(
+                        OrderSizes.toStep(shard, units / shard.instrument().unitsPerLot()));
+    }
+
+    /** To be called before a change of an owner's position, and followed by {@link TradeEnds#afterTransfer}. */
+    static void markIfReduced(Shard shard, Owner owner, long units) {
+        final int side = tradeSide(shard, owner, owner.position().units());
+        if (side * Long.signum(units) < 0) {
+            owner.markReduced(side);
+        }
+    }
+
+    private static void book(Shard shard, Owner owner, long ticks, long units, long feeUnits) {
+        markIfReduced(shard, owner, units);
         final PortfolioLeg leg = owner.leg();
         final long lotsBefore = leg == null ? 0 : leg.lots();
         owner.book(ticks, units, feeUnits);
@@ -57,7 +94,7 @@ final class Transfers {
     }
 
     void reduceSuspense(Shard shard) {
-        restUnits -= Owner.closingPart(restUnits, shard.owners().suspenseUnits() - restUnits);
+        take(Owner.closingPart(restUnits, shard.owners().suspenseUnits() - restUnits));
     }
 
     /** Reduces the operator's position, then those of the strategies, and last what is already being closed. */
@@ -85,7 +122,12 @@ final class Transfers {
             longUnits -= Math.max(0, units);
             shortUnits -= Math.max(0, -units);
             if (units != 0) {
-                book(owner, ticks, Owner.closingPart(-units, owner.position().units()), 0);
+                book(
+                        shard,
+                        owner,
+                        ticks,
+                        Owner.closingPart(-units, owner.position().units()),
+                        0);
             }
         }
     }

@@ -31,6 +31,8 @@ public final class Bookkeeper {
 
     private long costUnits;
 
+    private long thirdAssetFeeUnits;
+
     public Bookkeeper(Ledger ledger, Levels levels, ExitPolicies policies, Outputs out) {
         this.policies = policies;
         this.levels = levels;
@@ -72,22 +74,43 @@ public final class Bookkeeper {
                             instrument.valueUnits(priceTicks, units - unownedUnits),
                             -instrument.valueUnits(priceTicks, units)));
         }
-        if (feeUnits == 0) {
-            return post(shard);
+        thirdAssetFeeUnits = 0;
+        final long capitalFeeUnits = units == 0
+                ? feeUnits
+                : unownedUnits > 0 && units != Money.OVERFLOW && levels.has(Behaviour.OWNED_MONEY)
+                        ? Money.multiplyDivide(feeUnits, unownedUnits, unownedUnits - units)
+                        : 0;
+        if (capitalFeeUnits != 0) {
+            group.move(
+                    ledger.account(LedgerKind.WALLET, accountId, feeAssetId),
+                    capital(shard, feeAssetId),
+                    capitalFeeUnits);
         }
-        if (units == 0) {
-            group.move(ledger.account(LedgerKind.WALLET, accountId, feeAssetId), capital(shard, feeAssetId), feeUnits);
-        } else if (instrument.kind().isSpot() && feeAssetId == instrument.quantityAssetId()) {
+        if (feeUnits != capitalFeeUnits) {
+            chargeFee(shard, priceTicks, feeUnits - capitalFeeUnits, feeAssetId);
+        }
+        return post(shard);
+    }
+
+    private void chargeFee(Shard shard, long priceTicks, long feeUnits, int feeAssetId) {
+        final ShardAccounts accounts = shard.accounts();
+        final Instrument instrument = shard.instrument();
+        if (instrument.kind().isSpot() && feeAssetId == instrument.quantityAssetId()) {
             exchange(accounts, instrument, priceTicks, -feeUnits, true);
         } else if (feeAssetId == instrument.settleAssetId()) {
             group.move(accounts.wallet, accounts.fees, feeUnits);
         } else {
             group.move(
-                    ledger.account(LedgerKind.WALLET, accountId, feeAssetId),
+                    ledger.account(LedgerKind.WALLET, shard.account().accountId(), feeAssetId),
                     ledger.account(LedgerKind.FEES, shard.shardId(), feeAssetId),
                     feeUnits);
+            thirdAssetFeeUnits = feeUnits;
         }
-        return post(shard);
+    }
+
+    /** The fee in a third asset that the latest fill has charged to its shard. */
+    public long thirdAssetFeeUnits() {
+        return thirdAssetFeeUnits;
     }
 
     /** Takes coins out of a spot position at a price, or with a negative quantity puts them in. The wallets do not change. */

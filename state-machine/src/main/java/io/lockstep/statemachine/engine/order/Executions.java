@@ -176,6 +176,7 @@ public final class Executions implements Leases.Listener {
         trade.feeUnits = shard.position().feesUnits() - feesBefore;
         trade.realisedUnits = shard.position().realisedUnits() - realisedBefore;
         trade.feeAssetId = feeAssetId;
+        trade.thirdAssetFeeUnits = bookkeeper.thirdAssetFeeUnits();
         trades.attribute(shard, order, fill, trade);
         bookkeeper.rememberFill(shard, signedLots, fill, trade.isLate);
         out.fillApplied(shard, side, feeAssetId, fill);

@@ -119,12 +119,27 @@ public record ExitPolicy(
         default void onRulesChanged(int instrumentId) {}
     }
 
-    /** Commands and halts. Portfolios carry out their own closes and stops. */
+    /** Commands and halts. Portfolios carry out their own stops and partial closes. */
     public interface Commands {
         int NO_OWNER = -1;
 
         /** These rules take over the positions and orders of an earlier level. */
         default void takeOver() {}
+
+        /** The rules have changed with the behaviour level. */
+        default void reviewAll() {}
+
+        /** Closes a portfolio's whole position. */
+        default void endTrade(PortfolioLeg leg, boolean isForced) {
+            leg.close(isForced);
+        }
+
+        /**
+         * A strategy has stopped itself, or has left an exit to the engine.
+         *
+         * @param wasRequested whether an operator has told it to exit
+         */
+        default void onExited(StrategySlot slot, boolean wasRequested, boolean isForced) {}
 
         void onHalt(RiskScope scope);
 

@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Proposals;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import org.jspecify.annotations.Nullable;
 
 /** Between what strategies wish and what is done: the one place where a proposal becomes an order, if risk lets it. */
@@ -147,6 +148,17 @@ public final class ProposalDesk {
         }
     }
 
+    private void onExited(int strategyId) {
+        final StrategySlot slot = strategies.find(strategyId);
+        final boolean wasRequested = slot != null && slot.state() == StrategyState.EXITING;
+        strategies.stop(strategyId);
+        if (slot != null && levels.has(Behaviour.ENDED_TRADES)) {
+            desk.policy().commands().onExited(slot, wasRequested, false);
+        } else {
+            desk.cancelAll(scopes.get(Scope.STRATEGY, strategyId));
+        }
+    }
+
     private RejectReason carryOut(Proposal proposal) {
         if (!strategies.mayPropose(proposal.strategyId())) {
             return proposals.areTooMany(proposal.strategyId())
@@ -158,8 +170,7 @@ public final class ProposalDesk {
             return open(proposal);
         }
         if (proposal.kind() == Proposal.Kind.EXIT) {
-            strategies.stop(proposal.strategyId());
-            desk.cancelAll(scopes.get(Scope.STRATEGY, proposal.strategyId()));
+            onExited(proposal.strategyId());
             return RejectReason.NONE;
         }
         final SyntheticOrder order = orders.findOpen(proposal.orderId());

@@ -113,6 +113,9 @@ public final class SyntheticOrder {
     public void reserve(long lots) {
         final Exposure exposure = shard().exposure();
         exposure.change(terms.side, lots - reservedLots);
+        if (lots != reservedLots) {
+            shard().owners().get(strategyId).changeWorkingLots(terms.side, lots - reservedLots);
+        }
         if (terms.side == Side.BUY && terms.type.isAtMarket()) {
             exposure.changeMarketPurchases(lots - reservedLots);
         } else if (terms.side == Side.BUY && shard().instrument().kind().isSpot()) {

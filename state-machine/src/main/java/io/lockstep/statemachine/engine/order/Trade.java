@@ -7,6 +7,7 @@ public final class Trade {
     long costBefore;
     long realisedUnits;
     long feeUnits;
+    long thirdAssetFeeUnits;
     int feeAssetId;
     boolean isLate;
 
@@ -22,6 +23,11 @@ public final class Trade {
     /** In the settlement asset; 0 for a fee in a third asset. */
     public long feeUnits() {
         return feeUnits;
+    }
+
+    /** The positions' part of a fee in a third asset, in that asset. */
+    public long thirdAssetFeeUnits() {
+        return thirdAssetFeeUnits;
     }
 
     public int feeAssetId() {

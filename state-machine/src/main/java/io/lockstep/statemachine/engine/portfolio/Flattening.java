@@ -25,7 +25,9 @@ public final class Flattening {
     public RejectReason exit(StrategySlot slot, boolean isForced) {
         final StrategyPortfolio held = slot.portfolio();
         if (held != null) {
-            held.closeAll();
+            for (PortfolioLeg leg : held.legs()) {
+                policies.current().commands().endTrade(leg, false);
+            }
             return RejectReason.NONE;
         }
         return policies.current().commands().exit(slot, isForced);
@@ -49,7 +51,7 @@ public final class Flattening {
                     && (hasAllOwners || id == scope.id())
                     && leg.side() != 0
                     && !leg.target().isClosingOut()) {
-                leg.closeOut(Target.CloseOut.OPERATOR);
+                policies.current().commands().endTrade(leg, false);
             }
         }
         policies.current().commands().closeOnLoss(shard, scope);

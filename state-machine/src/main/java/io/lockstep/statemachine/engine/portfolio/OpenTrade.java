@@ -39,6 +39,11 @@ public final class OpenTrade {
         return history;
     }
 
+    /** The sign of its position; 0 without a trade. */
+    public int side() {
+        return (int) state[SIDE];
+    }
+
     /** 0 without a trade. */
     public long entryNs() {
         return state[ENTRY_NS];

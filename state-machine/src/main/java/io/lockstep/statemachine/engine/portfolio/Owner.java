@@ -1,8 +1,11 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
+import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import org.jspecify.annotations.Nullable;
 
 /** A strategy or the operator, as the holder of a position on one shard. A portfolio keeps that position in its leg. */
@@ -22,14 +25,28 @@ public final class Owner {
     private static final int BACKSTOP_FAILED = FEES + 4;
     private static final int FIRST_ID_AFTER_SUSPENSE = FEES + 5;
 
+    /** Negative for isolated margin. */
+    private static final int LEVERAGE = FEES + 6;
+
+    private static final int CONVERTED_FEE_ASSET = FEES + 7;
+    private static final int CONVERTED_FEE_UNITS = FEES + 8;
+    private static final int CONVERTED_FEE_VALUE = FEES + 9;
+
     private final int id;
     private final Shard shard;
-    private final long[] state = new long[FIRST_ID_AFTER_SUSPENSE + 1];
+    private final long[] state = new long[CONVERTED_FEE_VALUE + 1];
     private final OwnPosition own;
     private final Position view;
 
     private @Nullable PortfolioLeg leg;
     private OwnPosition position;
+
+    // Derived from the orders that it has sent.
+    private long buyLots;
+    private long sellLots;
+
+    /** The side of a trade that the current transfer has reduced; 0 between inputs. */
+    private int reducedSide;
 
     @Nullable
     Owner next;
@@ -73,6 +90,16 @@ public final class Owner {
         position.moveTo(own);
     }
 
+    /** The leg is being removed, and its PnL goes on counting towards the strategy's limits. */
+    void keepProfit() {
+        own.set(own.units(), own.costUnits(), realisedUnits());
+    }
+
+    /** After fees and funding, including that of a portfolio's earlier legs on this shard. */
+    public long realisedUnits() {
+        return own.realisedUnits() + (leg == null ? 0 : position.realisedUnits());
+    }
+
     /** The leg is new, and takes over what an earlier one has left. */
     void returnRemainder() {
         if (own.units() != 0) {
@@ -91,6 +118,7 @@ public final class Owner {
     }
 
     public void book(long priceTicks, long units, long feeUnits) {
+        shard.dependents().invalidate();
         if (leg != null) {
             leg.book(priceTicks, units, feeUnits);
         } else {
@@ -171,6 +199,69 @@ public final class Owner {
     /** Whether an order was placed after the latest such trade was reported. */
     public boolean followsSuspenseTrade(long orderId) {
         return state[FIRST_ID_AFTER_SUSPENSE] != 0 && orderId >= state[FIRST_ID_AFTER_SUSPENSE];
+    }
+
+    long workingLots(Side side) {
+        return side == Side.BUY ? buyLots : sellLots;
+    }
+
+    public void changeWorkingLots(Side side, long lots) {
+        if (side == Side.BUY) {
+            buyLots += lots;
+        } else {
+            sellLots += lots;
+        }
+    }
+
+    public void markReduced(int side) {
+        reducedSide = side;
+    }
+
+    public int takeReducedSide() {
+        final int side = reducedSide;
+        reducedSide = 0;
+        return side;
+    }
+
+    /** The leverage that a strategy has requested; 0 if it takes the shard's. */
+    public int leverage() {
+        return (int) Math.abs(state[LEVERAGE]);
+    }
+
+    public MarginMode marginMode() {
+        return state[LEVERAGE] < 0 ? MarginMode.ISOLATED : MarginMode.CROSS;
+    }
+
+    public void setLeverage(MarginMode mode, int leverage) {
+        state[LEVERAGE] = mode == MarginMode.ISOLATED ? -leverage : leverage;
+    }
+
+    /** For the operator: fixes the value of a fee that any owner has paid in a third asset. A venue has one such asset, so only the first is kept. */
+    public void convertFee(int assetId, long units, long valueUnits) {
+        if (state[CONVERTED_FEE_UNITS] == 0 || state[CONVERTED_FEE_ASSET] == assetId) {
+            state[CONVERTED_FEE_ASSET] = assetId;
+            state[CONVERTED_FEE_UNITS] += units;
+            state[CONVERTED_FEE_VALUE] = Money.sum(state[CONVERTED_FEE_VALUE], valueUnits);
+        }
+    }
+
+    /** The part of the shard's fees in an asset whose value is fixed. */
+    public long convertedFeeUnits(int assetId) {
+        return state[CONVERTED_FEE_ASSET] == assetId ? state[CONVERTED_FEE_UNITS] : 0;
+    }
+
+    /** In the settlement asset. */
+    public long convertedFeeValueUnits() {
+        return state[CONVERTED_FEE_VALUE];
+    }
+
+    /** How many values of {@link #state} a snapshot stores. Those that behaviour level 9 lacks are left out while they are zero. */
+    public int storedLength() {
+        int length = state.length;
+        while (length > LEVERAGE && state[length - 1] == 0) {
+            length--;
+        }
+        return length;
     }
 
     /** For snapshots. No decision may depend on whether an owner with only zeroes exists. */

@@ -56,6 +56,12 @@ public final class PortfolioAgenda {
         }
     }
 
+    public void repeatLeverage(Shard shard, Owner owner) {
+        if (leverage != null) {
+            leverage.onStrategy(shard, owner.id(), owner.marginMode(), owner.leverage());
+        }
+    }
+
     void requestLeverage(PortfolioLeg leg, MarginMode mode, int value) {
         if (leverage != null) {
             leverage.onStrategy(leg.shard(), leg.strategyId(), mode, value);

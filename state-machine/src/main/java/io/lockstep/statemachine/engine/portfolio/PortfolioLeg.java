@@ -136,6 +136,22 @@ public final class PortfolioLeg {
         return trade.hasRemainder() && side() != 0;
     }
 
+    /** @param isForced whether the close passes a kill and needs no prices */
+    public void close(boolean isForced) {
+        if (isForced) {
+            reduceManually(0);
+        } else if (!target.isClosingOut()) {
+            closeOut(Target.CloseOut.OPERATOR);
+        }
+    }
+
+    /** Drops the target, and supersedes the orders that have been proposed so far. */
+    public void abandonTarget() {
+        target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
+        target.setFailures(0);
+        markChanged();
+    }
+
     public void closeOut(Target.CloseOut cause) {
         target.set(Target.Kind.NONE, 0, portfolio.nowNs(), portfolio.orders().nextOrderId());
         target.setCloseOut(cause);
@@ -235,6 +251,19 @@ public final class PortfolioLeg {
                 || target.failures() > 0
                 || (trade.hasRemainder() && !target.isClosingOut())
                 || (target.isClosingOut() && working != null && working.side().sign() == side());
+    }
+
+    /** Whether the position is to be closed at market, and no first attempt is on its way. */
+    public boolean isCloseDelayed() {
+        final SyntheticOrder working = portfolio.orders().findOpen(target.orderId());
+        final boolean isClosing = target.isForcedOut()
+                || target.isManual()
+                || (target.isPending() && target.value() == 0 && !target.limit().isSet());
+        return isClosing
+                && (working == null
+                        || isExitFailing()
+                        || working.state() == OrderState.WAITING
+                        || working.state() == OrderState.IN_DOUBT);
     }
 
     /** Whether an operator's market orders are about to take from this position, so that closing it now could reverse it. */

@@ -61,6 +61,20 @@ public final class ShardOwners {
         return owner == null ? 0 : owner.position().units();
     }
 
+    /** What an owner's own orders may still trade on a side, or for {@link Owner#ANY} all orders. */
+    public long workingLots(int ownerId, Side side) {
+        if (ownerId == Owner.ANY) {
+            return owned.exposure().workingLots(side);
+        }
+        final Owner owner = ownerId == Owner.OPERATOR ? operator : strategies.find(ownerId);
+        return owner == null ? 0 : owner.workingLots(side);
+    }
+
+    /** False if a strategy has never traded this shard. */
+    public boolean includes(int strategyId) {
+        return strategies.find(strategyId) != null;
+    }
+
     public long suspenseUnits() {
         return sharedUnits(owned) - operator.position().units();
     }

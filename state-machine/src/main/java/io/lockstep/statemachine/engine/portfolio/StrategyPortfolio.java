@@ -275,9 +275,7 @@ public final class StrategyPortfolio {
     /** Closes all positions on an operator's request. The rebalancer then stops the strategy. */
     public void closeAll() {
         for (PortfolioLeg leg : legs) {
-            if (!leg.target().isClosingOut()) {
-                leg.closeOut(Target.CloseOut.OPERATOR);
-            }
+            leg.close(false);
         }
     }
 

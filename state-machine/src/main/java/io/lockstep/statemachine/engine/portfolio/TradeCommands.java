@@ -88,7 +88,11 @@ public final class TradeCommands {
         if (kept != 0 && (isTrading || target.isClosingOut() || target.orderId() != SyntheticOrder.NONE)) {
             return RejectReason.WRONG_STATE;
         }
-        leg.reduceManually(kept);
+        if (kept == 0) {
+            commands().endTrade(leg, true);
+        } else {
+            leg.reduceManually(kept);
+        }
         return RejectReason.NONE;
     }
 

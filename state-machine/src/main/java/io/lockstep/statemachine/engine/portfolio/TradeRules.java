@@ -46,6 +46,9 @@ public final class TradeRules {
         if (levels.has(Behaviour.PAIR_LISTS)) {
             pairs.onRemoved(leg);
         }
+        if (levels.has(Behaviour.OWNED_MONEY)) {
+            leg.shard().owners().get(leg.strategyId()).keepProfit();
+        }
     }
 
     public boolean canSetLeverage() {

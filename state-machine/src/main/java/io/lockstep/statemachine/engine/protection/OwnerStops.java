@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.protection;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -9,6 +10,7 @@ import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.ShardOwners;
+import io.lockstep.statemachine.engine.risk.RiskScopes;
 
 /** Relates stop orders to their owners' positions. */
 public final class OwnerStops {
@@ -41,6 +43,33 @@ public final class OwnerStops {
             }
         }
         return nearest;
+    }
+
+    /** Whether an owner is flat, and other owners use all the backstops that the shard permits. */
+    public static boolean areBackstopsTaken(RiskScopes scopes, Shard shard, int ownerId) {
+        long free = scopes.backstopOwners(shard, ownerId);
+        if (free == Long.MAX_VALUE || lotsOf(shard, ownerId) != 0) {
+            return false;
+        }
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            free -= owner.id() != ownerId && usesStop(shard, owner) && scopes.backstopPpm(shard, owner.id()) > 0
+                    ? 1
+                    : 0;
+        }
+        return free <= 0;
+    }
+
+    /** Includes the stop of an entry that has not filled yet. */
+    private static boolean usesStop(Shard shard, Owner owner) {
+        final PortfolioLeg leg = owner.leg();
+        final boolean hasLevel = leg != null && leg.exits().hasStop();
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.ownerId() == owner.id()
+                    && (hasLevel || order.isStop() || order.role() == OrderRole.PROTECTED_ENTRY)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public static int ownerOf(SyntheticOrder order) {

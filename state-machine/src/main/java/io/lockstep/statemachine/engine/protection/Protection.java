@@ -18,6 +18,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.order.TriggerList;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.risk.ExitRules;
@@ -48,6 +49,7 @@ public final class Protection {
     private final StrategyRegistry strategies;
     private final long nowNs;
     private final boolean exitsSurviveHalts;
+    private final boolean reportsCloses;
     /** The stop that triggers first, by shard and owner. */
     private final Long2ObjectHashMap<SyntheticOrder> stops = new Long2ObjectHashMap<>();
 
@@ -55,6 +57,7 @@ public final class Protection {
 
     public Protection(EngineState state) {
         exitsSurviveHalts = state.levels().has(Behaviour.PROTECTED_POSITIONS);
+        reportsCloses = state.levels().has(Behaviour.ENDED_TRADES);
         shards = state.shards();
         scopes = state.scopes();
         orders = state.orders();
@@ -173,10 +176,34 @@ public final class Protection {
                                 && shard.owners().areSeparate()
                         ? 0
                         : ticks,
-                marksUnowned && shard.owners().unowned().includes(ownerId) ? StopState.UNOWNED : state,
+                marksUnowned && shard.owners().unowned().includes(ownerId)
+                        ? StopState.UNOWNED
+                        : unlessCloseWaits(state, shard, ownerId, lots),
                 hasStalePrices(shard, nowNs),
                 shard.account().hasKillFile(shard.shardId()),
                 Backstop.of(orders, shard, ownerId, lots, needsBackstop, nowNs)));
+    }
+
+    /** A close that cannot execute is reported like a triggered stop, unless only a remainder is left. */
+    private StopState unlessCloseWaits(StopState state, Shard shard, int ownerId, long lots) {
+        if (!reportsCloses || state.isUnprotected() || !OrderSizes.isTradable(shard, -lots)) {
+            return state;
+        }
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        StopState ofClose = leg != null && leg.isCloseDelayed()
+                ? leg.isExitFailing() ? StopState.REFUSED : StopState.BLOCKED
+                : state;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.role() == OrderRole.CLOSE
+                    && (order.ownerId() == ownerId || order.ownerId() == Owner.ANY)
+                    && (order.state() == OrderState.WAITING
+                            || order.state() == OrderState.IN_DOUBT
+                            || order.purpose().failures() > 0)
+                    && OrderSizes.isTradable(shard, order.side().sign() * order.leavesLots())) {
+                ofClose = order.purpose().failures() > 0 ? StopState.REFUSED : StopState.BLOCKED;
+            }
+        }
+        return ofClose == state ? state : unlessBlocked(ofClose, shard, ownerId, lots, 0);
     }
 
     /** A portfolio's take-profit replaces its stop when it triggers. */

@@ -8,11 +8,12 @@ public enum StopState {
     NO_PRICES("the market data is stale, so the stop cannot trigger"),
     NO_GATEWAY("no gateway holds the account's lease"),
     BELOW_MINIMUM("at its stop price the position is below the venue's minimum order"),
-    REFUSED("the venue or a check rejects the stop's order"),
+    REFUSED("the venue or a check rejects the stop's order, or a close"),
     KILLED("the kill switch blocks the stop"),
     CANCELLED("the stop was cancelled, or may have been lost in a restore, and has not been set again"),
     PARTIAL("the stops cover only a part of the position"),
-    BLOCKED("the triggered stop waits for its limit price, or until the venue confirms an order or the position"),
+    BLOCKED(
+            "a close or a triggered stop waits for its limit price, or until the venue confirms an order or the position"),
     UNOWNED("the owner of recovered fills is unknown, so strategies are blocked: use command assign, or command close"),
     KILL_FILE("a gateway's kill file blocks the stop: delete the file, which lockstep status names");
 

@@ -103,6 +103,17 @@ final class CheckedOrder {
         return isExit || reducesByRole || reducesShard();
     }
 
+    /** Whether it, with its sender's other orders on its side, can only reduce that sender's position. */
+    boolean reducesOwner() {
+        final long heldUnits = -side().sign() * shard().owners().units(strategyId);
+        return isExit
+                || reducesByRole
+                || (heldUnits > 0
+                        && lots
+                                <= heldUnits / shard().instrument().unitsPerLot()
+                                        - (shard().owners().workingLots(strategyId, side()) - reservedLots));
+    }
+
     /** Whether it, with all others on its side, can only bring the position closer to nothing. */
     boolean reducesShard() {
         final long closable = -side().sign() * shard().position().lots();

@@ -3,6 +3,8 @@ package io.lockstep.statemachine.engine.risk;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -55,6 +57,36 @@ public final class LossReview {
         return limit == RiskLimit.DAILY_LOSS_UNITS
                 || limit == RiskLimit.DRAWDOWN_UNITS
                 || limit == RiskLimit.BUDGET_LIFETIME_NS;
+    }
+
+    /** Raises the behaviour level. */
+    @FunctionalInterface
+    public interface LevelChange {
+        RejectReason apply();
+    }
+
+    /** Runs a change of how the strategies' PnL is measured, and moves their baselines with it, so that it is neither a gain nor a loss. */
+    public RejectReason keepingLosses(LevelChange change) {
+        final Slots<RiskScope> all = scopes.all();
+        final long[] before = new long[all.end()];
+        for (int i = 0; i < before.length; i++) {
+            before[i] = hasBaseline(all.get(i)) ? portfolio.profitUnits(all.get(i), true) : 0;
+        }
+        final RejectReason reason = change.apply();
+        for (int i = 0; i < before.length && levels.has(Behaviour.OWNED_MONEY); i++) {
+            final RiskScope scope = all.get(i);
+            final long shift = hasBaseline(scope) ? Money.sum(portfolio.profitUnits(scope, true), -before[i]) : 0;
+            if (shift == Money.OVERFLOW) {
+                scope.restoreProfit(RiskScope.NO_DAY, 0, 0);
+            } else {
+                scope.restoreProfit(scope.day(), scope.dayStartUnits() + shift, scope.peakUnits() + shift);
+            }
+        }
+        return reason;
+    }
+
+    private static boolean hasBaseline(RiskScope scope) {
+        return scope.kind() == Scope.STRATEGY && scope.day() != RiskScope.NO_DAY;
     }
 
     /** The timer. */

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.budget.Budget;
 import io.lockstep.statemachine.engine.budget.BudgetUse;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.strategy.StrategyRegistry;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.sum.ShardSum;
@@ -16,8 +17,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exposure and PnL of the shards of a scope. A strategy's shards are those that it trades; the scope of the operators' own orders has
- * all shards. A sum is {@link Money#OVERFLOW} if one of its terms is unknown.
+ * Exposure and PnL of a scope. A strategy and the operator count their own trades; below behaviour level 10, all trades on their
+ * shards. A sum is {@link Money#OVERFLOW} if one of its terms is unknown.
  */
 public final class Portfolio {
     private enum Measure {
@@ -32,6 +33,7 @@ public final class Portfolio {
     private final Slots<Shard> shards;
     private final StrategyRegistry strategies;
     private final Valuation valuation;
+    private final OwnerValuation owners;
     private final Summation summation;
     private final Long2ObjectHashMap<ScopeSums> byScope = new Long2ObjectHashMap<>();
 
@@ -39,6 +41,7 @@ public final class Portfolio {
         this.shards = shards;
         this.strategies = strategies;
         this.valuation = valuation;
+        owners = new OwnerValuation(valuation);
         this.summation = summation;
     }
 
@@ -77,7 +80,7 @@ public final class Portfolio {
         return total(Measure.USED, scope, on, side, moreLots);
     }
 
-    /** Profit of all shards of a scope. */
+    /** Realised and unrealised, after fees and funding. */
     public long profitUnits(RiskScope scope) {
         return profitUnits(scope, false);
     }
@@ -98,7 +101,7 @@ public final class Portfolio {
     private long total(Measure measure, RiskScope scope, @Nullable Shard on, Side side, long moreLots) {
         if (scope.kind() == Scope.SHARD) {
             final Shard shard = shards.get(scope.id());
-            return term(measure, shard, side, shard == on ? moreLots : 0);
+            return term(measure, scope, shard, side, shard == on ? moreLots : 0);
         }
         final long key = Hashing.compoundKey(scope.kind().ordinal(), scope.id());
         ScopeSums sums = byScope.get(key);
@@ -107,35 +110,55 @@ public final class Portfolio {
             byScope.put(key, sums);
         }
         final StrategySlot strategy = scope.kind() == Scope.STRATEGY ? strategies.find(scope.id()) : null;
-        return sums.of(measure, strategy).total(0, on, on == null ? 0 : term(measure, on, side, moreLots));
+        return sums.of(measure, strategy).total(0, on, on == null ? 0 : term(measure, scope, on, side, moreLots));
     }
 
     private ScopeSums newSums(RiskScope scope) {
         final ScopeSums created = new ScopeSums();
         for (Measure measure : Measure.values()) {
-            created.sums[measure.ordinal()] =
-                    summation.of(shard -> isWithin(shard, scope), shard -> term(measure, shard, Side.BUY, 0));
+            created.sums[measure.ordinal()] = summation.of(
+                    shard -> isWithin(shard, scope) || shard.owners().includes(ownerOf(scope)),
+                    shard -> term(measure, scope, shard, Side.BUY, 0));
         }
         return created;
     }
 
-    private long term(Measure measure, Shard shard, Side side, long moreLots) {
+    /** The owner whose trades a scope counts, or {@link Owner#ANY}. */
+    int ownerOf(RiskScope scope) {
+        return scope.kind() == Scope.STRATEGY && valuation.separatesOwners() ? scope.id() : Owner.ANY;
+    }
+
+    /** Whether a missing price makes a shard's part of a scope's exposure, or of its PnL, unknown. */
+    public boolean lacksPrice(RiskScope scope, Shard shard, boolean needsProfit) {
+        return isWithin(shard, scope)
+                && (term(Measure.GROSS, scope, shard, Side.BUY, 0) == Money.OVERFLOW
+                        || (needsProfit && term(Measure.PROFIT, scope, shard, Side.BUY, 0) == Money.OVERFLOW));
+    }
+
+    private long term(Measure measure, RiskScope scope, Shard shard, Side side, long moreLots) {
+        final long units = term(measure, shard, ownerOf(scope), side, moreLots, false);
+        return units == Money.OVERFLOW && moreLots == 0 && (valuation.isDormant(shard) || !isWithin(shard, scope))
+                ? term(measure, shard, ownerOf(scope), side, 0, true)
+                : units;
+    }
+
+    private long term(Measure measure, Shard shard, int ownerId, Side side, long moreLots, boolean atAnyAge) {
         return switch (measure) {
-            case GROSS -> gross(shard, side, moreLots);
-            case NET_OF_BUYS -> valuation.exposureWith(shard, Side.BUY, moreLots);
-            case NET_OF_SELLS -> valuation.exposureWith(shard, Side.SELL, moreLots);
+            case GROSS -> gross(shard, ownerId, side, moreLots, atAnyAge);
+            case NET_OF_BUYS -> owners.exposureWith(shard, ownerId, Side.BUY, moreLots, atAnyAge);
+            case NET_OF_SELLS -> owners.exposureWith(shard, ownerId, Side.SELL, moreLots, atAnyAge);
             case USED -> {
-                final long gross = gross(shard, side, moreLots);
+                final long gross = gross(shard, ownerId, side, moreLots, atAnyAge);
                 yield gross == Money.OVERFLOW ? gross : gross / Math.max(1, shard.leverage());
             }
-            case PROFIT -> valuation.profit(shard, false);
-            case PROFIT_AT_LAST_PRICES -> valuation.profit(shard, true);
+            case PROFIT -> owners.profit(shard, ownerId, atAnyAge);
+            case PROFIT_AT_LAST_PRICES -> owners.profit(shard, ownerId, true);
         };
     }
 
-    private long gross(Shard shard, Side side, long moreLots) {
-        final long up = valuation.exposureWith(shard, Side.BUY, side == Side.BUY ? moreLots : 0);
-        final long down = valuation.exposureWith(shard, Side.SELL, side == Side.SELL ? moreLots : 0);
+    private long gross(Shard shard, int ownerId, Side side, long moreLots, boolean atAnyAge) {
+        final long up = owners.exposureWith(shard, ownerId, Side.BUY, side == Side.BUY ? moreLots : 0, atAnyAge);
+        final long down = owners.exposureWith(shard, ownerId, Side.SELL, side == Side.SELL ? moreLots : 0, atAnyAge);
         return up == Money.OVERFLOW || down == Money.OVERFLOW ? Money.OVERFLOW : Math.max(Math.abs(up), Math.abs(down));
     }
 

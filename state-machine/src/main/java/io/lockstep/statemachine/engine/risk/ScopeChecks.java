@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -59,7 +60,8 @@ final class ScopeChecks {
         final boolean reduces = order.reduces();
         for (RiskScope scope : scopes.of(shard, order.strategyId)) {
             RejectReason reason = openOrders(scope, order);
-            if (reason == RejectReason.NONE && !reduces) {
+            if (reason == RejectReason.NONE
+                    && !(portfolio.ownerOf(scope) < Owner.ANY ? order.reducesOwner() : reduces)) {
                 reason = exposure(scope, order);
             }
             if (reason != RejectReason.NONE) {

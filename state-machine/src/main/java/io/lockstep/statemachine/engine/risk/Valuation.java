@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.sum.IncrementalSummation;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
@@ -118,10 +119,24 @@ public final class Valuation {
                 atAnyAge);
     }
 
-    /** What a shard has at most, with its working orders on a side and some lots more; signed. */
-    public long exposureWith(Shard shard, Side side, long moreLots) {
-        final long working = shard.exposure().workingLots(side);
-        return exposure(shard, shard.position().lots() + side.sign() * (working + moreLots));
+    /** Whether limits count each owner's own trades, and fees at their value when they were paid. */
+    boolean separatesOwners() {
+        return levels.has(Behaviour.OWNED_MONEY);
+    }
+
+    /** Whether a shard is retired, or has only a spot remainder that no order can sell. Its last price then suffices. */
+    boolean isDormant(Shard shard) {
+        if (!separatesOwners()
+                || shard.exposure().workingLots(Side.BUY) > 0
+                || shard.exposure().workingLots(Side.SELL) > 0) {
+            return false;
+        }
+        final Instrument instrument = shard.instrument();
+        final long lots = Math.abs(shard.position().lots());
+        final long units = instrument.notionalUnits(ticks(shard.book(), true), lots);
+        final boolean isSmall = lots < Math.max(instrument.minQuantityLots(), instrument.quantityStepLots())
+                || (units != Money.OVERFLOW && units < instrument.minNotionalUnits());
+        return shard.isRetired() || (instrument.kind().isSpot() && isSmall);
     }
 
     /**
@@ -133,10 +148,12 @@ public final class Valuation {
         final Instrument instrument = shard.instrument();
         long settled =
                 Money.add(shard.position().realisedUnits(), shard.position().fundingUnits());
-        settled = Money.sum(settled, unrealised(shard, atAnyAge));
+        final Owner operator = shard.owners().operator();
+        settled = Money.sum(Money.sum(settled, unrealised(shard, atAnyAge)), -operator.convertedFeeValueUnits());
         long profit = inReporting(instrument.settleAssetId(), settled, atAnyAge);
         for (LedgerAccount fees = ledger.firstFees(shard.shardId()); fees != null; fees = fees.nextFees()) {
-            profit = Money.sum(profit, -valueOfFee(shard, fees.assetId(), fees.balanceUnits(), atAnyAge));
+            final long units = fees.balanceUnits() - operator.convertedFeeUnits(fees.assetId());
+            profit = Money.sum(profit, -valueOfFee(shard, fees.assetId(), units, atAnyAge));
         }
         return profit;
     }

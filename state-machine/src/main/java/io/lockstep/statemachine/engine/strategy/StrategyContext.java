@@ -316,7 +316,7 @@ public final class StrategyContext {
         host.requestLeverage(on, isolated ? MarginMode.ISOLATED : MarginMode.CROSS, leverage);
     }
 
-    /** Stops the strategy after its earlier proposals have been carried out, and cancels its open orders. */
+    /** Stops the strategy after its earlier proposals have been carried out, and cancels its entries. Its closes and exits go on. */
     public void exited() {
         proposals.next(Proposal.Kind.EXIT, strategyId, SyntheticOrder.NONE, shard, Side.BUY, 0);
     }

@@ -46,18 +46,44 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
         } else if (exceedsLimit(shard, Owner.OPERATOR, leverage)) {
             return RejectReason.LEVERAGE_LIMIT;
         }
+        if (endangersTrade(shard, change)) {
+            return RejectReason.IN_USE;
+        }
         final LeverageRequest request = shard.leverageRequest();
         final boolean loosens = leverage == 0
                 ? request.exists() && !request.isMetBy(shard)
-                : shard.leverage() > 0
-                        && (leverage > shard.leverage() || (mode == MarginMode.CROSS && shard.marginMode() != mode));
+                : shard.leverage() > 0 && risksMore(change, shard.marginMode(), shard.leverage());
         return loosens ? changes.propose(sessionId, change) : apply(change);
+    }
+
+    private static boolean risksMore(TermsChange.Leverage change, MarginMode mode, int leverage) {
+        return change.leverage() > leverage || (change.mode() == MarginMode.CROSS && mode != MarginMode.CROSS);
+    }
+
+    /** Whether it would put more at risk than a strategy with an open trade has requested. */
+    private boolean endangersTrade(Shard shard, TermsChange.Leverage change) {
+        final LeverageRequest request = shard.leverageRequest();
+        return change.leverage() != 0
+                && (request.isPending()
+                        ? risksMore(change, request.mode(), request.leverage())
+                        : risksMore(change, shard.marginMode(), shard.leverage()))
+                && SharedLeverage.isUsedByOthers(state.shards(), shard, Owner.OPERATOR);
     }
 
     RejectReason apply(TermsChange.Leverage change) {
         final Shard shard = state.shards().get(change.scopeId());
         if (exceedsLimit(shard, Owner.OPERATOR, change.leverage())) {
             return RejectReason.LEVERAGE_LIMIT;
+        }
+        if (endangersTrade(shard, change)) {
+            return RejectReason.IN_USE;
+        }
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            // A strategy keeps a request that risks less, and repeats it with its next entry.
+            if (owner.leverage() != 0
+                    && (change.leverage() == 0 || !risksMore(change, owner.marginMode(), owner.leverage()))) {
+                owner.setLeverage(change.mode(), change.leverage());
+            }
         }
         begin(shard, change.mode(), change.leverage());
         send(shard);
@@ -78,9 +104,14 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
             throw new IllegalStateException(
                     "leverage needs a derivative, but " + shard.instrument().symbol() + " is a spot pair");
         }
+        if (state.levels().has(Behaviour.OWNED_MONEY)) {
+            shard.owners().get(strategyId).setLeverage(mode, leverage);
+        }
+        if (SharedLeverage.isBlocked(state.shards(), shard, strategyId)) {
+            return;
+        }
         final LeverageRequest request = shard.leverageRequest();
-        if (request.mode() == mode
-                && request.leverage() == leverage
+        if (request.isFor(mode, leverage)
                 && (request.isPending()
                         || request.isMetBy(shard)
                         || state.clock().nowNs() < request.deadlineNs())) {

@@ -41,6 +41,10 @@ public final class LeverageRequest {
         return leverage > 0;
     }
 
+    boolean isFor(MarginMode otherMode, int otherLeverage) {
+        return mode == otherMode && leverage == otherLeverage;
+    }
+
     public boolean isMetBy(Shard shard) {
         return shard.leverage() == leverage && shard.marginMode() == mode;
     }

@@ -32,7 +32,8 @@ final class IncrementalSumTest {
     private int evaluations;
     private final ShardSum exposure = valuation.sums().of(_ -> true, shard -> {
         evaluations++;
-        return valuation.exposureWith(shard, Side.BUY, 0);
+        return valuation.exposure(
+                shard, shard.position().lots() + shard.exposure().workingLots(Side.BUY));
     });
 
     /** Each has a book of its own, and an order for one lot at a mid price of 10. */

@@ -1,0 +1,189 @@
+package io.lockstep.statemachine.engine.exit;
+
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.Algorithm;
+import io.lockstep.statemachine.engine.order.BackstopPlan;
+import io.lockstep.statemachine.engine.order.ExitParts;
+import io.lockstep.statemachine.engine.order.OrderEdits;
+import io.lockstep.statemachine.engine.order.OrderRole;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.OrderWorker;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.protection.OwnerStops;
+import io.lockstep.statemachine.engine.risk.ExitRules;
+
+/**
+ * Rule 6: ends an owner's trade, for commands, callbacks, loss limits and the trades of others. It cancels the owner's entries, closes
+ * what they still fill, and leaves the exits until the position is flat.
+ */
+final class TradeEnds {
+    private final Levels levels;
+    private final OrderWorker worker;
+    private final NewExits exits;
+
+    TradeEnds(ExitParts parts, NewExits exits) {
+        levels = parts.state().levels();
+        worker = parts.desk().worker();
+        this.exits = exits;
+    }
+
+    /** False at behaviour level 9, where a close leaves the entries of tick strategies and of the operator. */
+    boolean apply() {
+        return levels.has(Behaviour.ENDED_TRADES);
+    }
+
+    /** @param isForced whether the close passes a kill and needs no prices */
+    void close(Shard shard, int ownerId, boolean isForced) {
+        cancelEntries(shard, ownerId);
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        final long lots = Holdings.lots(shard, ownerId, Holdings.closingSide(shard, ownerId));
+        if (leg != null) {
+            leg.close(isForced);
+        } else if (lots > 0 && !hasClose(shard, ownerId, lots, isForced)) {
+            exits.close(shard, Owner.OPERATOR, ownerId, lots, isForced);
+        }
+    }
+
+    /** A close takes whatever other orders leave, so only an equal one makes it unnecessary. */
+    private static boolean hasClose(Shard shard, int ownerId, long lots, boolean isForced) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.role() == OrderRole.CLOSE
+                    && order.ownerId() == ownerId
+                    && isClose(order, ownerId, Holdings.closingSide(shard, ownerId))
+                    && order.leavesLots() >= lots
+                    && (!isForced || ExitRules.isOperatorClose(shard, order.strategyId(), order.terms()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static boolean isClose(SyntheticOrder order, int ownerId, Side side) {
+        return order.role().reduces()
+                && order.terms().type() == OrderType.MARKET
+                && Claims.isOf(order, ownerId, side)
+                && !Claims.isLeaving(order)
+                && !order.isHeld();
+    }
+
+    /** Whether an owner has a position, and market orders for all of it. */
+    static boolean isClosing(Shard shard, int ownerId) {
+        final Side side = Holdings.closingSide(shard, ownerId);
+        long lots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            lots += isClose(order, ownerId, side) ? order.leavesLots() : 0;
+        }
+        return lots >= Math.max(1, Holdings.lots(shard, ownerId, side));
+    }
+
+    /** Makes an order of {@code close --shard} a close. The order that completes the quantity ends every owner's trade. */
+    void onAccepted(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        if (order.strategyId() == Owner.OPERATOR
+                && order.role().reduces()
+                && ExitRules.isOperatorClose(shard, Owner.OPERATOR, order.terms())
+                && order.terms().algorithm() == Algorithm.NONE
+                && apply()) {
+            OrderEdits.setRole(order, OrderRole.CLOSE);
+            order.purpose().setHasPosition(true);
+            if (order.ownerId() == Owner.ANY && isClosing(shard, Owner.ANY)) {
+                abandonAll(shard);
+            }
+        }
+    }
+
+    /** The whole shard is being closed. */
+    void abandonAll(Shard shard) {
+        for (Owner owner = shard.owners().operator(); owner != null && apply(); owner = owner.next()) {
+            final int side = Transfers.tradeSide(shard, owner, shard.owners().units(owner.id()));
+            if (side != 0) {
+                abandon(shard, owner, side);
+            }
+        }
+    }
+
+    /**
+     * Ends the trades that a transfer has closed. The operator made any such sale, so manual entries end only if they lose their stop.
+     *
+     * @param traderId the owner whose own order caused it, or {@link ExitPolicy.Commands#NO_OWNER}
+     */
+    void afterTransfer(Shard shard, int traderId) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            final int side = owner.takeReducedSide();
+            if (side != 0
+                    && owner.id() != traderId
+                    && apply()
+                    && Transfers.tradeSide(shard, owner, shard.owners().units(owner.id())) != side
+                    && (owner.id() != Owner.OPERATOR || hasManualStop(shard, side))) {
+                abandon(shard, owner, side);
+            }
+        }
+    }
+
+    private static boolean hasManualStop(Shard shard, int side) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.role() == OrderRole.STOP
+                    && BackstopPlan.isStopOf(order, Owner.OPERATOR, side > 0 ? Side.SELL : Side.BUY)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A portfolio that is itself leaving the position has no entry for it, and keeps the target of its next trade. */
+    private void abandon(Shard shard, Owner owner, int side) {
+        final PortfolioLeg leg = owner.leg();
+        if (leg != null) {
+            final Target target = leg.target();
+            if (target.isClosingOut() || target.isManual() || (target.isPending() && side * target.value() <= 0)) {
+                return;
+            }
+            leg.abandonTarget();
+        }
+        cancelEntries(shard, owner.id());
+    }
+
+    /** Held orders go first, because the end of their parents would release them. */
+    void cancelEntries(Shard shard, int ownerId) {
+        if (apply()) {
+            cancelEntries(shard, ownerId, true);
+            cancelEntries(shard, ownerId, false);
+        }
+    }
+
+    private void cancelEntries(Shard shard, int ownerId, boolean areHeld) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.isHeld() == areHeld && OwnerStops.ownerOf(order) == ownerId && isEntry(order)) {
+                OrderEdits.setReason(order, RejectReason.TRADE_ENDED); // it may be leaving already
+                worker.cancel(order, RejectReason.TRADE_ENDED);
+            }
+        }
+    }
+
+    /** The stop of an OTO stays with its entry, and a manual spot sale opens nothing. */
+    private static boolean isEntry(SyntheticOrder order) {
+        return !order.role().reduces()
+                && !(order.isHeld() && order.role() == OrderRole.CONDITIONAL_ENTRY)
+                && !(order.ownerId() == Owner.ANY && Holdings.isSpotSale(order.shard(), order.side()));
+    }
+
+    /** An entry of an ended trade has filled before its cancellation. A portfolio's later target takes the fill over. */
+    void onLateFill(SyntheticOrder entry, long lots) {
+        final Shard shard = entry.shard();
+        final int ownerId = OwnerStops.ownerOf(entry);
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        final long heldLots = Holdings.lots(shard, ownerId, entry.side().opposite());
+        if (heldLots > 0 && leg == null) {
+            exits.close(shard, Owner.OPERATOR, ownerId, Math.min(lots, heldLots), false);
+        } else if (heldLots > 0 && leg != null && !leg.target().isPending()) {
+            leg.close(false);
+        }
+    }
+}
