@@ -19,7 +19,7 @@ import io.lockstep.codecs.log.LevelRaisedEncoder;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.SourceHelloEncoder;
 import io.lockstep.commands.PlaceOrder;
-import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.Owner;
@@ -45,23 +45,25 @@ import java.util.Map;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Behaviour level 9 keeps the stops of a released cell, and the decisions of released tick strategies. */
+/** The newest behaviour level keeps the stops of a released cell, and the decisions of released tick strategies. */
 final class OwnedPositionsUpgradeTest {
-    private static final int LEVEL = Behaviour.OWNED_POSITIONS.level();
+    private static final int LEVEL = Levels.NEWEST;
     private static final int OPERATOR = 250;
 
     @TempDir
     private Path directory;
 
-    @Test
-    void shouldKeepEveryStopAndBackstop() throws IOException, InterruptedException {
-        StoredFolder.extract(StoredFolder.file("32803a2b/cell.tar.xz"), directory);
-        final Map<String, String> released = JsonFields.of(Files.readString(StoredFolder.file("32803a2b/verify.json")))
+    @ParameterizedTest
+    @CsvSource({"32803a2b, 7", "ea694203, 6"})
+    void shouldKeepEveryStopAndBackstop(String release, int stops) throws IOException, InterruptedException {
+        StoredFolder.extract(StoredFolder.file(release + "/cell.tar.xz"), directory);
+        final Map<String, String> released = JsonFields.of(
+                        Files.readString(StoredFolder.file(release + "/verify.json")))
                 .values();
         final Path archive = directory.resolve("node-0/archive");
         final Replay replay = new Replay(KeptStrategies.besideArchive(archive), (_, _, _, _) -> {}, (_, _, _) -> {});
@@ -70,7 +72,8 @@ final class OwnedPositionsUpgradeTest {
         assertThat("%016x".formatted(host.hash())).isEqualTo(released.get("members[0].stateHash"));
         final List<OwnedPosition> before = positions(host);
         assertThat(before)
-                .hasSize(7)
+                .filteredOn(each -> each.state() != StopState.NONE)
+                .hasSize(stops)
                 .allMatch(each ->
                         each.state() == StopState.ARMED && each.backstop().state() == BackstopState.CONFIRMED);
         final List<Long> requests = outboxSequences(host);

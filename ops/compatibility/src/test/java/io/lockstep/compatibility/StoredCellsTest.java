@@ -129,6 +129,7 @@ final class StoredCellsTest {
                 final String state = cell.command("show");
                 return state.contains("holdings compared with the venue") && !state.contains("NOT YET");
             });
+            cell.command("upgrade");
             cell.command("unkill", "--yes");
             cell.awaitStrategies();
             Await.until("the stops " + stored, () -> cell.positionsWithStops().containsAll(stored));

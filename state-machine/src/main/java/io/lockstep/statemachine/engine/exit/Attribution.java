@@ -88,9 +88,7 @@ final class Attribution implements ExitPolicy.Trades {
     @Override
     public long unownedUnits(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill) {
         if (!Holdings.isSpotSale(shard, order == null ? fill.side() : order.side())
-                || (order != null
-                        && !onlyCloses(order)
-                        && !(order.ownerId() == Owner.ANY && coins.areCapital(shard)))) {
+                || (order != null && !onlyCloses(order) && !(isPlainManual(order) && coins.areCapital(shard)))) {
             return 0;
         }
         final long soldUnits = Math.max(
@@ -102,7 +100,14 @@ final class Attribution implements ExitPolicy.Trades {
             }
             return LostFills.includes(fill) ? 0 : coins.unownedPart(shard, soldUnits);
         }
-        return Coins.unownedPart(order, soldUnits);
+        return onlyCloses(order)
+                ? Coins.unownedPart(order, soldUnits)
+                : Math.max(0, soldUnits - Holdings.grossUnits(shard, Side.SELL));
+    }
+
+    private static boolean isPlainManual(SyntheticOrder order) {
+        return order.ownerId() == Owner.ANY
+                || (order.ownerId() == Owner.OPERATOR && order.role() == OrderRole.REDUCTION);
     }
 
     @Override

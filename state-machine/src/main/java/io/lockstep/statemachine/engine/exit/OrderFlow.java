@@ -81,10 +81,7 @@ final class OrderFlow implements ExitPolicy.Attempts {
             sender.onRemainder(order);
         } else if (attempt.state() == OrderState.FILLED) {
             sendRest(order);
-        } else if (attempt.state() == OrderState.NOT_SENT
-                && attempt.venueCode() == NotSentCause.BACKSTOP.code()
-                && LimitExits.missesItsPrice(order)
-                && ends.apply()) {
+        } else if (hasSparedBackstop(order)) {
             worker.end(order, OrderState.EXPIRED, RejectReason.NONE); // as it would have at the venue
         } else if (worker.unsent().mayRetry(order)) {
             worker.unsent().awaitRetry(order);
@@ -94,6 +91,15 @@ final class OrderFlow implements ExitPolicy.Attempts {
         } else {
             worker.end(order, attempt.state(), worker.unsent().cause(order));
         }
+    }
+
+    /** Rule 9: whether an attempt was withdrawn, because it could not have traded in place of a backstop. */
+    private boolean hasSparedBackstop(SyntheticOrder order) {
+        return order.attempt().state() == OrderState.NOT_SENT
+                && order.attempt().venueCode() == NotSentCause.BACKSTOP.code()
+                && order.shard().backstops().first() != null
+                && LimitExits.missesItsPrice(order)
+                && ends.apply();
     }
 
     /** A reduction is also limited to what is left of its position. */

@@ -1,0 +1,32 @@
+package io.lockstep.statemachine.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.statemachine.headline.Obstacle;
+import io.lockstep.statemachine.headline.Obstacles;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The headline names what other owners and other shards put in a strategy's way. */
+final class ObstaclesTest {
+    private final StoryWorld world = new StoryWorld();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NONE            | limit GROSS_EXPOSURE_UNITS 900; fill 0/EA-0 2@10 trade=1 shard=1; feed 1 STALE
+            NONE            | limit GROSS_EXPOSURE_UNITS 900 strategy 1; fill 0/EA-0 4@10 trade=1 shard=1; feed 1 STALE
+            STALE_VALUATION | limit GROSS_EXPOSURE_UNITS 900; fill 0/EA-0 4@10 trade=1 shard=1; feed 1 STALE
+            SHARED_LEVERAGE | submit 2 BUY 1@98; call 1 leverage 0 5
+            SHARED_BACKSTOP | limit BACKSTOP_PPM 20000; limit BACKSTOP_OWNERS 1; fill 0/EA-0 1@100 trade=1 shard=2; set-stop 2 - 90
+            NO_PAIRS        | select 1 5
+            """)
+    void shouldAgreeWithTheNextEntry(Obstacle expected, String lines) {
+        Stream.of(("three-markets; portfolio 1 scripted 2 0; start 1; " + lines).split("; "))
+                .forEach(world::run);
+
+        assertThat(Obstacles.of(world.host().state()).getFirst().obstacle()).isEqualTo(expected);
+        assertThat(world.run("call 1 position 0 1").stream().anyMatch(answer -> answer.contains(" place ")))
+                .isEqualTo(expected == Obstacle.NONE);
+    }
+}
