@@ -3,14 +3,16 @@ package io.lockstep.gatewayegress;
 import io.lockstep.gatewayegress.account.AccountShutdown;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On SIGTERM or Ctrl-C: cancels the open orders that no standby gateway will take over, places the backstops that the engine requests in
- * their place, and logs every other order that stays open.
+ * On SIGTERM or Ctrl-C: cancels the open orders that no standby gateway will take over, waits for the backstops that are due,
+ * and logs every other order that stays open and every position that lacks its backstop.
  */
 public final class GracefulShutdown {
     /** The setting {@code on-shutdown}. */
@@ -31,6 +33,11 @@ public final class GracefulShutdown {
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** The engine requests a backstop within 2 s of a change. The rest of the timeout is for requests in flight. */
+    private static final long BACKSTOPS_DUE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private enum Plan {
         HAND_OVER("for the standby gateway"),
         KEEP("without a gateway, because on-shutdown is KEEP or this is a planned restart"),
@@ -43,7 +50,15 @@ public final class GracefulShutdown {
         }
     }
 
-    private record Account(int id, AccountShutdown shutdown, Plan plan) {}
+    private record Account(int id, AccountShutdown shutdown, Plan plan) {
+        boolean awaitsVenue() {
+            return shutdown.isMovingBackstop() || (plan == Plan.CANCEL && shutdown.hasOpenOrders());
+        }
+
+        boolean lacksBackstop() {
+            return !shutdown.uncoveredPositions().orElse(List.of()).isEmpty();
+        }
+    }
 
     private final Policy policy;
     private final List<Account> accounts = new ArrayList<>();
@@ -65,10 +80,10 @@ public final class GracefulShutdown {
     /**
      * Drives the gateway until the venue has confirmed the cancellations and backstops, or the timeout expires.
      *
-     * @return the lines that were logged about orders that stay open
+     * @return the lines that were logged about open orders and uncovered positions
      */
     public List<String> run(Engine engine, Runnable poll, LongSupplier clockNs) {
-        if (accounts.stream().anyMatch(account -> account.plan == Plan.CANCEL)) {
+        if (!accounts.isEmpty()) {
             settle(engine, poll, clockNs);
         }
         final List<String> lines = new ArrayList<>();
@@ -80,36 +95,54 @@ public final class GracefulShutdown {
             } else {
                 lines.add("account " + account.id + ": " + open.size() + " order(s) stay open at the venue "
                         + account.plan.why + ": " + String.join("; ", open));
-                LOG.warn("{}", lines.getLast());
+            }
+            final Optional<List<String>> uncovered = account.shutdown.uncoveredPositions();
+            if (uncovered.isEmpty()) {
+                LOG.info(
+                        "account {}: the engine did not list the positions, so their backstops are not verified",
+                        account.id);
+            } else if (!uncovered.get().isEmpty()) {
+                lines.add("account " + account.id + ": " + uncovered.get().size()
+                        + " position(s) lack their backstop until a gateway trades again: "
+                        + String.join("; ", uncovered.get()));
             }
         }
+        lines.forEach(line -> LOG.warn("{}", line));
         return lines;
     }
 
-    /** The first renewal reports the accounts as blocked, so that the engine gives up no backstop for an exit. */
+    /** The first renewal reports the accounts that cancel as blocked, so that the engine gives up no backstop for an exit. */
     private void settle(Engine engine, Runnable poll, LongSupplier clockNs) {
-        final long deadlineNs = clockNs.getAsLong() + CANCEL_TIMEOUT_NS;
+        final long startNs = clockNs.getAsLong();
+        final BooleanSupplier isLate = () -> clockNs.getAsLong() - startNs >= BACKSTOPS_DUE_NS;
+        final BooleanSupplier isPending = () -> clockNs.getAsLong() - startNs < CANCEL_TIMEOUT_NS
+                && accounts.stream()
+                        .anyMatch(each -> each.awaitsVenue() || (!isLate.getAsBoolean() && each.lacksBackstop()));
         boolean isResponsive = awaitRequests(engine, poll, clockNs);
+        boolean wasPending;
         do {
-            while (isCancelling() && clockNs.getAsLong() < deadlineNs) {
+            final long roundEndNs = clockNs.getAsLong() + ROUND_NS;
+            while (isPending.getAsBoolean() && clockNs.getAsLong() < roundEndNs) {
                 poll.run();
+            }
+            if (isLate.getAsBoolean()) {
+                accounts.forEach(account -> account.shutdown.keepBackstops());
             }
             accounts.forEach(account -> account.shutdown.finish());
             poll.run(); // writes the reports before the renewal
+            wasPending = isPending.getAsBoolean(); // a confirmation behind the renewal needs another round
+
             isResponsive = isResponsive && awaitRequests(engine, poll, clockNs);
-        } while (isCancelling() && clockNs.getAsLong() < deadlineNs);
+        } while (wasPending || isPending.getAsBoolean());
     }
 
-    private static boolean awaitRequests(Engine engine, Runnable poll, LongSupplier clockNs) {
+    private boolean awaitRequests(Engine engine, Runnable poll, LongSupplier clockNs) {
         final long deadlineNs = clockNs.getAsLong() + RESPONSE_TIMEOUT_NS;
+        accounts.forEach(account -> account.shutdown.queryPositions());
         engine.renewLeases();
         while (!engine.hasResponded() && clockNs.getAsLong() < deadlineNs) {
             poll.run();
         }
         return engine.hasResponded();
-    }
-
-    private boolean isCancelling() {
-        return accounts.stream().anyMatch(account -> account.plan == Plan.CANCEL && account.shutdown.hasOpenOrders());
     }
 }

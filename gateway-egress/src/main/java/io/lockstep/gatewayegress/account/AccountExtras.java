@@ -24,6 +24,7 @@ final class AccountExtras implements LeaseExtras {
     private final MarginReporter margins;
     private final LeverageSetter leverage;
     private final LostPositions lostPositions;
+    private final UncoveredPositions uncovered;
     private @Nullable AccountWatch watch;
 
     /** @param shards a live view */
@@ -44,6 +45,11 @@ final class AccountExtras implements LeaseExtras {
         this.margins = margins;
         leverage = new LeverageSetter(session, reports, margins);
         lostPositions = new LostPositions(cell, session, shards.values());
+        uncovered = new UncoveredPositions(reports, shards.keySet());
+    }
+
+    UncoveredPositions uncovered() {
+        return uncovered;
     }
 
     AccountWatch watch(AccountGateway gateway, Refusals refusals, SpotFundsReporter funds) {
@@ -80,6 +86,7 @@ final class AccountExtras implements LeaseExtras {
 
     @Override
     public boolean onMessage(long nowNs, MessageHeaderDecoder header, DirectBuffer buffer, int offset) {
+        uncovered.onMessage(header, buffer, offset);
         if (header.templateId() == LeaseBookmarkDecoder.TEMPLATE_ID) {
             final var message = new LeaseBookmarkDecoder().wrapAndApplyHeader(buffer, offset, header);
             if (message.accountId() == accountId) {

@@ -177,7 +177,8 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
     }
 
     AccountParts parts() {
-        return new AccountParts(accountId, settings.cell(), shards, session, sender, orders, killSwitch);
+        return new AccountParts(
+                accountId, settings.cell(), shards, session, sender, orders, killSwitch, cancels, extras.uncovered());
     }
 
     /** Ends the session. */

@@ -16,4 +16,6 @@ record AccountParts(
         VenueSession session,
         Sender sender,
         KnownOrders orders,
-        KillSwitch killSwitch) {}
+        KillSwitch killSwitch,
+        Cancels cancels,
+        UncoveredPositions uncovered) {}

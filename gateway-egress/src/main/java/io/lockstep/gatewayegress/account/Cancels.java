@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Cancels, which unlike orders may be sent again: until the venue has said yes or no, or the order has ended otherwise. A
@@ -40,6 +41,8 @@ final class Cancels {
     private final Map<AttemptId, Long> pausesNs = new HashMap<>();
     private final Set<AttemptId> unanswered = new HashSet<>();
     private final Map<AttemptId, Long> untoldSinceNs = new LinkedHashMap<>();
+    private final Set<AttemptId> kept = new HashSet<>();
+    private boolean keepsBackstops;
     private long nowNs;
 
     /**
@@ -57,11 +60,28 @@ final class Cancels {
 
     void cancel(AttemptId id) {
         final long pauseNs = pausesNs.getOrDefault(id, 0L);
-        if (pauseNs > 0) {
+        if (keepsBackstops && id.isStop()) {
+            kept.add(id);
+        } else if (pauseNs > 0) {
             toSendAtNs.putIfAbsent(id, nowNs + pauseNs);
         } else {
             send(id);
         }
+    }
+
+    /** Leaves further cancellations of backstops to the next lease holder. */
+    void keepBackstops() {
+        keepsBackstops = true;
+    }
+
+    boolean hasKeptBackstop(int shardId, int ownerId) {
+        return kept.stream().anyMatch(id -> id.shardId() == shardId && id.ownerId() == ownerId);
+    }
+
+    boolean isCancellingBackstop() {
+        return Stream.of(unanswered, untoldSinceNs.keySet(), toSendAtNs.keySet())
+                .flatMap(Set::stream)
+                .anyMatch(AttemptId::isStop);
     }
 
     private void send(AttemptId id) {
@@ -133,6 +153,7 @@ final class Cancels {
 
     /** The order has ended. */
     void forget(AttemptId id) {
+        kept.remove(id);
         unanswered.remove(id);
         untoldSinceNs.remove(id);
         toSendAtNs.remove(id);

@@ -15,6 +15,7 @@ import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.MarginMode;
 import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.PositionReportEncoder;
+import io.lockstep.codecs.log.PositionsQueryEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SpotFundsReportEncoder;
 import io.lockstep.codecs.log.TransferReportEncoder;
@@ -236,6 +237,10 @@ final class ReportWriter {
     /** The number of execution reports written so far. */
     long executions() {
         return executions;
+    }
+
+    void queryPositions() {
+        add(_ -> writer.commit(writer.begin(new PositionsQueryEncoder())));
     }
 
     /** Nothing is sent any more. */

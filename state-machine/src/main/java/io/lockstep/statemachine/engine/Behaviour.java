@@ -283,6 +283,10 @@ public enum Behaviour {
             10,
             "Every close cancels its trade's additions, keeps the stop until the position is flat, and is retried until it has filled.",
             "`exit` cancelled a strategy's close and its stop, and a closed trade was bought again."),
+    COVERED_SHUTDOWN(
+            10,
+            "A gateway may query the positions and their backstops.",
+            "At its shutdown, it could neither wait for a backstop that was due nor name the positions without one."),
     OWNED_MONEY(
             10,
             "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",

@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.InstrumentQueryDecoder;
 import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
+import io.lockstep.codecs.log.PositionsQueryDecoder;
 import io.lockstep.codecs.log.SourceHelloDecoder;
 import io.lockstep.codecs.log.StateReportDecoder;
 import io.lockstep.codecs.log.SubmitOrdersDecoder;
@@ -252,6 +253,9 @@ public final class InputDispatcher {
     private boolean mayNot(@Nullable Role role, int templateId) {
         if (templateId == InstrumentQueryDecoder.TEMPLATE_ID && role == Role.FEED) {
             return !levels.has(Behaviour.FEEDS_ASK_FOR_UNITS);
+        }
+        if (templateId == PositionsQueryDecoder.TEMPLATE_ID && role == Role.GATEWAY) {
+            return !levels.has(Behaviour.COVERED_SHUTDOWN);
         }
         if (isUnknownToAMember(templateId)) {
             return role != Role.OPERATOR;

@@ -13,6 +13,7 @@ import io.lockstep.commands.SetStop;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
+import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
@@ -98,6 +99,12 @@ final class MonthCell implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    List<String> shutDownGateway(GracefulShutdown.Policy policy) {
+        final List<String> warnings = Objects.requireNonNull(gateway).shutDown(policy, this::tick);
+        killGateway();
+        return warnings;
     }
 
     void killGateway() {
@@ -219,7 +226,7 @@ final class MonthCell implements AutoCloseable {
         feed.flush();
     }
 
-    private void tick() {
+    void tick() {
         time.advance(TICK_NS);
         final boolean carries = !isSlow || time.nowNs() % SLOW_TICK_NS == 0;
         if (gateway != null && carries) {

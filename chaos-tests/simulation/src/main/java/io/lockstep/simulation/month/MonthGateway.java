@@ -4,7 +4,9 @@ import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
+import io.lockstep.gatewayegress.account.AccountShutdown;
 import io.lockstep.gatewayegress.account.AccountWatch;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
@@ -84,6 +86,28 @@ final class MonthGateway {
         account.poll(nowNs);
         watch.poll(nowNs);
         session.poll(message -> outbox.onMessage(nowNs, header.wrap(message, 0), message, 0));
+    }
+
+    /** The steps of a process at SIGTERM. Returns its warnings. */
+    List<String> shutDown(GracefulShutdown.Policy policy, Runnable tick) {
+        final GracefulShutdown shutdown = new GracefulShutdown(policy);
+        shutdown.add(0, new AccountShutdown(account), false);
+        final GracefulShutdown.Engine engine = new GracefulShutdown.Engine() {
+            @Override
+            public void renewLeases() {
+                outbox.renewNow();
+            }
+
+            @Override
+            public boolean hasResponded() {
+                return session.writer.acknowledged() >= session.writer.lastSequence();
+            }
+        };
+        final List<String> warnings = shutdown.run(engine, tick, time::nowNs);
+        outbox.release();
+        session.flush();
+        sendRequests();
+        return warnings;
     }
 
     void kill() throws IOException {
