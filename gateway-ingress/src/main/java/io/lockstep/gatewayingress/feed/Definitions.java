@@ -103,7 +103,7 @@ final class Definitions {
             defined.put(sequence, instrument);
         } else {
             LOG.error(
-                    "{} of {} is skipped: the venue's tick or lot size is now finer than the one in this cell's"
+                    "{} of {} is skipped: the venue's price step is now finer than a tick of this cell's"
                             + " log. See ops/runbooks/no-orders.md",
                     instrument.symbol(),
                     instrument.venue());

@@ -33,7 +33,7 @@ public record FeedFilters(
                 new MarketOrders(
                         quantity.up(marketOrders.minLots),
                         quantity.down(marketOrders.maxLots),
-                        quantity.up(marketOrders.stepLots),
+                        Math.max(0, quantity.wholeStep(marketOrders.stepLots)),
                         marketOrders.hasMinNotional,
                         marketOrders.hasMaxNotional),
                 sideBands,

@@ -121,7 +121,7 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 config.httpHost(),
                 statusServer.port());
         final InstrumentWatcher<FeedFactory.Opened> watcher =
-                new InstrumentWatcher<>(keys, cellFile, FeedProcess::instrumentIds, more -> {
+                new InstrumentWatcher<>(running(config, keys), cellFile, FeedProcess::instrumentIds, more -> {
                     if (FeedOrigin.of(config, more) != origin) {
                         throw new IOException("source " + config.source() + " does not serve " + more
                                 + " from the same origin, " + origin);
@@ -130,6 +130,14 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
                 });
         watched.addAll(groups);
         final var _ = watcherThread.scheduleWithFixedDelay(() -> watch(watcher, releasedIds), 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** An exchange may not list a market while it is closed. The watcher then requests it again. */
+    private List<InstrumentKey> running(FeedConfig config, List<InstrumentKey> keys) {
+        final List<Integer> listed = instrumentIds(groups.getFirst());
+        return keys.stream()
+                .filter(key -> listed.contains(key.instrumentId()) || !LiveFeeds.isLive(config.source()))
+                .toList();
     }
 
     /** A group is replaced only once its successor has its trading rules, so that the other instruments pause briefly. */

@@ -1,5 +1,7 @@
 package io.lockstep.gatewayingress.feed;
 
+import java.math.BigInteger;
+
 /** From a unit of 10^one exponent to one of 10^another; numbers that are not negative. */
 final class Scale {
     /** Where there is no such number. */
@@ -34,6 +36,13 @@ final class Scale {
     /** What is less than a unit is cut off, and what no number holds is the largest one. */
     long down(long number) {
         return number <= Long.MAX_VALUE / factor ? number / divisor * factor : Long.MAX_VALUE;
+    }
+
+    /** The smallest multiple of a step that is a whole number of units; {@link #NONE} if no number holds it. */
+    long wholeStep(long step) {
+        final long units =
+                step / BigInteger.valueOf(step).gcd(BigInteger.valueOf(divisor)).longValue();
+        return units <= Long.MAX_VALUE / factor ? units * factor : NONE;
     }
 
     /** As {@link #down}, but at least as much. */

@@ -22,7 +22,7 @@ public record Units(int priceExponent, int quantityExponent) {
     }
 
     /**
-     * Those for an instrument that is new to a log: its price step may become finer. Its quantity step may not, because what
+     * Those for an instrument that is new to a log: its price step may become finer. Its lot gets no room, because what
      * fees leave of a position, and nobody can sell, would count as one.
      */
     static Units withRoom(FeedInstrument instrument) {
@@ -45,12 +45,15 @@ public record Units(int priceExponent, int quantityExponent) {
         return zeros;
     }
 
-    /** The same rules in these ticks and lots; null where a step is no whole number of them. */
+    /**
+     * The same rules in these ticks and lots; null if the price step is no whole number of ticks. A quantity step becomes its smallest
+     * multiple in whole lots, so the venue accepts every quantity that the result allows.
+     */
     public @Nullable FeedInstrument count(FeedInstrument instrument) {
         final Scale price = new Scale(instrument.priceExponent(), priceExponent);
         final Scale quantity = new Scale(instrument.quantityExponent(), quantityExponent);
         final long priceStep = price.exact(instrument.priceStepTicks());
-        final long quantityStep = quantity.exact(instrument.quantityStepLots());
+        final long quantityStep = quantity.wholeStep(instrument.quantityStepLots());
         if (priceStep == Scale.NONE || quantityStep == Scale.NONE) {
             return null;
         }

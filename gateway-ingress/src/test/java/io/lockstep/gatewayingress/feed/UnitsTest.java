@@ -49,7 +49,14 @@ class UnitsTest {
         assertThat(new Units(-4, -5).count(rules)).isEqualTo(instrument(-4, 1_000, -5, 1_000));
         assertThat(new Units(-1, -2).count(rules)).isEqualTo(instrument(-1, 1, -2, 1));
         assertThat(new Units(0, -2).count(rules)).isNull();
-        assertThat(new Units(-1, -1).count(rules)).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "5, 1", "4, 2", "3, 3", "15, 3", "25, 5", "20, 2"})
+    void shouldUseTheSmallestMultipleOfAFinerQuantityStep(long tenthsOfALot, long stepLots) {
+        assertThat(new Units(-2, -3).count(instrument(-2, 1, -4, tenthsOfALot)))
+                .extracting(FeedInstrument::quantityStepLots)
+                .isEqualTo(stepLots);
     }
 
     @Test

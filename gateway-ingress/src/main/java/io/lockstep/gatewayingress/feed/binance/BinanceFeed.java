@@ -133,7 +133,12 @@ public final class BinanceFeed implements Feed {
         mailbox = place.mailbox();
         protocol = new BinanceProtocol(instruments, feedSettings, out, this::requestSnapshot, unknown);
         this.rules = new RulesWatch(
-                () -> rules.load(unknown), instruments, settings.rulesRefreshNs(), mailbox, listener::onRules);
+                () -> rules.load(unknown),
+                closed -> rules.probe(closed, unknown),
+                instruments,
+                settings.rulesRefreshNs(),
+                mailbox,
+                listener::onRules);
         final ConnectPace pace = new ConnectPace(CONNECTS, CONNECTS_NS);
         for (final Venue venue : protocol.venues()) {
             final List<List<FeedInstrument>> lines = protocol.instrumentsByLine(venue);

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -42,6 +43,7 @@ public final class BinanceRules {
     private final List<InstrumentKey> keys;
     private final LiveListener listener;
     private final Map<Venue, Integer> weights = new ConcurrentHashMap<>();
+    private final Set<InstrumentKey> unlisted = ConcurrentHashMap.newKeySet();
 
     /** @param listener is told the bodies as they came, through the mailbox */
     public BinanceRules(
@@ -69,6 +71,27 @@ public final class BinanceRules {
             final URI rest = settings.hosts(Venue.BINANCE_USDM).rest();
             final List<FeedInstrument> usdm = parse(Venue.BINANCE_USDM, venues.get(rest, USDM), unknown);
             found.addAll(FundingInfo.apply(venues.get(rest, FUNDING), usdm, unknown));
+        }
+        return found;
+    }
+
+    /** As {@link #load}, without funding intervals. The responses are not recorded, because they may lack the other symbols. */
+    List<FeedInstrument> probe(List<InstrumentKey> some, UnknownFields unknown) throws IOException {
+        // An unlisted symbol fails its whole request, so those are asked for separately.
+        final var requests =
+                some.stream().collect(Collectors.groupingBy(key -> Map.entry(key.venue(), unlisted.contains(key))));
+        final List<FeedInstrument> found = new ArrayList<>();
+        for (final List<InstrumentKey> group : requests.values()) {
+            final Venue venue = group.getFirst().venue();
+            final String path = venue == Venue.BINANCE_SPOT
+                    ? spotPath(group.stream().map(InstrumentKey::symbol).toList())
+                    : USDM;
+            try {
+                final byte[] body = venues.get(settings.hosts(venue).rest(), path);
+                found.addAll(ExchangeInfo.parse(venue, body, body.length, group, unknown));
+            } catch (VenueBodies.BadRequestException e) {
+                LOG.debug("{} does not list all of {}: {}", venue, group, e.getMessage());
+            }
         }
         return found;
     }
@@ -110,9 +133,11 @@ public final class BinanceRules {
         final long nowNs = ProcessClock.epochNs();
         mailbox.put(() -> listener.onFrame(FrameKind.EXCHANGE_INFO, venue, "", body, nowNs));
         final List<FeedInstrument> listed = ExchangeInfo.parse(venue, body, body.length, keys, unknown);
+        unlisted.removeIf(key -> key.venue() == venue);
         for (final InstrumentKey key : keys) {
             if (key.venue() == venue && listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId())) {
                 LOG.error("{} is not listed at {}: it gets no market data", key.symbol(), venue);
+                unlisted.add(key);
             }
         }
         return listed;

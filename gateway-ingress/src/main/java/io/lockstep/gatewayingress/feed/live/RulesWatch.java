@@ -2,6 +2,7 @@ package io.lockstep.gatewayingress.feed.live;
 
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.process.net.Mailbox;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the rules of the instruments again and again, and tells those that changed. An instrument that is listed no more is
- * closed; the others are not concerned.
+ * closed; the others are not concerned. Closed instruments are read every {@link #RETRY_NS}, because their stops wait for them.
  */
 public final class RulesWatch {
     private static final Logger LOG = LoggerFactory.getLogger(RulesWatch.class);
@@ -27,12 +28,20 @@ public final class RulesWatch {
         List<FeedInstrument> load() throws IOException;
     }
 
+    /** Reads some instruments with as few requests as possible, so the funding intervals may be missing. */
+    @FunctionalInterface
+    public interface Probe {
+        List<FeedInstrument> load(List<InstrumentKey> keys) throws IOException;
+    }
+
     private final Rules rules;
+    private final Probe probe;
     private final Mailbox mailbox;
     private final long periodNs;
     private final Consumer<FeedInstrument> changed;
     private final Map<Integer, FeedInstrument> known = new HashMap<>();
     private long readNs;
+    private long probedNs;
     private long urgentFromNs;
     private boolean isReading;
     private boolean wasDown;
@@ -41,11 +50,13 @@ public final class RulesWatch {
     /** @param instruments with the rules that are known already */
     public RulesWatch(
             Rules rules,
+            Probe probe,
             List<FeedInstrument> instruments,
             long periodNs,
             Mailbox mailbox,
             Consumer<FeedInstrument> changed) {
         this.rules = rules;
+        this.probe = probe;
         this.periodNs = periodNs;
         this.mailbox = mailbox;
         this.changed = changed;
@@ -74,7 +85,14 @@ public final class RulesWatch {
     public void poll(long nowNs) {
         readNs = readNs == 0 ? nowNs : Math.min(readNs, nowNs);
         final boolean isUrgent = isSuspect && nowNs >= urgentFromNs;
-        if (isReading || (!isUrgent && nowNs - readNs < periodNs)) {
+        probedNs = Math.clamp(probedNs, readNs, nowNs);
+        if (isReading) {
+            return;
+        }
+        if (!isUrgent && nowNs - readNs < periodNs) {
+            if (nowNs - probedNs >= RETRY_NS) {
+                probeClosed(nowNs);
+            }
             return;
         }
         if (isUrgent) {
@@ -84,6 +102,39 @@ public final class RulesWatch {
         isReading = true;
         readNs = nowNs;
         Thread.ofVirtual().name("rules").start(this::read);
+    }
+
+    private void probeClosed(long nowNs) {
+        probedNs = nowNs;
+        final List<InstrumentKey> keys = known.values().stream()
+                .filter(each -> each.terms().status() != InstrumentStatus.TRADING)
+                .filter(each -> each.terms().expiryNs() == 0 || each.terms().expiryNs() > nowNs)
+                .map(each -> new InstrumentKey(each.instrumentId(), each.venue(), each.symbol()))
+                .toList();
+        isReading = !keys.isEmpty();
+        if (isReading) {
+            Thread.ofVirtual().name("rules").start(() -> readClosed(keys));
+        }
+    }
+
+    private void readClosed(List<InstrumentKey> keys) {
+        try {
+            final List<FeedInstrument> loaded = probe.load(keys);
+            mailbox.put(() -> loaded.forEach(this::onProbed));
+        } catch (IOException e) {
+            LOG.debug("cannot read the status of the closed instruments: {}", e.getMessage());
+        } finally {
+            mailbox.put(() -> isReading = false);
+        }
+    }
+
+    private void onProbed(FeedInstrument now) {
+        final FeedInstrument old = known.get(now.instrumentId());
+        if (old != null) {
+            update(
+                    old,
+                    now.withTerms(now.terms().withFundingInterval(old.terms().fundingIntervalNs())));
+        }
     }
 
     /** Whether an answer is on its way. */
@@ -109,27 +160,27 @@ public final class RulesWatch {
         final Map<Integer, FeedInstrument> listed = new HashMap<>();
         loaded.forEach(instrument -> listed.put(instrument.instrumentId(), instrument));
         for (final FeedInstrument old : List.copyOf(known.values())) {
-            final FeedInstrument now = listed.get(old.instrumentId());
-            final FeedInstrument next = now == null ? closed(old) : inUnitsOf(old, now);
-            if (!next.equals(old)) {
-                known.put(next.instrumentId(), next);
-                LOG.info("{} of {} has new trading rules: {}", next.symbol(), next.venue(), next);
-                changed.accept(next);
-            }
+            update(old, listed.getOrDefault(old.instrumentId(), closed(old)));
         }
     }
 
-    /** What was counted in ticks and lots of one size must not be read in another: where they became finer, it is closed. */
-    private static FeedInstrument inUnitsOf(FeedInstrument old, FeedInstrument now) {
-        final FeedInstrument same = Units.of(old).count(now);
-        if (same != null) {
-            return same;
+    /** The feed reads prices in fixed ticks, so a price step below a tick closes the instrument. Lots follow the finest step. */
+    private void update(FeedInstrument old, FeedInstrument now) {
+        final FeedInstrument counted =
+                new Units(old.priceExponent(), Math.min(old.quantityExponent(), now.quantityExponent())).count(now);
+        final FeedInstrument next = counted == null ? closed(old) : counted;
+        if (next.equals(old)) {
+            return;
         }
-        LOG.error(
-                "{} of {} is closed until this feed is restarted: the venue's tick or lot size has become finer",
-                old.symbol(),
-                old.venue());
-        return closed(old);
+        if (counted == null) {
+            LOG.error(
+                    "{} of {} is closed until this feed is restarted: the venue's price step has become finer than a tick",
+                    old.symbol(),
+                    old.venue());
+        }
+        known.put(next.instrumentId(), next);
+        LOG.info("{} of {} has new trading rules: {}", next.symbol(), next.venue(), next);
+        changed.accept(next);
     }
 
     private static FeedInstrument closed(FeedInstrument instrument) {

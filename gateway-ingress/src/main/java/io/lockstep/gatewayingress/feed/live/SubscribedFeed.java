@@ -30,6 +30,12 @@ public final class SubscribedFeed implements Feed {
         List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
                 throws IOException;
 
+        /** As {@link #rules}, but it may omit the funding intervals. */
+        default List<FeedInstrument> probe(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
+                throws IOException {
+            return rules(venues, settings, keys);
+        }
+
         FeedProtocol<?> protocol(
                 List<FeedInstrument> instruments, FeedSettings settings, MarketData out, SnapshotRequests requests);
 
@@ -144,6 +150,7 @@ public final class SubscribedFeed implements Feed {
                 id -> streams.forEach(stream -> stream.subscribeAgain(id)));
         rules = new RulesWatch(
                 () -> api.rules(place.venues(), settings, plan.keys()),
+                closed -> api.probe(place.venues(), settings, closed),
                 instruments,
                 settings.rulesRefreshNs(),
                 mailbox,

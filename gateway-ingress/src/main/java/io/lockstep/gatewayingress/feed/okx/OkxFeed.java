@@ -28,16 +28,25 @@ final class OkxFeed implements SubscribedFeed.Api {
     public List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
             throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
+        for (final FeedInstrument instrument : probe(venues, settings, keys)) {
+            final URI url = settings.hosts(instrument.venue()).rest();
+            found.add(
+                    instrument.venue() == Venue.OKX_SWAP
+                            ? FundingInfo.apply(venues.get(url, FUNDING + instrument.symbol()), instrument)
+                            : instrument);
+        }
+        return found;
+    }
+
+    @Override
+    public List<FeedInstrument> probe(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
+            throws IOException {
+        final List<FeedInstrument> found = new ArrayList<>();
         for (final Venue venue : Dialect.VENUES) {
             if (keys.stream().anyMatch(key -> key.venue() == venue)) {
                 final URI url = settings.hosts(venue).rest();
                 final byte[] body = venues.get(url, INSTRUMENTS + Dialect.instType(venue));
-                for (final FeedInstrument instrument : ExchangeInfo.parse(venue, body, body.length, keys)) {
-                    found.add(
-                            venue == Venue.OKX_SWAP
-                                    ? FundingInfo.apply(venues.get(url, FUNDING + instrument.symbol()), instrument)
-                                    : instrument);
-                }
+                found.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
             }
         }
         return found;

@@ -7,10 +7,12 @@ import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.net.Mailbox;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -23,7 +25,9 @@ final class RulesWatchTest {
     private final Mailbox mailbox = new Mailbox(64);
     private final AtomicReference<List<FeedInstrument>> listed = new AtomicReference<>(List.of(withStep(1)));
     private final List<FeedInstrument> changed = new ArrayList<>();
-    private final RulesWatch watch = new RulesWatch(this::load, List.of(withStep(1)), PERIOD_NS, mailbox, changed::add);
+    private final List<InstrumentKey> probed = new CopyOnWriteArrayList<>();
+    private final RulesWatch watch =
+            new RulesWatch(this::load, this::probe, List.of(withStep(1)), PERIOD_NS, mailbox, changed::add);
     private long nowNs = PERIOD_NS;
 
     private List<FeedInstrument> load() throws IOException {
@@ -32,6 +36,11 @@ final class RulesWatchTest {
             throw new IOException("away");
         }
         return now;
+    }
+
+    private List<FeedInstrument> probe(List<InstrumentKey> keys) throws IOException {
+        probed.addAll(keys);
+        return load();
     }
 
     private static FeedInstrument withStep(long ticks) {
@@ -61,6 +70,48 @@ final class RulesWatchTest {
             mailbox.drain(1);
         }
         assertThat(watch.isReading()).isFalse();
+    }
+
+    @Test
+    void shouldKeepTradingAfterAFinerQuantityStep() {
+        pass(0);
+        final FeedInstrument old = withStep(1);
+        final FeedInstrument finer = new FeedInstrument(
+                3, old.venue(), old.kind(), old.symbol(), "1000SHIB", "USDT", -6, -1, 1, 3, 3, 1_000, 0, old.terms());
+        listed.set(List.of(finer));
+        pass(PERIOD_NS);
+        assertThat(changed).containsExactly(finer);
+    }
+
+    private void closeMarket(long expiryNs) {
+        pass(0);
+        listed.set(List.of(withStep(1)
+                .withTerms(
+                        withStep(1).terms().withStatus(InstrumentStatus.CLOSED).withExpiry(expiryNs))));
+        pass(PERIOD_NS);
+    }
+
+    @Test
+    void shouldReadAClosedMarketEveryTenSecondsUntilItTrades() {
+        closeMarket(0);
+        listed.set(List.of());
+        for (int second = 0; second < 30; second++) {
+            pass(SECOND_NS);
+        }
+        assertThat(probed).hasSize(3);
+
+        listed.set(List.of(withStep(1)));
+        pass(10 * SECOND_NS);
+        assertThat(changed).hasSize(2).endsWith(withStep(1));
+        pass(60 * SECOND_NS);
+        assertThat(probed).hasSize(4);
+    }
+
+    @Test
+    void shouldNotPollADelistedMarket() {
+        closeMarket(1);
+        pass(60 * SECOND_NS);
+        assertThat(probed).isEmpty();
     }
 
     @Test
