@@ -2,6 +2,7 @@ package io.lockstep.venue;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.InstrumentStatus;
+import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.SyntheticSource;
 import io.lockstep.venue.exchange.PaperVenue;
@@ -101,7 +102,7 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<
         final FeedInstrument old = listing.rules();
         final int exponent = isPrice ? old.priceExponent() : old.quantityExponent();
         final long step = Decimals.parse(text, exponent);
-        if (step <= 0 || step > Integer.MAX_VALUE || (!isPrice && step > old.maxQuantityLots())) {
+        if (step <= 0 || step > (isPrice ? Integer.MAX_VALUE : old.maxQuantityLots())) {
             throw new IllegalArgumentException("the step must be a positive multiple of 10^" + exponent
                     + " within the symbol's range, but is " + text);
         }
@@ -120,6 +121,17 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<
                 old.maxQuantityLots(),
                 old.minNotionalUnits(),
                 old.terms(),
-                old.filters()));
+                isPrice ? old.filters() : withoutMarketStep(old.filters())));
+    }
+
+    /** Market orders then follow the new step and minimum. */
+    private static FeedFilters withoutMarketStep(FeedFilters old) {
+        final FeedFilters.MarketOrders market = old.marketOrders();
+        return new FeedFilters(
+                old.minPriceTicks(),
+                old.maxPriceTicks(),
+                new FeedFilters.MarketOrders(0, market.maxLots(), 0, market.hasMinNotional(), market.hasMaxNotional()),
+                old.sideBands(),
+                old.caps());
     }
 }

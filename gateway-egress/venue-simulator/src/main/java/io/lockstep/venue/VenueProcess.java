@@ -159,7 +159,7 @@ public final class VenueProcess implements WorkLoop.Worker {
         final PaperVenue venue = PaperVenue.open(
                 System.nanoTime(),
                 epochNs.getAsLong(),
-                new Listings(instruments),
+                Listings.withRoom(instruments),
                 config.fees(),
                 new Latency(config.latency(), config.seed()),
                 config.balances(),
@@ -175,7 +175,7 @@ public final class VenueProcess implements WorkLoop.Worker {
 
     private MarketPlayer played(VenueConfig config) throws IOException {
         final List<FeedInstrument> instruments =
-                venue.listings().all().stream().map(Listing::rules).toList();
+                venue.listings().all().stream().map(Listing::source).toList();
         final FeedProtocol<?> books = FeedAdapter.playback(instruments, FeedSettings.STANDARD, venue.marketData());
         final MarketPlayer made = new MarketPlayer(
                 FeedFactory.frames(config.source(), config.seed()),

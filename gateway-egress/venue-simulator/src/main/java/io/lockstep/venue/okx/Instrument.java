@@ -32,7 +32,7 @@ record Instrument(Listing listing, String instId, int contractExponent) {
         return listing.rules().venue() == Venue.OKX_SWAP
                 ? OkxMarket.contractExponent(listing.rules())
                 : CONTRACTS.getOrDefault(
-                        listing.rules().baseAsset(), listing.rules().quantityExponent() + 1);
+                        listing.rules().baseAsset(), listing.source().quantityExponent() + 1);
     }
 
     boolean isSpot() {

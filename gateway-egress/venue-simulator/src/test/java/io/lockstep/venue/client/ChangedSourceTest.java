@@ -58,6 +58,22 @@ final class ChangedSourceTest {
     }
 
     @Test
+    void shouldAcceptAFinerStepAndKeepItsTradesAfterARestart() throws Exception {
+        try (RunningVenue venue = new RunningVenue(directory, "strangers=true")) {
+            fill(venue, "BTCUSDT", "0.001");
+            assertThat(buy(venue, "BTCUSDT", "0.001233").body()).contains("LOT_SIZE");
+            venue.ask(HttpRequest.newBuilder(venue.admin("/admin/event?quantity-step=0.000003&symbol=spot:BTCUSDT"))
+                    .POST(HttpRequest.BodyPublishers.noBody()));
+            assertThat(buy(venue, "BTCUSDT", "0.001").body()).contains("LOT_SIZE");
+            fill(venue, "BTCUSDT", "0.001233");
+        }
+        try (RunningVenue venue = new RunningVenue(directory, "strangers=true")) {
+            assertThat(request(venue, "GET", "allOrders?symbol=BTCUSDT").body())
+                    .contains("\"executedQty\":\"0.00123300\"");
+        }
+    }
+
+    @Test
     void shouldMoveOnlyASyntheticMarketToAPriceLevel() throws Exception {
         try (RunningVenue exchange = new RunningVenue(directory.resolve("exchange"));
                 RunningVenue venue = follow(exchange, BITCOIN)) {

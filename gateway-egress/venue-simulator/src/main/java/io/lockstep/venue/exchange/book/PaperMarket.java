@@ -89,7 +89,9 @@ public final class PaperMarket implements MarketData {
             long askLots) {
         final PaperBook book = books.get(instrumentId);
         if (book != null) {
-            book.onQuote(venueSequence, bidTicks, bidLots, askTicks, askLots);
+            final Listing listing = book.listing();
+            book.onQuote(
+                    venueSequence, bidTicks, listing.lotsOfSource(bidLots), askTicks, listing.lotsOfSource(askLots));
             recorder.commit();
         }
     }
@@ -100,8 +102,9 @@ public final class PaperMarket implements MarketData {
         final PaperBook book = books.get(instrumentId);
         final OrderSide side = side(aggressor);
         if (book != null && side != null) {
-            book.onTrade(side, priceTicks, quantityLots);
-            print(book.listing(), side, tradeId, priceTicks, quantityLots);
+            final long lots = book.listing().lotsOfSource(quantityLots);
+            book.onTrade(side, priceTicks, lots);
+            print(book.listing(), side, tradeId, priceTicks, lots);
             recorder.commit();
         }
     }
@@ -127,7 +130,7 @@ public final class PaperMarket implements MarketData {
     public void depthLevel(Side side, long priceTicks, long quantityLots) {
         final OrderSide ofLevel = side(side);
         if (updating != null && ofLevel != null) {
-            updating.onDepthLevel(ofLevel, priceTicks, quantityLots);
+            updating.onDepthLevel(ofLevel, priceTicks, updating.listing().lotsOfSource(quantityLots));
         }
     }
 

@@ -3,6 +3,7 @@ package io.lockstep.venue.exchange.listing;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.VenueLimits;
 import java.math.BigDecimal;
@@ -26,9 +27,17 @@ public final class Listing {
     private static final int MAX_TICK_DIGITS = 12;
 
     private FeedInstrument rules;
+    private int quantityDecimals;
+    private final FeedInstrument source;
+    private final int roomDigits;
     private final Market market;
 
     public Listing(FeedInstrument rules) {
+        this(rules, 0);
+    }
+
+    /** @param maxRoomDigits its lots have up to this many more decimals than the source's, so that the step can become finer */
+    Listing(FeedInstrument rules, int maxRoomDigits) {
         final Market of = Market.of(rules.venue());
         if (of == null) {
             throw new IllegalArgumentException(
@@ -47,8 +56,19 @@ public final class Listing {
         if (rules.minNotionalUnits() < 0) {
             throw new IllegalArgumentException(rules.symbol() + ": the minimum notional must not be negative");
         }
-        this.rules = rules;
-        this.market = of;
+        source = rules;
+        market = of;
+        roomDigits = Math.min(maxRoomDigits, rules.quantityExponent() + EXPONENT_MAX);
+        this.rules = count(rules, new Units(rules.priceExponent(), rules.quantityExponent() - roomDigits));
+        quantityDecimals = of == Market.SPOT ? SPOT_DECIMALS : Math.max(0, -rules.quantityExponent());
+    }
+
+    private static FeedInstrument count(FeedInstrument rules, Units units) {
+        final FeedInstrument counted = units.count(rules);
+        if (counted == null) {
+            throw new IllegalArgumentException(rules.symbol() + ": the steps cannot be counted in " + units);
+        }
+        return counted;
     }
 
     private static void checkExponent(FeedInstrument rules, String name, int exponent, int min) {
@@ -60,11 +80,18 @@ public final class Listing {
 
     /** From here on other rules hold, in the same ticks and lots. */
     public void change(FeedInstrument newRules) {
-        if (newRules.priceExponent() != rules.priceExponent()
-                || newRules.quantityExponent() != rules.quantityExponent()) {
-            throw new IllegalArgumentException(rules.symbol() + ": the tick and lot units cannot be changed");
-        }
-        rules = newRules;
+        rules = count(newRules, Units.of(rules));
+        quantityDecimals = Math.max(quantityDecimals, Decimals.places(quantity(rules.quantityStepLots())));
+    }
+
+    /** The rules at the venue's start, in the lots of its market data. */
+    public FeedInstrument source() {
+        return source;
+    }
+
+    /** Converts a quantity of the market data. */
+    public long lotsOfSource(long sourceLots) {
+        return roomDigits == 0 ? sourceLots : Decimals.product(sourceLots, 1, roomDigits);
     }
 
     public FeedInstrument rules() {
@@ -168,7 +195,7 @@ public final class Listing {
     }
 
     public int quantityDecimals() {
-        return market == Market.SPOT ? SPOT_DECIMALS : Math.max(0, -rules.quantityExponent());
+        return quantityDecimals;
     }
 
     public String price(long ticks) {
@@ -176,7 +203,7 @@ public final class Listing {
     }
 
     public String quantity(long lots) {
-        return Decimals.text(lots, rules.quantityExponent(), quantityDecimals());
+        return Decimals.shortest(lots, rules.quantityExponent(), quantityDecimals());
     }
 
     /** Money over quantity, rounded to the venue's decimals: for people, not for books. */

@@ -16,11 +16,20 @@ public final class Listings {
     private final Map<Market, Map<String, Listing>> bySymbol = new EnumMap<>(Market.class);
 
     public Listings(List<FeedInstrument> instruments) {
+        this(instruments, 0);
+    }
+
+    /** Listings whose quantity steps can get two more decimals. */
+    public static Listings withRoom(List<FeedInstrument> instruments) {
+        return new Listings(instruments, 2);
+    }
+
+    private Listings(List<FeedInstrument> instruments, int roomDigits) {
         for (final Market market : Market.values()) {
             bySymbol.put(market, new HashMap<>());
         }
         for (final FeedInstrument instrument : instruments) {
-            final Listing listing = new Listing(instrument);
+            final Listing listing = new Listing(instrument, roomDigits);
             if (all.stream().anyMatch(other -> other.instrumentId() == listing.instrumentId())) {
                 throw new IllegalArgumentException("two instruments have the id " + listing.instrumentId());
             }
