@@ -42,7 +42,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.lockstep.codecs.log" id="1101" version="6" semanticVersion="1.4"
+                   package="io.lockstep.codecs.log" id="1101" version="7" semanticVersion="1.4"
                    description="Inputs" byteOrder="littleEndian">
     <xi:include href="types.xml"/>
     <types>
@@ -656,6 +656,7 @@
         <field name="fillOrigin" id="16" type="FillOrigin" description="Of a fill; ORDER otherwise."/>
         <field name="feeAsset" id="17" type="Asset" description="Of a fill; empty is the instrument's settlement asset."/>
         <field name="ownerTag" id="18" type="int32" sinceVersion="6" description="The owner id in the client order id, plus 1; 0 if it has none."/>
+        <field name="lotFraction" id="19" type="int64" sinceVersion="7" description="Of a fill with venueCode 1000: what it has beyond quantityLots, in 10^-12 of a lot."/>
     </sbe:message>
 
     <sbe:message name="FillIdsReport" id="67" sinceVersion="5" description="For audits: the venue's own ids of the preceding fill, if they are text. It changes no state.">

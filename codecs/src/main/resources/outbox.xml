@@ -421,7 +421,7 @@
         <field name="cancelRequest" id="9" type="RequestState"/>
     </sbe:message>
 
-    <sbe:message name="FillApplied" id="32" description="A fill, once.">
+    <sbe:message name="FillApplied" id="32" description="A fill, once, with its whole lots. The PositionChanged that follows includes any fraction of a lot.">
         <field name="shardId" id="1" type="ShardId"/>
         <field name="attempt" id="2" type="Attempt"/>
         <field name="side" id="3" type="Side"/>

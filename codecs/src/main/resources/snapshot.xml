@@ -461,6 +461,12 @@
         <field name="ownerId" id="2" type="StrategyId"/>
     </sbe:message>
 
+    <sbe:message name="FillFractionsRow" id="145" sinceVersion="4" description="What an order and its latest attempt have filled beyond their whole lots. Absent if that is nothing.">
+        <field name="orderId" id="1" type="OrderId"/>
+        <field name="orderUnits" id="2" type="Units"/>
+        <field name="attemptUnits" id="3" type="Units"/>
+    </sbe:message>
+
     <sbe:message name="OrderIdsRow" id="50" sinceVersion="3" description="Follows all orders. Absent while it has its initial values.">
         <field name="highestOpenedOrderId" id="1" type="OrderId" description="-1 while it is not tracked."/>
         <field name="firstSafeOrderId" id="2" type="OrderId" description="The first after the last recovery; 0 without one."/>

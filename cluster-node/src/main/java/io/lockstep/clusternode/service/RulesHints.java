@@ -29,7 +29,7 @@ final class RulesHints {
     /** The message that an input calls for, valid until the next call. The input may be malformed. */
     @Nullable
     DirectBuffer after(EngineState state, DirectBuffer input, int offset, int length) {
-        if (length < MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.BLOCK_LENGTH
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH + ExecutionReportDecoder.ownerTagEncodingOffset()
                 || header.wrap(input, offset).templateId() != ExecutionReportDecoder.TEMPLATE_ID
                 || report.wrapAndApplyHeader(input, offset, header).kindRaw() != ExecutionKind.REJECTED.value()) {
             return null;

@@ -9,6 +9,7 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -135,8 +136,9 @@ final class EndedBackstops {
         final long closedLots = later.stream()
                 .filter(fill -> fill.trade.side() == stop.side())
                 .filter(fill -> mayBeReopened || fill.id.ownerId() == id.ownerId())
-                .mapToLong(fill -> fill.trade.quantityLots())
-                .sum();
+                .map(fill -> fill.trade.exactLots())
+                .reduce(BigDecimal.ZERO, BigDecimal::add)
+                .longValue();
         if (reports.endedBackstop(id, shard, stop, closedLots)) {
             LOG.info("{} on {} has ended without filling its quantity: {}", id, shard.symbol(), stop);
         }

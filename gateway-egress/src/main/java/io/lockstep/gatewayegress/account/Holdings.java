@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
@@ -49,11 +48,7 @@ record Holdings(List<VenueBalance> balances, List<VenuePosition> positions) {
         return BigInteger.ZERO;
     }
 
-    /**
-     * The position that a shard trades.
-     *
-     * @return {@link Decimals#INVALID} where it is no whole number of lots
-     */
+    /** The whole lots of the position that a shard trades. */
     long lots(VenueShard shard) {
         for (final VenuePosition position : positions) {
             if (isOf(shard, position)) {

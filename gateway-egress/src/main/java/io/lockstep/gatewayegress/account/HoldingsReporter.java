@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.statemachine.engine.ledger.HoldingsSample;
@@ -68,11 +67,8 @@ final class HoldingsReporter implements HoldingsCheck.Sink {
     private List<Held> positions(Holdings holdings) {
         final List<Held> positions = new ArrayList<>();
         for (final VenueShard shard : shards) {
-            final long lots = holdings.lots(shard);
-            if (lots == Decimals.INVALID) {
-                LOG.error("the position of {} at the venue is not a whole number of lots", shard.symbol());
-            } else if (!shard.isSpot()) {
-                positions.add(new Held(shard.shardId(), "", BigInteger.valueOf(lots)));
+            if (!shard.isSpot()) {
+                positions.add(new Held(shard.shardId(), "", BigInteger.valueOf(holdings.lots(shard))));
             }
         }
         return positions;

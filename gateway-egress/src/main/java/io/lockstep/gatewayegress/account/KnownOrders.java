@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.ResolveRequest;
@@ -9,6 +8,7 @@ import io.lockstep.gatewayegress.venue.ReportedFills;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.VenueTrade;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.Collections;
 import java.util.HashSet;
@@ -186,7 +186,10 @@ final class KnownOrders implements Sender.Outcome {
     /** An end without all its fills is queried first. Otherwise the engine would send the quantity of a lost fill again. */
     void onStreamed(AttemptId id, VenueShard shard, VenueOrder order) {
         final boolean ends = order.status() != VenueOrder.Status.OPEN && !ended.contains(id);
-        if (!ends || Decimals.parse(order.filledQuantity(), shard.quantityExponent()) <= fills.lots(id)) {
+        if (!ends
+                || VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent())
+                                .compareTo(fills.lots(id))
+                        <= 0) {
             tell(id, order);
         } else if (!startQuery(id)) {
             changed.add(id);

@@ -117,11 +117,11 @@ final class ReportWriter {
     void trade(AttemptId id, VenueTrade trade) {
         if (!trade.isRepresentable()) {
             LOG.error(
-                    "shard {} cannot book trade {}: its price or quantity is finer than the instrument's tick or lot",
+                    "shard {} cannot book trade {}: its price or quantity is finer than the log can count",
                     id.shardId(),
                     trade.tradeId());
         }
-        final int code = trade.isRepresentable() ? 0 : ExecutionReport.UNREPRESENTABLE;
+        final int code = trade.isRepresentable() && trade.lotFraction() == 0 ? 0 : ExecutionReport.UNREPRESENTABLE;
         add(under -> write(under, id, ExecutionKind.FILL, trade.venueOrderId(), code, trade));
         final VenueTrade.OriginalIds ids = trade.originalIds();
         if (ids != null) {
@@ -306,6 +306,7 @@ final class ReportWriter {
                 .tradeId(trade.tradeId())
                 .priceTicks(trade.priceTicks())
                 .quantityLots(trade.quantityLots())
+                .lotFraction(trade.lotFraction())
                 .feeUnits(trade.feeUnits())
                 .venueTimeNs(trade.venueTimeNs())
                 .venueCode(venueCode)

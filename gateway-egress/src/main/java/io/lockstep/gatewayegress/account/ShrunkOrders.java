@@ -1,10 +1,11 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -44,13 +45,14 @@ final class ShrunkOrders {
         if (lots == null || shard == null) {
             return;
         }
-        final long filledLots = Decimals.parse(order.filledQuantity(), shard.quantityExponent());
-        if (filledLots <= 0) {
+        final BigDecimal filledLots = VenueNumbers.lots(order.filledQuantity(), shard.quantityExponent());
+        if (filledLots.signum() <= 0) {
             return;
         }
-        if (lots == UNKNOWN_LOTS) {
-            reports.finalQuantity(id, order.venueOrderId(), filledLots);
-        } else if (filledLots < lots) {
+        final boolean isWhole = filledLots.scale() <= 0; // as every ordered quantity is
+        if (isWhole && lots == UNKNOWN_LOTS) {
+            reports.finalQuantity(id, order.venueOrderId(), filledLots.longValue());
+        } else if (!isWhole || filledLots.longValue() < lots) {
             free.accept(id);
             reports.report(id, ExecutionKind.EXPIRED, order.venueOrderId(), 0);
         }

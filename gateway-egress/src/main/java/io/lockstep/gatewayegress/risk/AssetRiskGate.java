@@ -241,11 +241,10 @@ public final class AssetRiskGate {
             return;
         }
         final boolean isBuy = trade.side() == io.lockstep.codecs.log.Side.BUY;
+        final long lots = trade.quantityLots() + Long.signum(trade.lotFraction()); // too little would block the exit
         funds.onReceived(
                 isBuy ? shard.baseAsset() : shard.quoteAsset(),
-                isBuy
-                        ? quantityUnits(shard, trade.quantityLots())
-                        : notionalUnits(shard, trade.priceTicks(), trade.quantityLots()),
+                isBuy ? quantityUnits(shard, lots) : notionalUnits(shard, trade.priceTicks(), lots),
                 trade.venueTimeNs());
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,21 +15,21 @@ public final class ReportedFills<K> {
     private static final int REMEMBERED_ORDERS = 10_000;
 
     /** Lots by order and trade id, because a fill can arrive twice. */
-    private final SequencedMap<K, Map<Long, Long>> fills = new LinkedHashMap<>();
+    private final SequencedMap<K, Map<Long, BigDecimal>> fills = new LinkedHashMap<>();
 
     /** Returns whether the fill is new. */
     public boolean add(K order, VenueTrade trade) {
-        final Map<Long, Long> ofOrder = fills.computeIfAbsent(order, _ -> new HashMap<>());
+        final Map<Long, BigDecimal> ofOrder = fills.computeIfAbsent(order, _ -> new HashMap<>());
         if (fills.size() > REMEMBERED_ORDERS) {
             fills.pollFirstEntry();
         }
-        return ofOrder.put(trade.tradeId(), trade.quantityLots()) == null;
+        return ofOrder.put(trade.tradeId(), trade.exactLots()) == null;
     }
 
-    public long lots(K order) {
-        long sum = 0;
-        for (final long lots : fills.getOrDefault(order, Map.of()).values()) {
-            sum += lots;
+    public BigDecimal lots(K order) {
+        BigDecimal sum = BigDecimal.ZERO;
+        for (final BigDecimal lots : fills.getOrDefault(order, Map.of()).values()) {
+            sum = sum.add(lots);
         }
         return sum;
     }

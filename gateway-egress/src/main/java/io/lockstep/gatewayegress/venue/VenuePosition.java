@@ -1,6 +1,6 @@
 package io.lockstep.gatewayegress.venue;
 
-import io.lockstep.codecs.Decimals;
+import java.math.BigDecimal;
 
 /**
  * A position of the account.
@@ -18,12 +18,9 @@ public record VenuePosition(String symbol, Side side, long quantityUnits, long v
 
     private static final int UNIT_EXPONENT = -8;
 
-    /**
-     * The same in an instrument's lots.
-     *
-     * @return {@link Decimals#INVALID} where it is no whole number of lots
-     */
+    /** Its whole lots, rounded toward zero. */
     public long lots(int quantityExponent) {
-        return Decimals.parse(Decimals.text(quantityUnits, UNIT_EXPONENT), quantityExponent);
+        return BigDecimal.valueOf(quantityUnits, quantityExponent - UNIT_EXPONENT)
+                .longValue();
     }
 }

@@ -4,7 +4,9 @@ import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.statemachine.wire.LotFractions;
 import java.io.IOException;
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param feeAsset empty if there is no fee
  * @param origin whether the venue itself closed a position
  * @param originalIds null unless the venue's ids are text
+ * @param lotFraction the quantity beyond {@code quantityLots}, in 10^-12 of a lot
  */
 public record VenueTrade(
         String clientOrderId,
@@ -30,7 +33,8 @@ public record VenueTrade(
         boolean isMaker,
         long venueTimeNs,
         FillOrigin origin,
-        @Nullable OriginalIds originalIds) {
+        @Nullable OriginalIds originalIds,
+        long lotFraction) {
     /** The texts from which {@code tradeId} and {@code venueOrderId} are derived. */
     public record OriginalIds(String trade, String order) {}
 
@@ -59,7 +63,8 @@ public record VenueTrade(
                 isMaker,
                 venueTimeNs,
                 origin,
-                null);
+                null,
+                0);
     }
 
     /** Of an order that somebody placed. */
@@ -88,9 +93,13 @@ public record VenueTrade(
                 FillOrigin.ORDER);
     }
 
-    /** False if its price or quantity is finer than the shard's ticks or lots; that value is then 0. */
+    /** False if its price is finer than the shard's ticks, or its quantity finer than a lot's fraction; that value is then 0. */
     public boolean isRepresentable() {
-        return priceTicks > 0 && quantityLots > 0;
+        return priceTicks > 0 && (quantityLots > 0 || lotFraction > 0);
+    }
+
+    public BigDecimal exactLots() {
+        return LotFractions.lots(quantityLots, lotFraction);
     }
 
     /** For a stream, where such a fill is a malformed message: the history then reports it. */
@@ -122,7 +131,8 @@ public record VenueTrade(
                         isMaker,
                         venueTimeNs,
                         newOrigin,
-                        originalIds);
+                        originalIds,
+                        lotFraction);
     }
 
     /**
@@ -134,7 +144,7 @@ public record VenueTrade(
     public VenueTrade listedFor(VenueShard shard, @Nullable String positionSide) {
         return shard.positionSide() == PositionSide.NET || shard.positionSide() == VenueShard.positionSide(positionSide)
                 ? this
-                : new VenueTrade("", 0, tradeId, side, 0, 0, 0, "", isMaker, venueTimeNs, origin, originalIds);
+                : new VenueTrade("", 0, tradeId, side, 0, 0, 0, "", isMaker, venueTimeNs, origin, originalIds, 0);
     }
 
     public boolean isOfOtherSide() {

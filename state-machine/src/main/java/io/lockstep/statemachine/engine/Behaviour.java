@@ -287,6 +287,10 @@ public enum Behaviour {
             10,
             "A gateway may query the positions and their backstops.",
             "At its shutdown, it could neither wait for a backstop that was due nor name the positions without one."),
+    FINER_FILLS(
+            10,
+            "A fill with a fraction of a lot is booked exactly, and positions are compared with the venue's in whole lots.",
+            "After the venue had made its quantity step finer, such a fill halted the shard and got no stop."),
     OWNED_MONEY(
             10,
             "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public enum ShardWarning {
     REMAINDER(
             "A part of the position on %s is below the venue's quantity step",
-            "The venue accepts no market order for that part, so no stop covers it. Close it in the exchange's app."),
+            "The cell cannot send a market order for that part, so no stop covers it. Close it in the exchange's app."),
     DELISTING(
             "Trading in %s ends soon",
             "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies."),
@@ -88,22 +88,23 @@ public enum ShardWarning {
 
         /** Each owner's stop is rounded down by itself, so remainders that add up to a whole step count too. */
         private static boolean hasRemainder(Shard shard) {
-            return isStranded(shard, shard.position().lots())
+            return isStranded(shard, shard.position().units())
                     || Stream.iterate(shard.owners().operator(), Objects::nonNull, Owner::next)
                             .mapToLong(owner -> shard.owners().units(owner.id()))
-                            .anyMatch(units ->
-                                    isStranded(shard, units / shard.instrument().unitsPerLot()));
+                            .anyMatch(units -> isStranded(shard, units));
         }
 
         /** On spot, fees always leave a little, which is below the minimum order. */
-        private static boolean isStranded(Shard shard, long positionLots) {
+        private static boolean isStranded(Shard shard, long positionUnits) {
             final Instrument instrument = shard.instrument();
-            final long lots = Math.abs(positionLots) % OrderSizes.stepLots(shard);
-            if (lots == 0 || !instrument.kind().isSpot()) {
-                return lots > 0;
+            final long lots = Math.abs(positionUnits) / instrument.unitsPerLot();
+            final long units =
+                    Math.abs(positionUnits) - (lots - lots % OrderSizes.stepLots(shard)) * instrument.unitsPerLot();
+            if (units == 0 || !instrument.kind().isSpot()) {
+                return units > 0;
             }
             final long minUnits = instrument.minNotionalUnits();
-            return minUnits > 0 && instrument.notionalUnits(shard.book().bidTicks(), lots) >= minUnits;
+            return minUnits > 0 && instrument.valueUnits(shard.book().bidTicks(), units) >= minUnits;
         }
     }
 }

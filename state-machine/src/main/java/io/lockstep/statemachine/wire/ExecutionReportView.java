@@ -30,6 +30,7 @@ final class ExecutionReportView implements ExecutionReport {
     private long tradeId;
     private long priceTicks;
     private long quantityLots;
+    private long lotFraction;
     private long feeUnits;
     private long venueTimeNs;
     private int venueCode;
@@ -65,6 +66,7 @@ final class ExecutionReportView implements ExecutionReport {
         feeUnits = message.feeUnits();
         venueTimeNs = message.venueTimeNs();
         venueCode = message.venueCode();
+        lotFraction = LotFractions.of(message);
         final int asset = offset + ExecutionReportDecoder.feeAssetEncodingOffset();
         feeAssetHead = AssetBytes.head(buffer, asset);
         feeAssetTail = AssetBytes.tail(buffer, asset);
@@ -129,6 +131,11 @@ final class ExecutionReportView implements ExecutionReport {
     @Override
     public long quantityLots() {
         return quantityLots;
+    }
+
+    @Override
+    public long lotFraction() {
+        return lotFraction;
     }
 
     @Override

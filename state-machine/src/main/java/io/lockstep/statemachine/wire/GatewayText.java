@@ -111,9 +111,13 @@ final class GatewayText implements InputText.Family {
 
     private LogLine report(ExecutionReportDecoder m) {
         final boolean isFill = m.tradeId() != 0;
+        final long fraction = LotFractions.of(m);
         final String what = isFill
                 ? " " + names.quantity(m.shardId(), m.quantityLots()) + "@" + names.price(m.shardId(), m.priceTicks())
                         + " trade " + m.tradeId()
+                        + (fraction == 0
+                                ? ""
+                                : " plus " + LotFractions.lots(0, fraction).toPlainString() + " lot")
                 : EventText.code(m.venueCode());
         return new LogLine(
                 "ExecutionReport",

@@ -84,7 +84,7 @@ public final class Names {
         final long unitsPerLot = shard.instrument().unitsPerLot();
         return units % unitsPerLot == 0
                 ? quantity(shardId, units / unitsPerLot)
-                : Decimals.text(units, Instrument.UNIT_EXPONENT);
+                : LotFractions.position(shard.instrument(), units).toPlainString();
     }
 
     /** What an instrument's quantities count: an asset, or contracts of so much of it. */

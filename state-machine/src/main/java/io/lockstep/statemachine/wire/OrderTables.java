@@ -7,6 +7,8 @@ import static io.lockstep.statemachine.wire.WireEnums.require;
 
 import io.lockstep.codecs.snapshot.BackstopRowDecoder;
 import io.lockstep.codecs.snapshot.BackstopRowEncoder;
+import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
+import io.lockstep.codecs.snapshot.FillFractionsRowEncoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowEncoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
@@ -16,6 +18,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.Attempt;
+import io.lockstep.statemachine.engine.order.FillFractions;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -90,6 +93,16 @@ final class OrderTables {
                 attempt(order.attempt());
                 rows.done(orderRow);
                 OwnerTables.write(rows, order);
+                fractions(order);
+            }
+        }
+
+        private void fractions(SyntheticOrder order) {
+            if (FillFractions.orderUnits(order) != 0 || FillFractions.attemptUnits(order) != 0) {
+                rows.done(rows.begin(new FillFractionsRowEncoder())
+                        .orderId(order.orderId())
+                        .orderUnits(FillFractions.orderUnits(order))
+                        .attemptUnits(FillFractions.attemptUnits(order)));
             }
         }
 
@@ -245,6 +258,11 @@ final class OrderTables {
                 require(RequestState.values(), row.cancelRequestRaw()));
         attempt.restoreVenue(row.venueOrderId(), row.venueCode());
         attempt.setReduceOnly((row.hasExpired() & SENT_REDUCE_ONLY) != 0);
+    }
+
+    static int readFractions(FillFractionsRowDecoder row, EngineState state) {
+        FillFractions.restore(latest(state.orders().find(row.orderId())), row.orderUnits(), row.attemptUnits());
+        return row.encodedLength();
     }
 
     static int readOutbox(OutboxRowDecoder row, EngineState state, Outbox outbox) {

@@ -19,6 +19,7 @@ import io.lockstep.codecs.snapshot.DepthRowDecoder;
 import io.lockstep.codecs.snapshot.DiskRowDecoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
+import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.KillFileRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerChangeRowDecoder;
@@ -258,6 +259,8 @@ public final class SnapshotReader {
                 OwnerTables.read(wrap(new OwnerTagsRowDecoder(), buffer, at), state);
             case AttemptOwnerRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new AttemptOwnerRowDecoder(), buffer, at), state);
+            case FillFractionsRowDecoder.TEMPLATE_ID ->
+                OrderTables.readFractions(wrap(new FillFractionsRowDecoder(), buffer, at), state);
             case OrderPurposeRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OrderPurposeRowDecoder(), buffer, at), state);
             case BookmarkRowDecoder.TEMPLATE_ID -> VenueTables.read(wrap(new BookmarkRowDecoder(), buffer, at), state);

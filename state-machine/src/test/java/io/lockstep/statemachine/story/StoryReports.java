@@ -7,6 +7,7 @@ import static io.lockstep.statemachine.story.StoryWords.ticks;
 import static io.lockstep.statemachine.story.StoryWords.units;
 import static io.lockstep.statemachine.story.StoryWords.word;
 
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.log.ExecutionKind;
 import io.lockstep.codecs.log.ExecutionReportEncoder;
@@ -16,6 +17,7 @@ import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.statemachine.engine.order.Attempt;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.util.Arrays;
 
 /** The story lines for a gateway's execution reports. */
@@ -45,6 +47,7 @@ final class StoryReports {
                 .tradeId(0)
                 .priceTicks(0)
                 .quantityLots(0)
+                .lotFraction(0)
                 .feeUnits(0)
                 .venueTimeNs(log.timeNs())
                 .venueCode((int) option(w, "code", 0))
@@ -66,10 +69,14 @@ final class StoryReports {
 
     /** {@code fill 1/EA-1 4@100 trade=5 fee=1 TAKER SELL}. */
     void fill(String[] w) {
+        final long fraction =
+                text(w, "plus").isEmpty() ? 0 : Decimals.parse(text(w, "plus"), -ExecutionReport.FRACTION_DIGITS);
         log.send(
                 world.as(StoryWorld.GATEWAY),
                 execution(w, ExecutionKind.FILL)
                         .quantityLots(lots(w[2]))
+                        .lotFraction(fraction)
+                        .venueCode((int) option(w, "code", fraction == 0 ? 0 : ExecutionReport.UNREPRESENTABLE))
                         .priceTicks(ticks(w[2]))
                         .tradeId(option(w, "trade", 0))
                         .epoch(option(w, "epoch", world.epoch((int) option(w, "shard", 0))))

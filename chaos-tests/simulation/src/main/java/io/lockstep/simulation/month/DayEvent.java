@@ -11,6 +11,7 @@ enum DayEvent {
     MAINTENANCE,
     SLOW_RESPONSES,
     NEW_STEPS,
+    FINER_STEP,
     DELISTING,
     PARTIAL_BACKSTOP,
     FEE_COIN,

@@ -17,6 +17,8 @@ import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
+import io.lockstep.gatewayingress.feed.SettledMarket;
+import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.simulation.world.CommandText;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.Shard;
@@ -46,6 +48,7 @@ final class MonthCell implements AutoCloseable {
     private final Path directory;
     private final MonthLog.Session feed;
     private final MarketDataWriter prices;
+    private final SettledMarket settled;
     private final MonthLog.Session operator;
     private final MonthLog.Session approver;
     private final CommandValidator validator;
@@ -54,11 +57,24 @@ final class MonthCell implements AutoCloseable {
     private boolean isSlow;
 
     MonthCell(Venue market, int symbols, long responseNs, Path directory, @Nullable Consumer<String> story) {
+        this(market, symbols, -8, responseNs, directory, story);
+    }
+
+    /** @param lotExponent a lot of the log is 10 to this power of a coin; the venue counts in 10^-8 */
+    MonthCell(
+            Venue market,
+            int symbols,
+            int lotExponent,
+            long responseNs,
+            Path directory,
+            @Nullable Consumer<String> story) {
         this.directory = directory;
         exchange = new StrictExchange(time, market, symbols, responseNs);
         log = new MonthLog(time, story);
         feed = log.open("FEED:feed", 1);
         prices = new MarketDataWriter(feed.writer);
+        settled = new SettledMarket(prices);
+        IntStream.range(0, symbols).forEach(id -> settled.settle(id, new Units(-2, lotExponent)));
         operator = log.open("OPERATOR:one", 2);
         approver = log.open("OPERATOR:two", 3);
         validator = new CommandValidator(
@@ -71,7 +87,7 @@ final class MonthCell implements AutoCloseable {
     }
 
     void readRules(int id) {
-        prices.define(exchange.definition(id));
+        require(settled.define(exchange.definition(id)), "the feed has skipped instrument " + id);
         prices.poll();
         feed.flush();
     }
@@ -147,9 +163,9 @@ final class MonthCell implements AutoCloseable {
                         .input());
     }
 
-    RejectReason buy(int id, long lots) {
+    RejectReason buy(int id, long units) {
         return attempt(CommandText.parse(
-                PlaceOrder.class, "side=BUY type=MARKET shard=" + id + " quantity=" + BigDecimal.valueOf(lots, 8)));
+                PlaceOrder.class, "side=BUY type=MARKET shard=" + id + " quantity=" + BigDecimal.valueOf(units, 8)));
     }
 
     /** 5% below the price. */
@@ -170,6 +186,11 @@ final class MonthCell implements AutoCloseable {
 
     List<OwnedPosition> positions() {
         return List.of(new Protection(log.state()).positions());
+    }
+
+    long stepUnits(int id) {
+        return shard(id).instrument().quantityStepLots()
+                * shard(id).instrument().unitsPerLot();
     }
 
     boolean isFlat(int id) {
@@ -221,7 +242,7 @@ final class MonthCell implements AutoCloseable {
 
     void publishPrices() {
         exchange.publish(exchange.venue.marketData());
-        exchange.publish(prices);
+        exchange.publish(settled);
         prices.poll();
         feed.flush();
     }

@@ -39,6 +39,7 @@ final class MonthWorld {
     private static final int FEE_COIN = 5;
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final int DAYS = 30;
+    private static final List<String> FINER_STEPS = List.of("0.0001", "0.00025", "0.0004", "0.0025");
 
     private final MonthCell cell;
     private final StrictExchange exchange;
@@ -111,6 +112,7 @@ final class MonthWorld {
             case EXPIRED_KEY -> refusal("keys-expire-in=0", "keys-expire-in=9999999");
             case SLOW_RESPONSES -> slowResponses();
             case NEW_STEPS -> newSteps();
+            case FINER_STEP -> finerStep();
             case DELISTING -> delisting();
             case PARTIAL_BACKSTOP -> partialBackstop();
             case FEE_COIN -> {
@@ -126,7 +128,7 @@ final class MonthWorld {
     }
 
     private void enter(int shardId) {
-        final long step = cell.shard(shardId).instrument().quantityStepLots();
+        final long step = cell.stepUnits(shardId);
         final long before = cell.shard(shardId).position().lots();
         cell.publishPrices();
         final RejectReason reason =
@@ -226,6 +228,21 @@ final class MonthWorld {
         exchange.ticks[id] = StrictExchange.START_TICKS;
     }
 
+    /** Not every step divides a lot of 0.001. The holder trades in it, and the book splits an entry and the stop within a lot. */
+    private void finerStep() {
+        final BigDecimal step = new BigDecimal(FINER_STEPS.get(random.nextInt(FINER_STEPS.size())));
+        final long stepUnits = step.movePointRight(8).longValueExact();
+        exchange.event("quantity-step=" + step, id);
+        cell.readRules(id);
+        exchange.trade(id, step.multiply(BigDecimal.valueOf(random.nextInt(1, 30))));
+        exchange.splitFills(id, stepUnits * random.nextInt(1, 30));
+        verify();
+        enter(id);
+        triggerStop();
+        awaitExit();
+        exchange.splitFills(id, 0);
+    }
+
     private void delisting() {
         id = DELISTED;
         enter(id);
@@ -251,9 +268,9 @@ final class MonthWorld {
     private void adoption() {
         exchange.transfer(StrictExchange.coin(id), BigDecimal.ONE, true);
         verify();
-        final long before = cell.shard(id).position().lots();
+        final long before = cell.shard(id).position().units();
         cell.command(AdoptHolding.class, "to=unassigned quantity=1 price=700 shard=" + id);
-        require(cell.shard(id).position().lots() == before + StrictExchange.COIN, "the coin was not adopted");
+        require(cell.shard(id).position().units() == before + StrictExchange.COIN, "the coin was not adopted");
         cell.setStop(id);
         triggerStop();
         awaitExit();
@@ -332,7 +349,7 @@ final class MonthWorld {
     private boolean isEqual(Shard shard) {
         return exchange.isSpot()
                 ? isEqual(shard.instrument().baseAsset())
-                : shard.position().lots()
+                : shard.position().units()
                         == exchange.account()
                                 .holding(exchange.listing(shard.shardId()))
                                 .positionLots();

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Runs month worlds, and counts their events. Even seeds trade perpetuals, and odd seeds spot. */
+/** Runs month worlds, and counts their events. Even seeds trade perpetuals, and odd seeds spot. Two in three have lots of 0.001. */
 public final class Months {
     private record Summary(long worlds, Map<DayEvent, Long> events, List<String> failures) {}
 
@@ -28,7 +28,7 @@ public final class Months {
     public void run(Exchange exchange, long seed, @Nullable Consumer<String> story) throws IOException {
         final Venue market = TradedWorld.markets(exchange).get(seed % 2 == 0 ? 1 : 0);
         final Path directory = Files.createTempDirectory("lockstep-month");
-        try (MonthCell cell = new MonthCell(market, MonthWorld.SYMBOLS, 0, directory, story)) {
+        try (MonthCell cell = new MonthCell(market, MonthWorld.SYMBOLS, seed % 3 == 0 ? -8 : -3, 0, directory, story)) {
             final MonthWorld world = new MonthWorld(cell, new SplittableRandom(seed));
             try {
                 world.run();

@@ -27,6 +27,7 @@ import io.lockstep.venue.exchange.request.Parameters;
 import io.lockstep.venue.server.VenueHandlers;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +64,7 @@ final class StrictExchange {
     private final VirtualTime time;
     private final Mailbox mailbox = new Mailbox(MAILBOX);
     private long sequence;
+    private final Map<Integer, Long> bestLots = new HashMap<>();
 
     StrictExchange(VirtualTime time, Venue market, int symbols, long responseNs) {
         this.time = time;
@@ -143,8 +145,32 @@ final class StrictExchange {
 
     void publish(MarketData to) {
         for (int id = 0; id < ticks.length; id++) {
-            publish(to, id, DEPTH_LOTS);
+            publish(to, id, bestLots.getOrDefault(id, DEPTH_LOTS));
+            if (bestLots.containsKey(id)) {
+                publishDepth(to, id, bestLots.get(id));
+            }
         }
+    }
+
+    /** Leaves only this quantity at the best prices, so that a larger order has two fills. 0 ends that. */
+    void splitFills(int id, long lots) {
+        if (lots > 0) {
+            bestLots.put(id, lots);
+        } else {
+            bestLots.remove(id);
+            venue.marketData().depthBegin(time.nowNs(), id, ++sequence, true);
+            venue.marketData().depthEnd();
+        }
+        publish(venue.marketData());
+    }
+
+    private void publishDepth(MarketData to, int id, long lots) {
+        to.depthBegin(time.nowNs(), id, ++sequence, true);
+        to.depthLevel(Side.BUY, ticks[id], lots);
+        to.depthLevel(Side.BUY, ticks[id] - 100, DEPTH_LOTS);
+        to.depthLevel(Side.SELL, ticks[id] + 100, lots);
+        to.depthLevel(Side.SELL, ticks[id] + 200, DEPTH_LOTS);
+        to.depthEnd();
     }
 
     void publish(MarketData to, int id, long lots) {

@@ -22,7 +22,7 @@ public final class FeeRates {
     /** Ignores a fee in a third asset, whose rate would need that asset's price. */
     void onFill(Fill fill, Instrument instrument) {
         final String feeAsset = fill.feeAsset();
-        final long units = EngineUnits.lots(instrument, fill.quantity()) * instrument.unitsPerLot();
+        final long units = EngineUnits.quantityUnits(instrument, fill.quantity());
         final boolean isInBase = instrument.kind().isSpot() && feeAsset.equals(instrument.baseAsset());
         final long basis =
                 isInBase ? units : Math.abs(instrument.valueUnits(EngineUnits.ticks(instrument, fill.price()), units));

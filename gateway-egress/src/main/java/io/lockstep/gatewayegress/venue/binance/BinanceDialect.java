@@ -216,24 +216,30 @@ enum BinanceDialect {
                 fee(json.find("commission")),
                 asset(json.find("commissionAsset")),
                 isMaker,
-                json.timeNs("time"));
+                json.timeNs("time"),
+                FillOrigin.ORDER,
+                null,
+                VenueNumbers.lotFraction(json.text("qty"), shard.quantityExponent()));
     }
 
     /** A trade in the letters of the stream's events. */
     static VenueTrade streamTrade(FlatJson json, String p, VenueShard shard) throws IOException {
         final String name = json.text(json.path(p, "c"));
+        final String quantity = json.text(json.path(p, "l"));
         return new VenueTrade(
                 name,
                 json.number(json.path(p, "i")),
                 json.number(json.path(p, "t")),
                 side(json.text(json.path(p, "S"))),
                 ticks(json.text(json.path(p, "L")), shard),
-                lots(json.text(json.path(p, "l")), shard),
+                lots(quantity, shard),
                 fee(json.find(json.path(p, "n"))),
                 asset(json.find(json.path(p, "N"))),
                 json.flag(json.path(p, "m")),
                 json.timeNs(json.path(p, "T")),
-                origin(name));
+                origin(name),
+                null,
+                VenueNumbers.lotFraction(quantity, shard.quantityExponent()));
     }
 
     /** An order in the letters of the stream's events. Spot tells a cancelled order's own name in another letter. */
@@ -289,7 +295,7 @@ enum BinanceDialect {
     }
 
     private static long lots(String quantity, VenueShard shard) throws IOException {
-        return VenueNumbers.exact(quantity, shard.quantityExponent());
+        return VenueNumbers.wholeLots(quantity, shard.quantityExponent());
     }
 
     /** A fee in another asset than the quote asset is counted as none here; the ledger will take it as it is. */

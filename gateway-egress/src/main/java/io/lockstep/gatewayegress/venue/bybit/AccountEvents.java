@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress.venue.bybit;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.ReportedFills;
 import io.lockstep.gatewayegress.venue.VenueOrder;
@@ -8,6 +7,7 @@ import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class AccountEvents {
     private static final long FILLS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record End(VenueShard shard, VenueOrder order, long filledLots, long venueTimeNs, long receivedNs) {}
+    private record End(VenueShard shard, VenueOrder order, BigDecimal filledLots, long venueTimeNs, long receivedNs) {}
 
     private final Collection<VenueShard> shards;
     private final VenueSession.Listener listener;
@@ -82,12 +82,12 @@ final class AccountEvents {
         }
         final VenueOrder order = BybitDialect.order(json, p);
         final long timeNs = json.timeNs(p + "updatedTime");
-        final long filledLots =
-                Decimals.parse(BybitDialect.amount(json, p + "cumExecQty").toPlainString(), shard.quantityExponent());
+        final BigDecimal filledLots =
+                BybitDialect.amount(json, p + "cumExecQty").movePointLeft(shard.quantityExponent());
         if (order.status() != VenueOrder.Status.OPEN) {
             waiting.putIfAbsent(order.venueOrderId(), new End(shard, order, filledLots, timeNs, nowNs));
             endIfComplete(order.venueOrderId());
-        } else if (filledLots == 0) {
+        } else if (filledLots.signum() == 0) {
             listener.onOrder(shard, order, timeNs);
             receipts.onEvent(order);
         }
@@ -105,7 +105,7 @@ final class AccountEvents {
 
     private void endIfComplete(long orderId) {
         final End end = waiting.get(orderId);
-        if (end != null && end.filledLots == fills.lots(orderId)) {
+        if (end != null && end.filledLots.compareTo(fills.lots(orderId)) == 0) {
             waiting.remove(orderId);
             listener.onOrder(end.shard, end.order, end.venueTimeNs);
             receipts.onEvent(end.order);

@@ -65,13 +65,14 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
                 origin == FillOrigin.ORDER
                         ? VenueNumbers.exact(price, shard.priceExponent())
                         : VenueNumbers.calculatedPrice(price, shard.priceExponent()),
-                VenueNumbers.exact(json.text(p + "execQty"), shard.quantityExponent()),
+                VenueNumbers.wholeLots(json.text(p + "execQty"), shard.quantityExponent()),
                 feeUnits,
                 feeUnits == 0 ? "" : feeAsset,
                 json.flag(p + "isMaker"),
                 json.timeNs(p + "execTime"),
                 origin,
-                ids);
+                ids,
+                VenueNumbers.lotFraction(json.text(p + "execQty"), shard.quantityExponent()));
         return new Execution(
                 trade, BybitDialect.amount(json, p + "seq").longValue(), BybitDialect.amount(json, p + "leavesQty"));
     }

@@ -199,12 +199,14 @@ enum OkxDialect {
                 origin == FillOrigin.ORDER
                         ? VenueNumbers.exact(json.text(p + "fillPx"), shard.priceExponent())
                         : VenueNumbers.calculatedPrice(json.text(p + "fillPx"), shard.priceExponent()),
-                VenueNumbers.exact(json.text(p + "fillSz"), shard.quantityExponent()),
+                VenueNumbers.wholeLots(json.text(p + "fillSz"), shard.quantityExponent()),
                 feeUnits,
                 feeUnits == 0 ? "" : asset(json.text(p + feeAsset)),
                 isMaker(json.text(p + "execType")),
                 json.timeNs(p + time),
-                origin);
+                origin,
+                null,
+                VenueNumbers.lotFraction(json.text(p + "fillSz"), shard.quantityExponent()));
     }
 
     private static VenueOrder.Status status(String state) throws IOException {

@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue.protocol;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -14,7 +15,7 @@ public final class VenueNumbers {
 
     private VenueNumbers() {}
 
-    /** The price or quantity of a fill, in ticks or lots; 0 if it is finer than those, as an old fill may be. */
+    /** The price of a fill, in ticks; 0 if it is finer than those, as an old fill may be. */
     public static long exact(String text, int exponent) throws IOException {
         final long parsed = Decimals.parse(text, exponent);
         if (parsed == Decimals.INVALID
@@ -26,6 +27,38 @@ public final class VenueNumbers {
             throw new IOException("invalid price or quantity for this instrument: " + text);
         }
         return parsed;
+    }
+
+    /** The whole lots of a fill; 0 if it is too fine even for {@link #lotFraction}. */
+    public static long wholeLots(String quantity, int exponent) throws IOException {
+        return lotFraction(quantity, exponent) == 0
+                ? exact(quantity, exponent)
+                : lots(quantity, exponent).longValue();
+    }
+
+    /** The rest of a fill, as in {@link ExecutionReport#lotFraction}. */
+    public static long lotFraction(String quantity, int exponent) throws IOException {
+        if (exact(quantity, exponent) > 0) {
+            return 0;
+        }
+        final BigDecimal lots = lots(quantity, exponent).stripTrailingZeros();
+        return lots.scale() > ExecutionReport.FRACTION_DIGITS
+                        || lots.toBigInteger().bitLength() >= Long.SIZE
+                ? 0
+                : lots.remainder(BigDecimal.ONE)
+                        .movePointRight(ExecutionReport.FRACTION_DIGITS)
+                        .longValue();
+    }
+
+    /** A quantity in lots, with a scale above 0 only if it has a fraction; 0 if the text is no number. */
+    public static BigDecimal lots(String quantity, int exponent) {
+        final long whole = Decimals.parse(quantity, exponent);
+        if (whole != Decimals.INVALID) {
+            return BigDecimal.valueOf(whole);
+        }
+        return DECIMAL.matcher(quantity).matches()
+                ? new BigDecimal(quantity).movePointLeft(exponent).stripTrailingZeros()
+                : BigDecimal.ZERO;
     }
 
     /** A price that the venue calculated, as for a liquidation, rounded to the nearest tick. */

@@ -3,7 +3,6 @@ package io.lockstep.gatewayegress.venue.binance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lockstep.codecs.Decimals;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenuePosition;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -54,7 +53,7 @@ final class BinanceHoldingsTest {
         final VenuePosition position = new VenuePosition("BTCUSDT", VenuePosition.Side.BOTH, -300_000, 0);
         assertThat(position.lots(-3)).isEqualTo(-3);
         assertThat(position.lots(-5)).isEqualTo(-300);
-        assertThat(position.lots(-2)).isEqualTo(Decimals.INVALID);
+        assertThat(position.lots(-2)).isZero();
     }
 
     @Test

@@ -45,7 +45,7 @@ final class NonsenseTest {
     void anOrderOfWhichNonsenseIsToldIsAskedAfter() {
         for (final String[] change : new String[][] {
             {"\"S\":\"BUY\"", "\"S\":\"HOLD\""},
-            {"\"l\":\"0.00100\"", "\"l\":\"0.001000001\""},
+            {"\"l\":\"0.00100\"", "\"l\":\"0.001000000000000000001\""},
             {"\"l\":\"0.00100\"", "\"l\":\"-1\""},
             {"\"L\":\"60000.00\"", "\"L\":99999999999999999999999"},
             {"\"t\":9", "\"t\":\"nine\""},

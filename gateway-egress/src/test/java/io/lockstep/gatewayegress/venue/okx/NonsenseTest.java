@@ -34,7 +34,7 @@ final class NonsenseTest {
     void shouldAskAfterAnOrderOfWhichNonsenseIsTold() {
         for (final String[] change : new String[][] {
             {"\"side\":\"buy\"", "\"side\":\"hold\""},
-            {"\"fillSz\":\"0.5\"", "\"fillSz\":\"0.505\""},
+            {"\"fillSz\":\"0.5\"", "\"fillSz\":\"0.500000000000000005\""},
             {"\"fillSz\":\"0.5\"", "\"fillSz\":\"-1\""},
             {"\"fillPx\":\"60000.1\"", "\"fillPx\":\"99999999999999999999999\""},
             {"\"tradeId\":\"9\"", "\"tradeId\":\"nine\""},

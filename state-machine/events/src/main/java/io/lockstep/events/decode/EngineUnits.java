@@ -3,6 +3,7 @@ package io.lockstep.events.decode;
 import io.lockstep.codecs.WideUnits;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.wire.LotFractions;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,23 @@ public final class EngineUnits {
         return decimal(lots, instrument.quantityExponent(), instrument.quantityStepLots());
     }
 
-    /** A fee in the base asset can leave a fraction of a lot. */
+    static BigDecimal quantity(Instrument instrument, long lots, long lotFraction) {
+        return lotFraction == 0
+                ? quantity(instrument, lots)
+                : LotFractions.lots(lots, lotFraction).movePointRight(instrument.quantityExponent());
+    }
+
+    /** A quantity in 10^-8 of its asset, with any fraction of a lot. */
+    public static long quantityUnits(Instrument instrument, BigDecimal quantity) {
+        return quantity.multiply(BigDecimal.valueOf(instrument.contractUnits())).longValue();
+    }
+
+    /** A finer fill, or a fee in the base asset, can leave a fraction of a lot. */
     static BigDecimal position(Instrument instrument, long units) {
         final long lots = units / instrument.unitsPerLot();
-        return lots * instrument.unitsPerLot() == units ? quantity(instrument, lots) : money(units);
+        return lots * instrument.unitsPerLot() == units
+                ? quantity(instrument, lots)
+                : LotFractions.position(instrument, units);
     }
 
     /** With eight decimals. */

@@ -17,6 +17,8 @@ import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.session.Role;
 import io.lockstep.statemachine.engine.session.Sources;
 import io.lockstep.statemachine.wire.LogLine;
+import io.lockstep.statemachine.wire.LotFractions;
+import java.math.BigDecimal;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +97,7 @@ final class InputEvents {
         final ExecutionKind kind = EngineEnums.of(report.kind());
         final boolean isFill = kind == ExecutionKind.FILL;
         final String feeAsset = report.feeAsset().isEmpty() ? instrument.settleAsset() : report.feeAsset();
+        final BigDecimal quantity = EngineUnits.quantity(instrument, report.quantityLots(), LotFractions.of(report));
         return new ExecutionReported(
                 out.header(EventOutput.INPUT_INDEX),
                 report.orderId(),
@@ -103,7 +106,7 @@ final class InputEvents {
                 kind,
                 EngineEnums.of(report.side()),
                 isFill ? EngineUnits.price(instrument, report.priceTicks()) : null,
-                report.quantityLots() == 0 ? null : EngineUnits.quantity(instrument, report.quantityLots()),
+                quantity.signum() == 0 ? null : quantity,
                 isFill ? EngineUnits.money(report.feeUnits()) : null,
                 isFill ? feeAsset : null,
                 report.tradeId(),

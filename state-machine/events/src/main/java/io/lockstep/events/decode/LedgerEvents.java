@@ -15,6 +15,7 @@ import io.lockstep.events.PositionUpdated;
 import io.lockstep.events.Posting;
 import io.lockstep.events.StrategyRef;
 import io.lockstep.events.pnl.Pnl;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.LedgerAccount;
@@ -24,6 +25,7 @@ import io.lockstep.statemachine.engine.ledger.PostingReason;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.wire.LotFractions;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -114,7 +116,12 @@ final class LedgerEvents {
                 fill.tradeId(),
                 EngineEnums.of(fill.side()),
                 EngineUnits.price(instrument, fill.priceTicks()),
-                EngineUnits.quantity(instrument, fill.quantityLots()),
+                EngineUnits.quantity(
+                        instrument,
+                        fill.quantityLots(),
+                        isReport && directory.state().levels().has(Behaviour.FINER_FILLS)
+                                ? LotFractions.of(report)
+                                : 0),
                 EngineEnums.of(fill.liquidity()),
                 EngineUnits.money(fill.feeUnits()),
                 directory.asset(fill.feeAssetId()),

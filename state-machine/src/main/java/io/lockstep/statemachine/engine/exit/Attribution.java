@@ -67,8 +67,9 @@ final class Attribution implements ExitPolicy.Trades {
                 || (order != null && !onlyCloses(order))) {
             return 0;
         }
-        final long soldUnits = Math.max(
-                0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
+        final long unitsPerLot = shard.instrument().unitsPerLot();
+        final long soldUnits =
+                Math.max(0, Money.multiply(fill.quantityLots(), unitsPerLot) + fill.fractionUnits(unitsPerLot));
         if (order == null) {
             final SyntheticOrder known = LostFills.includes(fill) ? lost.order(shard, fill) : null;
             if (known != null) {
@@ -272,7 +273,7 @@ final class Attribution implements ExitPolicy.Trades {
             links.onFill(order, lots);
         }
         if (order.role().isExit()) {
-            links.onUnownedSale(order, lots, unbookedLots(shard, lots));
+            links.onUnownedSale(order, lots, unbookedLots(shard, bookedUnits == 0 ? lots : filledLots));
         }
         if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
             links.cover(order, openedLots);

@@ -42,13 +42,13 @@ public final class Bookkeeper {
      * A trade and its fee. A fee in the asset that was bought leaves less of it: it is booked as if so much had been sold
      * at the trade's own price to pay the fee, so that the position is what is really there.
      *
-     * @param signedLots negative was sold
+     * @param signedUnits negative was sold; may be {@link Money#OVERFLOW}
      * @param unownedUnits the coins of a spot sale that belong to no position, and are exchanged as capital
      * @param feeUnits negative is a rebate
      */
     public boolean bookFill(
             Shard shard,
-            long signedLots,
+            long signedUnits,
             long unownedUnits,
             long priceTicks,
             long feeUnits,
@@ -61,7 +61,7 @@ public final class Bookkeeper {
         heldUnits = accounts.position().units();
         costUnits = accounts.position().costUnits();
 
-        final long units = Money.sum(Money.multiply(signedLots, instrument.unitsPerLot()), unownedUnits);
+        final long units = Money.sum(signedUnits, unownedUnits);
         exchange(accounts, instrument, priceTicks, units, false);
         if (unownedUnits > 0) {
             // The difference of two rounded values, so that the wallet gets exactly the value of the whole sale.
@@ -168,7 +168,7 @@ public final class Bookkeeper {
      * Keeps the fill that was just booked for comparisons with the venue. A venue calculates the profit of a linear derivative
      * from a rounded entry price, so its error grows with the quantity.
      */
-    public void rememberFill(Shard shard, long signedLots, ExecutionReport fill, boolean isLate) {
+    public void rememberFill(Shard shard, long units, ExecutionReport fill, boolean isLate) {
         remember(fill.venueTimeNs());
         if (shard.account().bookmark().exists()) {
             shard.accounts().onFillAt(fill.venueTimeNs());
@@ -180,7 +180,7 @@ public final class Bookkeeper {
         if (instrument.kind().isSpot() || !levels.has(Behaviour.VENUE_ROUNDING)) {
             return;
         }
-        final long units = signedLots * instrument.unitsPerLot();
+
         if (!instrument.kind().isInverse()) {
             shard.accounts().wallet.comparison().allow(1 + Math.abs(units) / UNITS_PER_COIN);
         }

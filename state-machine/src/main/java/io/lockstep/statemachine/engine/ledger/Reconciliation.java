@@ -152,10 +152,13 @@ public final class Reconciliation {
         }
     }
 
-    /** The largest difference that does not halt. Positions must be exact. */
+    /** The largest difference that does not halt. Gateways report the whole lots of a position, which must match. */
     long permittedUnits(LedgerAccount held) {
-        return held.kind() == LedgerKind.WALLET
-                ? tolerances.of(held) + held.comparison().allowanceUnits() + costUncertaintyUnits(held)
+        if (held.kind() == LedgerKind.WALLET) {
+            return tolerances.of(held) + held.comparison().allowanceUnits() + costUncertaintyUnits(held);
+        }
+        return levels.has(Behaviour.FINER_FILLS)
+                ? shards.get(held.ownerId()).instrument().unitsPerLot() - 1
                 : 0;
     }
 
@@ -184,7 +187,7 @@ public final class Reconciliation {
         if (isRounding) {
             comparison.useAllowance(differenceUnits);
         }
-        comparison.setDifference(isRounding ? 0 : differenceUnits, isExact);
+        comparison.setDifference(isRounding || held.kind() != LedgerKind.WALLET ? 0 : differenceUnits, isExact);
     }
 
     /** Reports a difference and halts: a wallet's account, or a position's shard. */

@@ -14,6 +14,7 @@ public final class Attempt {
     long priceTicks;
     long quantityLots;
     long filledLots;
+    long fractionUnits;
     long venueOrderId;
     int venueCode;
     private boolean isReduceOnly;
@@ -44,6 +45,7 @@ public final class Attempt {
         priceTicks = price;
         quantityLots = quantity;
         filledLots = 0;
+        fractionUnits = 0;
         venueOrderId = 0;
         venueCode = 0;
         isReduceOnly = false;

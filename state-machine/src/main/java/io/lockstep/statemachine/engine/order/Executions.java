@@ -119,9 +119,13 @@ public final class Executions implements Leases.Listener {
 
     /** A fill of an order of ours, or of one that is none of ours. */
     public RejectReason onFill(Shard shard, ExecutionReport fill) {
-        return fill.venueCode() == ExecutionReport.UNREPRESENTABLE && levels.has(Behaviour.UNREPRESENTABLE_FILLS)
-                ? onUnrepresentable(shard, fill)
-                : book(shard, fill);
+        if (fill.venueCode() != ExecutionReport.UNREPRESENTABLE || !levels.has(Behaviour.UNREPRESENTABLE_FILLS)) {
+            return book(shard, fill, 0);
+        }
+        final long fractionUnits = fill.fractionUnits(shard.instrument().unitsPerLot());
+        return fractionUnits > 0 && fill.priceTicks() > 0 && levels.has(Behaviour.FINER_FILLS)
+                ? book(shard, fill, fractionUnits)
+                : onUnrepresentable(shard, fill);
     }
 
     /** Halts only once, although every takeover reports the fill again. */
@@ -135,10 +139,10 @@ public final class Executions implements Leases.Listener {
         return RejectReason.CAPACITY;
     }
 
-    private RejectReason book(Shard shard, ExecutionReport fill) {
+    private RejectReason book(Shard shard, ExecutionReport fill, long fractionUnits) {
         final boolean isNumbered =
                 levels.has(Behaviour.FILLS_NUMBERED_APART) ? fill.tradeId() != 0 : fill.tradeId() > 0;
-        if (fill.priceTicks() <= 0 || fill.quantityLots() <= 0 || !isNumbered) {
+        if (fill.priceTicks() <= 0 || fill.quantityLots() < (fractionUnits > 0 ? 0 : 1) || !isNumbered) {
             return RejectReason.INVALID_VALUE;
         }
         if (shard.tradeIds().contains(fill.tradeId())) {
@@ -149,7 +153,9 @@ public final class Executions implements Leases.Listener {
         final int feeAssetId = fill.feeAssetHead() == 0
                 ? shard.instrument().settleAssetId()
                 : assets.idOf(fill.feeAssetHead(), fill.feeAssetTail());
-        final long signedLots = side.sign() * fill.quantityLots();
+        final long wholeUnits =
+                Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot());
+        final long signedUnits = side.sign() * Money.sum(wholeUnits, fractionUnits);
         final ExitPolicy.Trades trades = desk.policy().trades();
         trade.unitsBefore = shard.position().units();
         trade.costBefore = shard.position().costUnits();
@@ -159,7 +165,7 @@ public final class Executions implements Leases.Listener {
         if (!isCountable
                 || !bookkeeper.bookFill(
                         shard,
-                        signedLots,
+                        signedUnits,
                         trades.unownedUnits(shard, order, fill),
                         fill.priceTicks(),
                         fill.feeUnits(),
@@ -177,10 +183,10 @@ public final class Executions implements Leases.Listener {
         trade.realisedUnits = shard.position().realisedUnits() - realisedBefore;
         trade.feeAssetId = feeAssetId;
         trades.attribute(shard, order, fill, trade);
-        bookkeeper.rememberFill(shard, signedLots, fill, trade.isLate);
+        bookkeeper.rememberFill(shard, signedUnits, fill, trade.isLate);
         out.fillApplied(shard, side, feeAssetId, fill);
         out.positionChanged(shard);
-        onBooked(shard, order, fill);
+        onBooked(shard, order, fill, fractionUnits);
         trades.afterFill(shard);
         if (order == null && levels.has(Behaviour.RECOVERED_OWNERS)) {
             expireReusedAttempt(shard, fill);
@@ -202,11 +208,11 @@ public final class Executions implements Leases.Listener {
     }
 
     /** Counts a fill for its order, or reports that it has none. */
-    private void onBooked(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill) {
+    private void onBooked(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, long fractionUnits) {
         if (order != null) {
             orders.use(order);
             supervision.onExecution(shard, order.strategyId);
-            count(order, fill);
+            count(order, fill, fractionUnits);
             orders.endUse();
         } else if (fill.fillOrigin() == FillOrigin.ORDER) {
             anomaly(AnomalyKind.FILL_OF_UNKNOWN_ORDER, shard, fill, fill.quantityLots());
@@ -283,27 +289,30 @@ public final class Executions implements Leases.Listener {
                         || (order.orderId < orders.firstSafeId() && report.ownerId() != ExecutionReport.UNKNOWN_OWNER));
     }
 
-    private void count(SyntheticOrder order, ExecutionReport fill) {
+    private void count(SyntheticOrder order, ExecutionReport fill, long fractionUnits) {
         final Attempt attempt = order.attempt;
         final boolean isLate = order.isEnded() || fill.attempt() < attempt.number;
-        order.filledLots += fill.quantityLots();
+        final long lots =
+                fill.quantityLots() + (fractionUnits == 0 ? 0 : FillFractions.addToOrder(order, fractionUnits));
+        order.filledLots += lots;
         if (isLate) {
             anomaly(AnomalyKind.LATE_FILL, order, fill.tradeId(), fill.quantityLots());
         }
         if (order.leavesLots() < 0) {
             anomaly(AnomalyKind.OVERFILL, order, fill.tradeId(), -order.leavesLots());
         }
-        listener.onFill(order, fill.priceTicks(), fill.quantityLots());
+        listener.onFill(order, fill.priceTicks(), lots);
         if (order.isBackstop()) {
-            desk.policy().backstops().onFill(order, fill.quantityLots());
+            desk.policy().backstops().onFill(order, lots);
         } else {
-            desk.policy().trades().onFill(order, fill.quantityLots());
+            desk.policy().trades().onFill(order, lots);
         }
         if (fill.attempt() < attempt.number) {
             goOn(order);
             return;
         }
-        attempt.filledLots += fill.quantityLots();
+        attempt.filledLots +=
+                fill.quantityLots() + (fractionUnits == 0 ? 0 : FillFractions.addToAttempt(order, fractionUnits));
         final OrderState next = OrderState.next(
                 attempt.state, ExecutionKind.FILL, attempt.quantityLots - attempt.filledLots, attempt.filledLots);
         if (next == null) {

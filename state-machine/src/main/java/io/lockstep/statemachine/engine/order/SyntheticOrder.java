@@ -41,6 +41,7 @@ public final class SyntheticOrder {
     RejectReason reason = RejectReason.NONE;
     Goal goal = Goal.FILL;
     long filledLots;
+    long fractionUnits;
     int retriesLeft;
     long retryUntilNs;
     long newPriceTicks;
@@ -91,6 +92,7 @@ public final class SyntheticOrder {
         reason = RejectReason.NONE;
         goal = Goal.FILL;
         filledLots = 0;
+        fractionUnits = 0;
         retriesLeft = newTerms.retries;
         retryUntilNs = 0;
         newPriceTicks = 0;

@@ -228,7 +228,9 @@ public final class StrategyRuntime implements OrderListener {
         if (leg != null) {
             leg.trade().onFill(order);
         }
-        call(active(order.strategyId()), order, priceTicks, quantityLots, Strategy::onFill);
+        if (quantityLots > 0) { // a fraction counts once it completes a lot
+            call(active(order.strategyId()), order, priceTicks, quantityLots, Strategy::onFill);
+        }
     }
 
     /** It was decided on a proposal. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.statemachine.engine.Events;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limits;
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
@@ -57,7 +58,13 @@ final class LedgerWorld {
 
     boolean fill(Side side, long priceTicks, long lots, long feeUnits, String feeAsset) {
         return bookkeeper.bookFill(
-                shard, side.sign() * lots, 0, priceTicks, feeUnits, assets.idOf(feeAsset), ++tradeId);
+                shard,
+                Money.multiply(side.sign() * lots, shard.instrument().unitsPerLot()),
+                0,
+                priceTicks,
+                feeUnits,
+                assets.idOf(feeAsset),
+                ++tradeId);
     }
 
     Position position() {
