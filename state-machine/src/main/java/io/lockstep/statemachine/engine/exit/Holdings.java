@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.FillFractions;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -26,6 +27,14 @@ final class Holdings {
         return units <= 0 ? 0 : units / shard.instrument().unitsPerLot();
     }
 
+    /** A live attempt still claims a lot that it has partly filled, so that lot counts as held. Cancelling would strand its rest. */
+    static long exactLots(SyntheticOrder order) {
+        final Shard shard = order.shard();
+        final long units = -order.side().sign() * shard.owners().units(order.ownerId())
+                + (order.attempt().state().isFinal() ? 0 : FillFractions.attemptUnits(order));
+        return units <= 0 ? 0 : units / shard.instrument().unitsPerLot();
+    }
+
     static long toStep(Shard shard, long lots) {
         return lots <= 0 ? 0 : lots - lots % OrderSizes.stepLots(shard);
     }
@@ -37,7 +46,7 @@ final class Holdings {
     /** The most that an order's next attempt may close. That is either its owner's position or unowned coins, never both. */
     static long closableLots(SyntheticOrder order) {
         final Shard shard = order.shard();
-        final long lots = exactLots(shard, order.ownerId(), order.side());
+        final long lots = exactLots(order);
         if (hasWalletPart(order)) {
             return toStep(
                     shard,

@@ -212,9 +212,7 @@ final class Room {
                 final boolean sellsWallet = Holdings.sellsWallet(order);
                 final long key = (sellsWallet ? WALLET_KEY : order.ownerId() + 1L)
                         * order.side().sign();
-                final long heldLots = sellsWallet
-                        ? Holdings.unownedLots(shard)
-                        : Holdings.exactLots(shard, order.ownerId(), order.side());
+                final long heldLots = sellsWallet ? Holdings.unownedLots(shard) : Holdings.exactLots(order);
                 final long openingLots = Holdings.openingLots(order);
                 final long claimedLots = claimedByOwner.get(key);
                 if (!sellsWallet && isOverbooked(order)) {
