@@ -11,7 +11,6 @@ import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.venue.exchange.account.Holding;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The only gateway shuts down while a backstop changes. Each response takes 250 ms. */
-@Tag("slow")
 class ShutdownTest {
     @TempDir
     private Path directory;
