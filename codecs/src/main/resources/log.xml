@@ -663,6 +663,7 @@
         <field name="fillOrigin" id="16" type="FillOrigin" description="Of a fill; ORDER otherwise."/>
         <field name="feeAsset" id="17" type="Asset" description="Of a fill; empty is the instrument's settlement asset."/>
         <field name="ownerTag" id="18" type="int32" sinceVersion="6" description="The owner id in the client order id, plus 1; 0 if it has none."/>
+        <field name="lotFraction" id="19" type="int64" sinceVersion="7" description="Of a fill with venueCode 1000: what it has beyond quantityLots, in 10^-12 of a lot."/>
     </sbe:message>
 
     <sbe:message name="FillIdsReport" id="67" sinceVersion="5" description="For audits: the venue's own ids of the preceding fill, if they are text. It changes no state.">

@@ -13,9 +13,12 @@ import io.lockstep.commands.SetStop;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
+import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
+import io.lockstep.gatewayingress.feed.SettledMarket;
+import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.simulation.world.CommandText;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.Shard;
@@ -45,6 +48,7 @@ final class MonthCell implements AutoCloseable {
     private final Path directory;
     private final MonthLog.Session feed;
     private final MarketDataWriter prices;
+    private final SettledMarket settled;
     private final MonthLog.Session operator;
     private final MonthLog.Session approver;
     private final CommandValidator validator;
@@ -53,11 +57,24 @@ final class MonthCell implements AutoCloseable {
     private boolean isSlow;
 
     MonthCell(Venue market, int symbols, long responseNs, Path directory, @Nullable Consumer<String> story) {
+        this(market, symbols, -8, responseNs, directory, story);
+    }
+
+    /** @param lotExponent a lot of the log is 10 to this power of a coin; the venue counts in 10^-8 */
+    MonthCell(
+            Venue market,
+            int symbols,
+            int lotExponent,
+            long responseNs,
+            Path directory,
+            @Nullable Consumer<String> story) {
         this.directory = directory;
         exchange = new StrictExchange(time, market, symbols, responseNs);
         log = new MonthLog(time, story);
         feed = log.open("FEED:feed", 1);
         prices = new MarketDataWriter(feed.writer);
+        settled = new SettledMarket(prices);
+        IntStream.range(0, symbols).forEach(id -> settled.settle(id, new Units(-2, lotExponent)));
         operator = log.open("OPERATOR:one", 2);
         approver = log.open("OPERATOR:two", 3);
         validator = new CommandValidator(
@@ -70,7 +87,7 @@ final class MonthCell implements AutoCloseable {
     }
 
     void readRules(int id) {
-        prices.define(exchange.definition(id));
+        require(settled.define(exchange.definition(id)), "the feed has skipped instrument " + id);
         prices.poll();
         feed.flush();
     }
@@ -98,6 +115,12 @@ final class MonthCell implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    List<String> shutDownGateway(GracefulShutdown.Policy policy) {
+        final List<String> warnings = Objects.requireNonNull(gateway).shutDown(policy, this::tick);
+        killGateway();
+        return warnings;
     }
 
     void killGateway() {
@@ -140,9 +163,9 @@ final class MonthCell implements AutoCloseable {
                         .input());
     }
 
-    RejectReason buy(int id, long lots) {
+    RejectReason buy(int id, long units) {
         return attempt(CommandText.parse(
-                PlaceOrder.class, "side=BUY type=MARKET shard=" + id + " quantity=" + BigDecimal.valueOf(lots, 8)));
+                PlaceOrder.class, "side=BUY type=MARKET shard=" + id + " quantity=" + BigDecimal.valueOf(units, 8)));
     }
 
     /** 5% below the price. */
@@ -163,6 +186,11 @@ final class MonthCell implements AutoCloseable {
 
     List<OwnedPosition> positions() {
         return List.of(new Protection(log.state()).positions());
+    }
+
+    long stepUnits(int id) {
+        return shard(id).instrument().quantityStepLots()
+                * shard(id).instrument().unitsPerLot();
     }
 
     boolean isFlat(int id) {
@@ -214,12 +242,12 @@ final class MonthCell implements AutoCloseable {
 
     void publishPrices() {
         exchange.publish(exchange.venue.marketData());
-        exchange.publish(prices);
+        exchange.publish(settled);
         prices.poll();
         feed.flush();
     }
 
-    private void tick() {
+    void tick() {
         time.advance(TICK_NS);
         final boolean carries = !isSlow || time.nowNs() % SLOW_TICK_NS == 0;
         if (gateway != null && carries) {
