@@ -3,6 +3,7 @@ package io.lockstep.simulation;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.positions.Action;
+import io.lockstep.simulation.positions.Combinations;
 import io.lockstep.simulation.recovery.RecoveryPlan;
 import io.lockstep.simulation.world.ClusterSettings;
 import io.lockstep.simulation.world.TradedWorld;
@@ -143,6 +144,28 @@ record Knobs(
                 Broken.NOTHING,
                 hasNearLimits(seed) ? Action.withNearLimits(script, random) : script,
                 false);
+    }
+
+    /** Adds features to a position world. They have their own random stream, so the worlds of stored seeds remain available without them. */
+    Knobs withCombinationsOf(long seed) {
+        if (!world.hasPositions()) {
+            return this;
+        }
+        final SplittableRandom random = new SplittableRandom(Long.reverseBytes(seed));
+        final WorldSettings settings = random.nextBoolean() ? world.withFeeCoin() : world;
+        return new Knobs(
+                random.nextBoolean() && world.isUpgradable() ? settings.withFirstLevel(Levels.NEWEST - 1) : settings,
+                attackMs,
+                isLossy,
+                venueFaults,
+                faults,
+                broken,
+                Combinations.addTo(actions, attackMs, busyShard(seed), random),
+                isLevelFixed);
+    }
+
+    boolean hasFaults() {
+        return isLossy || !faults.isEmpty() || !venueFaults.isEmpty();
     }
 
     /** The same world at one behaviour level, without an upgrade. */

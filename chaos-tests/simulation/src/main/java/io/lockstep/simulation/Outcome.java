@@ -1,5 +1,6 @@
 package io.lockstep.simulation;
 
+import io.lockstep.simulation.world.Encounter;
 import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.Mark;
 import io.lockstep.simulation.world.Violation;
@@ -26,6 +27,7 @@ record Outcome(
         Map<String, Long> faults,
         Map<Mark, Long> marks,
         Map<Exemption, Long> exemptions,
+        Map<Encounter, Long> encounters,
         long hash) {
     boolean isGood() {
         return violations.isEmpty();

@@ -90,6 +90,12 @@ public final class SimulateMain implements Callable<Integer> {
     private boolean hasBackstops;
 
     @Option(
+            names = "--coverage",
+            description =
+                    "Run only position worlds, and print how often each kind of owner met each kind of event with an open position. Exit code 2 if an entry is empty without a reason.")
+    private boolean showsCoverage;
+
+    @Option(
             names = "--venue",
             paramLabel = "NAME",
             completionCandidates = ExchangeNames.class,
@@ -171,7 +177,7 @@ public final class SimulateMain implements Callable<Integer> {
         if (isOfCheckers) {
             return checkers();
         }
-        hasPositions |= hasBackstops;
+        hasPositions |= hasBackstops || showsCoverage;
         final int lowest = hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST;
         if (level != null && (level < lowest || level > Levels.NEWEST)) {
             throw new ParameterException(
@@ -186,6 +192,9 @@ public final class SimulateMain implements Callable<Integer> {
         print(totals);
         if (!totals.failed().isEmpty()) {
             return WRONG;
+        }
+        if (showsCoverage && !totals.encounters().missing().isEmpty()) {
+            return UNSEEN;
         }
         return totals.seeds() >= SEEDS_THAT_COVER && !totals.unseen().isEmpty() ? UNSEEN : 0;
     }
@@ -247,7 +256,7 @@ public final class SimulateMain implements Callable<Integer> {
     }
 
     private Knobs knobs(long ofSeed, boolean isPositionWorld) {
-        final Knobs drawn = Knobs.of(ofSeed, isPositionWorld);
+        final Knobs drawn = Knobs.of(ofSeed, isPositionWorld).withCombinationsOf(ofSeed);
         final Knobs knobs = (level == null ? drawn : drawn.atLevel(level)).withDefaultsOf(ofSeed);
         return venue == null ? knobs.atExchangeOf(ofSeed) : knobs.at(VenueRegistry.named(venue));
     }
@@ -347,6 +356,9 @@ public final class SimulateMain implements Callable<Integer> {
             totals.faults().forEach((fault, times) -> out.printf("%,12d %s%n", times, fault));
             totals.marks().forEach((mark, times) -> out.printf("%,12d seen %s%n", times, mark));
             totals.exemptions().forEach((cause, times) -> out.printf("%,12d exempt %s%n", times, cause.text()));
+            if (showsCoverage) {
+                totals.encounters().lines().forEach(out::println);
+            }
             out.println("never seen: " + totals.unseen());
             out.println(totals.text());
             totals.failed()

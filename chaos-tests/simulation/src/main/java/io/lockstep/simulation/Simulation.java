@@ -15,6 +15,7 @@ import io.lockstep.simulation.world.AgreedLog;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.DoubtEvidence;
+import io.lockstep.simulation.world.Encounter;
 import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.LedgerComparison;
 import io.lockstep.simulation.world.LogEntry;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,6 +73,7 @@ final class Simulation implements ClusterObserver {
     private final World world;
     private final SplittableRandom random;
     private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
+    private final Map<Encounter, Long> encounters = new HashMap<>();
     private final Nemesis nemesis;
     private final @Nullable PositionTrading positions;
     private final Narrator narrator;
@@ -112,7 +115,8 @@ final class Simulation implements ClusterObserver {
                 world,
                 this,
                 new Users(world, this, knobs.actions(), Knobs.busyShard(seed), random.split()),
-                knobs.isLevelFixed());
+                knobs.isLevelFixed(),
+                knobs.hasFaults());
     }
 
     Outcome run() throws IOException {
@@ -296,7 +300,7 @@ final class Simulation implements ClusterObserver {
     @Override
     public void onApplied(LogEntry entry, EngineState behind) {
         if (positions != null) {
-            positions.onApplied(entry, behind);
+            positions.onApplied(entry, behind, sources.isAgain());
             dueNs = Math.min(
                     behind.timers().nextDeadlineNs(),
                     behind.strategies().agenda().nextDueNs());
@@ -327,6 +331,11 @@ final class Simulation implements ClusterObserver {
     @Override
     public void onExemption(Exemption exemption) {
         exemptions.merge(exemption, 1L, Long::sum);
+    }
+
+    @Override
+    public void onEncounter(Encounter encounter) {
+        encounters.merge(encounter, 1L, Long::sum);
     }
 
     @Override
@@ -382,6 +391,7 @@ final class Simulation implements ClusterObserver {
                 faults,
                 marks,
                 exemptions,
+                encounters,
                 world.cluster().agreed().lastHash());
     }
 }

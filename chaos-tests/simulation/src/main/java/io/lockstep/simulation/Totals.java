@@ -27,6 +27,7 @@ final class Totals {
     private final Map<Mark, Long> marks = new EnumMap<>(Mark.class);
     private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     private final List<Outcome> failedPositionWorlds = new ArrayList<>();
+    private final EncounterTable encounters = new EncounterTable();
     private final boolean hasOnlyPositionWorlds;
     private long positionWorlds;
     private long seeds;
@@ -44,6 +45,7 @@ final class Totals {
 
     void add(Outcome outcome) {
         seeds++;
+        encounters.add(outcome.encounters());
         inputs += outcome.inputs();
         attempts += outcome.attempts();
         fills += outcome.fills();
@@ -62,6 +64,7 @@ final class Totals {
     /** A seed's second world adds only its violations and marks, so that the other totals and the hash remain those of the seeds. */
     void addPositionWorld(Outcome outcome) {
         positionWorlds++;
+        encounters.add(outcome.encounters());
         outcome.marks().forEach((mark, times) -> marks.merge(mark, times, Long::sum));
         outcome.exemptions().forEach((cause, times) -> exemptions.merge(cause, times, Long::sum));
         if (!outcome.isGood()) {
@@ -147,6 +150,10 @@ final class Totals {
         return exemptions;
     }
 
+    EncounterTable encounters() {
+        return encounters;
+    }
+
     String json() throws IOException {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
@@ -177,6 +184,7 @@ final class Totals {
                 json.writeNumberField(cause.name(), exemptions.getOrDefault(cause, 0L));
             }
             json.writeEndObject();
+            encounters.write(json);
             json.writeObjectFieldStart("coverage");
             for (final Mark mark : Mark.values()) {
                 json.writeNumberField(mark.name(), marks.getOrDefault(mark, 0L));

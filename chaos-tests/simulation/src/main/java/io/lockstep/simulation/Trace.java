@@ -8,6 +8,7 @@ import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.simulation.positions.Action;
 import io.lockstep.simulation.world.TradedWorld;
+import io.lockstep.simulation.world.WorldSettings;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.Set;
 
 /**
  * What was decided about a world, as JSON: the seed says how the world is made and where its smaller chances come from; what
- * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, initDefaults, attackMs, isLossy, broken, venueFaults} (their
+ * goes wrong stands here, so that it can be made less. Fields: {@code seed, venue, positions, initDefaults, feeCoin, attackMs, isLossy, broken, venueFaults} (their
  * words), {@code faults} (each {@code atMs, kind, target, forMs}), {@code level, isLevelFixed} and {@code actions} (each
  * {@code "atMs kind shard seed"}).
  */
@@ -33,6 +34,7 @@ record Trace(long seed, Knobs knobs) {
             json.writeStringField("venue", knobs.world().exchange().name());
             json.writeBooleanField("positions", knobs.world().hasPositions());
             json.writeBooleanField("initDefaults", knobs.world().rules().hasInitDefaults());
+            json.writeBooleanField("feeCoin", knobs.world().rules().hasFeeCoin());
             json.writeNumberField("attackMs", knobs.attackMs());
             json.writeBooleanField("isLossy", knobs.isLossy());
             json.writeStringField("broken", knobs.broken().name());
@@ -71,6 +73,7 @@ record Trace(long seed, Knobs knobs) {
             Exchange exchange = VenueRegistry.DEFAULT;
             boolean hasPositions = false;
             boolean hasInitDefaults = false;
+            boolean hasFeeCoin = false;
             long attackMs = 0;
             boolean isLossy = false;
             Knobs.Broken broken = Knobs.Broken.NOTHING;
@@ -87,6 +90,7 @@ record Trace(long seed, Knobs knobs) {
                     case "venue" -> exchange = VenueRegistry.named(json.getText());
                     case "positions" -> hasPositions = json.getBooleanValue();
                     case "initDefaults" -> hasInitDefaults = json.getBooleanValue();
+                    case "feeCoin" -> hasFeeCoin = json.getBooleanValue();
                     case "attackMs" -> attackMs = json.getLongValue();
                     case "isLossy" -> isLossy = json.getBooleanValue();
                     case "broken" -> broken = Knobs.Broken.valueOf(json.getText());
@@ -101,10 +105,11 @@ record Trace(long seed, Knobs knobs) {
             require(level >= 0 && level <= Levels.NEWEST, "unknown level " + level);
             final Knobs varied = Knobs.of(seed, hasPositions).at(exchange);
             final Knobs drawn = hasInitDefaults ? varied.withDefaultsOf(seed) : varied;
+            final WorldSettings world = hasFeeCoin ? drawn.world().withFeeCoin() : drawn.world();
             return new Trace(
                     seed,
                     new Knobs(
-                            level == 0 ? drawn.world() : drawn.world().withFirstLevel(level),
+                            level == 0 ? world : world.withFirstLevel(level),
                             attackMs,
                             isLossy,
                             venueFaults,

@@ -53,7 +53,24 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         PAIR_LIST(2),
         FAILOVER_AT_CANCEL(1),
         /** Only {@link #withNearLimits} adds it. */
-        BOT_NEAR_LIMIT(0);
+        BOT_NEAR_LIMIT(0),
+        // Only Combinations adds the rest.
+        USE_LEVERAGE(0),
+        SET_LEVERAGE(0),
+        HANDLE_EXITS(0),
+        EXIT_STRATEGY(0),
+        BOT_ADDITION(0),
+        SELL_OWN_COINS(0),
+        EXPOSURE_LIMIT(0),
+        OWNER_LOSS_LIMIT(0),
+        FUNDING(0),
+        DROP_PAIR(0),
+        RETIRE_PAIR(0),
+        ADD_PAIR(0),
+        SHUTDOWN(0),
+        SHUTDOWN_AT_CANCEL(0),
+        USE_TAKE_PROFITS(0),
+        PROBE_ENTRY(0);
 
         private final int weight;
 

@@ -57,4 +57,14 @@ public record ApiView(EngineState state) implements UserView {
         return Stream.of(new Protection(state).monitored())
                 .anyMatch(each -> each.shardId() == shardId && each.state().isUnprotected());
     }
+
+    @Override
+    public int level() {
+        return state.levels().current();
+    }
+
+    @Override
+    public String asset(int assetId) {
+        return state.assets().name(assetId);
+    }
 }

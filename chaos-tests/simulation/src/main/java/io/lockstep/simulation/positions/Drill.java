@@ -43,13 +43,24 @@ public final class Drill {
 
     /** @param level that an upgrade must reach first */
     public void run(SplittableRandom random, int level) throws IOException {
+        if (heal(level)) {
+            closeAll(random);
+        }
+    }
+
+    /** Returns whether the cell has recovered. */
+    boolean heal(int level) throws IOException {
         world.market().deepen();
         await(HEAL_SECONDS, this::isHealed);
         users.finish();
         if (!await(HEAL_SECONDS, () -> isHealed() && raise(level) && unkill())) {
             observer.onViolation(Checker.SETTLED, world.condition());
-            return;
+            return false;
         }
+        return true;
+    }
+
+    void closeAll(SplittableRandom random) throws IOException {
         if (random.nextInt(3) == 0) {
             console.send(SetLimit.class, "limit=CLOSE_ON_LOSS value=1");
             console.send(SetLimit.class, "limit=DRAWDOWN_UNITS value=0.05");

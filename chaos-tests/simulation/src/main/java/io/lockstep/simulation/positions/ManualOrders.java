@@ -21,6 +21,13 @@ record ManualOrders(World world, Console console, int shardId, SplittableRandom 
         place(random.nextInt(4) == 0 ? -entrySide() : entrySide(), lots(), "");
     }
 
+    /** More than the operator's position, so that the rest are the wallet's own coins or those of strategies. */
+    void sellCoins() {
+        if (TradedWorld.isSpot(shardId)) {
+            place(-1, inSteps(Math.max(0, held(SyntheticOrder.NO_STRATEGY))) + lots(), entryPrice(-1));
+        }
+    }
+
     void limit() {
         final int side = random.nextBoolean() ? 1 : -1;
         place(side, lots(), " price=" + away(-side) + oneIn(5, " reduceOnly") + oneIn(8, " expiresAfter=3s"));

@@ -1,13 +1,22 @@
 package io.lockstep.simulation.positions;
 
 import io.lockstep.simulation.stops.UserView;
+import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A strategy's or the operator's part of a shard's position. */
 record Owner(int shardId, int strategyId) {
+    static final List<Owner> ALL = IntStream.range(0, TradedWorld.SHARDS)
+            .boxed()
+            .flatMap(shardId -> IntStream.concat(
+                            IntStream.range(0, Traders.COUNT), IntStream.of(SyntheticOrder.NO_STRATEGY))
+                    .mapToObj(id -> new Owner(shardId, id)))
+            .toList();
+
     static Owner of(SyntheticOrder order) {
         return new Owner(order.shard().shardId(), order.strategyId());
     }
@@ -20,6 +29,20 @@ record Owner(int shardId, int strategyId) {
             open.add(order);
         }
         return open;
+    }
+
+    boolean isOperator() {
+        return strategyId == SyntheticOrder.NO_STRATEGY;
+    }
+
+    /** @param kind a scope's kind, in the enum of the engine or of a schema */
+    boolean isIn(Enum<?> kind, int id) {
+        return switch (kind.name()) {
+            case "ACCOUNT" -> id == TradedWorld.account(shardId);
+            case "STRATEGY" -> id == strategyId;
+            case "SHARD" -> id == shardId;
+            default -> true;
+        };
     }
 
     long lots(EngineState state) {

@@ -22,6 +22,8 @@ final class RandomBot {
     private final UnsequencedClient client;
     private long position;
     private long messages;
+    private int leverage;
+    private boolean takesProfits;
 
     RandomBot(World world) {
         this.world = world;
@@ -75,43 +77,100 @@ final class RandomBot {
         final boolean hasLimit = canAdjust && (isNearLimit || random.nextInt(3) == 0);
         final long rangeTicks = ticks / (isNearLimit ? 12_000 : 500);
         final boolean reprices = hasLimit && isNearLimit && random.nextInt(3) == 0;
-        final var intents = decision.intentsCount((resizes ? 1 : 2) + (hasLimit ? 1 : 0) + (reprices ? 1 : 0));
-        intents.next()
-                .kind(resizes ? IntentKind.RESIZE : IntentKind.TARGET_LOTS)
-                .shardId(shardId)
-                .value(lots)
-                .priceTicks(0)
-                .key(0);
+        final var intents = intents(
+                decision, shardId, (resizes ? 1 : takesProfits ? 3 : 2) + (hasLimit ? 1 : 0) + (reprices ? 1 : 0));
+        put(intents, resizes ? IntentKind.RESIZE : IntentKind.TARGET_LOTS, shardId, lots, 0);
         if (hasLimit) {
-            intents.next()
-                    .kind(random.nextBoolean() ? IntentKind.LIMIT_OR_MARKET : IntentKind.LIMIT_OR_CANCEL)
-                    .shardId(shardId)
-                    .value(ticks + random.nextLong(-rangeTicks, rangeTicks))
-                    .priceTicks(0)
-                    .key(random.nextLong(1, SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos()));
+            put(
+                    intents,
+                    random.nextBoolean() ? IntentKind.LIMIT_OR_MARKET : IntentKind.LIMIT_OR_CANCEL,
+                    shardId,
+                    ticks + random.nextLong(-rangeTicks, rangeTicks),
+                    random.nextLong(1, SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos()));
         }
         if (reprices) {
-            intents.next()
-                    .kind(IntentKind.REPRICE)
-                    .shardId(shardId)
-                    .value(random.nextBoolean() ? TradeRequest.BEST_BID : TradeRequest.BEST_ASK)
-                    .priceTicks(0)
-                    .key(0);
+            put(
+                    intents,
+                    IntentKind.REPRICE,
+                    shardId,
+                    random.nextBoolean() ? TradeRequest.BEST_BID : TradeRequest.BEST_ASK,
+                    0);
+        }
+        if (!resizes && takesProfits) {
+            put(intents, IntentKind.TAKE_PROFIT, shardId, 2 * ticks - stopTicks, 0);
         }
         if (!resizes) {
-            intents.next()
-                    .kind(IntentKind.STOP_LOSS)
-                    .shardId(shardId)
-                    .value(stopTicks)
-                    .priceTicks(0)
-                    .key(0);
+            put(intents, IntentKind.STOP_LOSS, shardId, stopTicks, 0);
         }
-        decision.reasonsCount(0);
-        decision.checkpointCount(1).next().word(++messages);
-        client.say(decision);
+        commit(decision);
         return (resizes ? "the bot resizes to " : "the bot targets ") + TradedWorld.quantity(lots) + " on shard "
                 + shardId + (hasLimit ? " with a limit" : "")
                 + (resizes ? "" : ", stop " + TradedWorld.price(stopTicks));
+    }
+
+    void useTakeProfits() {
+        takesProfits = true;
+    }
+
+    void useLeverage(int value) {
+        leverage = value;
+    }
+
+    /** Adds to its position with a limit that the market is unlikely to reach, and then at market. Returns a description. */
+    String add(int shardId, SplittableRandom random) {
+        final BotStrategy bot = BotStrategy.of(world.engine().strategies().find(Traders.BOT));
+        final long held = new Owner(shardId, Traders.BOT).lots(world.engine());
+        if (bot == null
+                || !bot.lease().isOnline()
+                || held == 0
+                || !world.engine().levels().has(Behaviour.ADJUSTABLE_TRADES)) {
+            return act(shardId, false, random);
+        }
+        position = world.time().nowNs();
+        final BotDecisionEncoder decision = client.begin(new BotDecisionEncoder())
+                .strategyId(Traders.BOT)
+                .epoch(bot.lease().epoch())
+                .sequence(bot.lease().sequence() + 1)
+                .position(position)
+                .eventTimeNs(position)
+                .checkpointBytes(Long.BYTES)
+                .end(DecisionEnd.COMMIT);
+        final long lots = held + Long.signum(held) * random.nextLong(100, 300);
+        final long ticks = world.market().bidTicks(shardId);
+        final var intents = intents(decision, shardId, 2);
+        put(intents, IntentKind.RESIZE, shardId, lots, 0);
+        put(
+                intents,
+                IntentKind.LIMIT_OR_MARKET,
+                shardId,
+                ticks - Long.signum(held) * ticks / 1_000,
+                random.nextLong(1, SimulatedStrategies.MAX_LIMIT_TIMEOUT.toNanos()));
+        commit(decision);
+        return "the bot adds up to " + TradedWorld.quantity(lots) + " on shard " + shardId + " with a limit";
+    }
+
+    private BotDecisionEncoder.IntentsEncoder intents(BotDecisionEncoder decision, int shardId, int count) {
+        if (leverage == 0 || TradedWorld.isSpot(shardId)) {
+            return decision.intentsCount(count);
+        }
+        return decision.intentsCount(count + 1)
+                .next()
+                .kind(IntentKind.LEVERAGE)
+                .shardId(shardId)
+                .value(leverage)
+                .priceTicks(0)
+                .key(0);
+    }
+
+    private static void put(
+            BotDecisionEncoder.IntentsEncoder intents, IntentKind kind, int shardId, long value, long key) {
+        intents.next().kind(kind).shardId(shardId).value(value).priceTicks(0).key(key);
+    }
+
+    private void commit(BotDecisionEncoder decision) {
+        decision.reasonsCount(0);
+        decision.checkpointCount(1).next().word(++messages);
+        client.say(decision);
     }
 
     private static boolean rarely(SplittableRandom random) {

@@ -99,14 +99,14 @@ final class RandomCommands {
         add(
                 1,
                 new AdjustmentRequestedEncoder(),
-                m -> m.accountId(account()).amountUnits(1).asset("BNB"));
+                m -> m.accountId(account()).amountUnits(1).asset("DOT"));
         add(
                 1,
                 new CorrectionRequestedEncoder(),
                 m -> m.accountId(account())
                         .shardId(Shard.NONE)
                         .amount(1)
-                        .asset("BNB")
+                        .asset("DOT")
                         .reason("simulated"));
         add(
                 1,

@@ -17,9 +17,14 @@ final class RandomSignals {
     private final World world;
 
     private final List<Signal> sent = new ArrayList<>();
+    private boolean takesProfits;
 
     RandomSignals(World world) {
         this.world = world;
+    }
+
+    void useTakeProfits() {
+        takesProfits = true;
     }
 
     /** Returns a description. */
@@ -29,6 +34,16 @@ final class RandomSignals {
                 ? sent.get(random.nextInt(Math.max(0, sent.size() - RECENT), sent.size()))
                 : next(shardId, random);
         sent.add(signal);
+        return send(signal);
+    }
+
+    /** A valid signal for a small long position. Returns a description. */
+    String enter(int shardId) {
+        return send(
+                new Signal(shardId, world.time().nowNs(), 200, world.market().bidTicks(shardId) * 99 / 100));
+    }
+
+    private String send(Signal signal) {
         world.desk()
                 .say(world.desk()
                         .begin(new SignalReceivedEncoder())
@@ -37,7 +52,10 @@ final class RandomSignals {
                         .timeNs(signal.timeNs())
                         .positionLots(signal.lots())
                         .stopTicks(signal.stopTicks())
-                        .takeProfitTicks(0));
+                        .takeProfitTicks(
+                                takesProfits && signal.stopTicks() > 0
+                                        ? 2 * world.market().bidTicks(signal.shardId()) - signal.stopTicks()
+                                        : 0));
         return "the hook targets " + TradedWorld.quantity(signal.lots()) + " on shard " + signal.shardId() + ", stop "
                 + TradedWorld.price(signal.stopTicks());
     }

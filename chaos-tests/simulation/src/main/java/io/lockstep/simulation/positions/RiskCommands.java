@@ -2,6 +2,7 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.commands.CancelAll;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.simulation.world.TradedWorld;
@@ -52,6 +53,29 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
         }
         console.send(
                 SetLimit.class, "limit=DRAWDOWN_UNITS value=" + BigDecimal.valueOf(1L << random.nextInt(9), 2) + scope);
+    }
+
+    /** Some trades reach it, and others do not. */
+    void ownerLossLimit() {
+        console.send(
+                SetLimit.class,
+                "limit=" + (random.nextBoolean() ? "DAILY_LOSS_UNITS" : "DRAWDOWN_UNITS") + " value="
+                        + BigDecimal.valueOf(1L << random.nextInt(9), 2) + " strategy="
+                        + random.nextInt(Traders.COUNT));
+    }
+
+    /** No position reaches it, but each entry needs a valuation. */
+    void wideExposureLimit() {
+        console.send(
+                SetLimit.class,
+                "value=100000 limit=" + (random.nextBoolean() ? "GROSS_EXPOSURE_UNITS" : "FUNDS_UNITS account=0"));
+    }
+
+    void leverage() {
+        console.send(
+                SetLeverage.class,
+                "shard=" + shardId
+                        + (random.nextInt(4) == 0 ? " release" : " mode=CROSS leverage=" + random.nextInt(11, 20)));
     }
 
     /** Resumes the selected scopes that are restricted, and returns whether there were none. */

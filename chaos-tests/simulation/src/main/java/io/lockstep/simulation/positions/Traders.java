@@ -85,24 +85,44 @@ final class Traders {
         final boolean ends = random.nextInt(5) == 0;
         final List<Integer> selected = ends ? List.of() : random.nextBoolean() ? ALL_SHARDS : without(shardId);
         definePortfolio(id, ALL_SHARDS);
-        final PairsSelectedEncoder message = desk.begin(new PairsSelectedEncoder())
-                .strategyId(id)
-                .candidates(ends ? 0 : TradedWorld.SHARDS)
-                .rule("simulated");
-        final var shards = message.shardsCount(selected.size());
-        selected.forEach(each -> shards.next().shardId(each));
-        desk.say(message);
+        select(id, selected);
         if (!ends && random.nextBoolean()) {
             definePortfolio(id, selected);
         }
         return "the pair list of owner-" + id + (ends ? " ends" : " selects the shards " + selected);
     }
 
+    /** An empty selection ends the pair list. */
+    void select(int id, List<Integer> selected) {
+        final PairsSelectedEncoder message = desk.begin(new PairsSelectedEncoder())
+                .strategyId(id)
+                .candidates(selected.isEmpty() ? 0 : TradedWorld.SHARDS)
+                .rule("simulated");
+        final var shards = message.shardsCount(selected.size());
+        selected.forEach(each -> shards.next().shardId(each));
+        desk.say(message);
+    }
+
+    void useLeverage(SplittableRandom random) {
+        PORTFOLIOS.forEach(id -> set(id, SimulatedStrategies.LEVERAGE, leverage(random)));
+        set(BRACKETS, SimulatedStrategies.LEVERAGE, leverage(random));
+    }
+
+    /** Few values, so that owners often agree. */
+    static int leverage(SplittableRandom random) {
+        return random.nextBoolean() ? 5 : 10;
+    }
+
+    void handleExits() {
+        set(BRACKETS, SimulatedStrategies.HANDLES_EXIT, 1);
+        command(BRACKETS, StrategyAction.START);
+    }
+
     private static List<Integer> without(int shardId) {
         return ALL_SHARDS.stream().filter(each -> each != shardId).toList();
     }
 
-    private void definePortfolio(int id, List<Integer> shardIds) {
+    void definePortfolio(int id, List<Integer> shardIds) {
         final String kind = switch (id) {
             case MANAGED -> SimulatedStrategies.MANAGED_PORTFOLIO;
             case BOT -> "bot:";

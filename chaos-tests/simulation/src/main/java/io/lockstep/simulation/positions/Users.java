@@ -3,11 +3,13 @@ package io.lockstep.simulation.positions;
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.simulation.stops.Setup;
+import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.OutsideAccess;
 import io.lockstep.simulation.world.TradedWorld;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.simulation.world.World;
+import io.lockstep.statemachine.engine.Behaviour;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -31,6 +33,9 @@ public final class Users {
     private int next;
     private boolean failsOverAtCancel;
     private long withdrawnNs;
+    private boolean shutsDownAtCancel;
+    private boolean isShutdownDue;
+    private boolean probesEntry;
 
     /** @param busyShard where most tick strategies trade */
     public Users(World world, ClusterObserver observer, List<Action> script, int busyShard, SplittableRandom random) {
@@ -49,12 +54,14 @@ public final class Users {
     }
 
     /** What the checker needs to know about a world with these users. */
-    public static Setup setup(World world, boolean checksAllLevels) {
+    public static Setup setup(World world, boolean checksAllLevels, int outcomeLevel) {
         return new Setup(
                 world.settings().rules(),
                 world.market().isHedged(),
                 Traders.TICK_STRATEGIES,
-                checksAllLevels || !world.settings().isUpgradable());
+                List.of(Traders.MOMENTUM, Traders.MARKET_MAKER),
+                checksAllLevels || world.settings().firstLevel() >= StopChecker.LEVEL,
+                outcomeLevel);
     }
 
     public void start(SplittableRandom random) throws IOException {
@@ -75,11 +82,24 @@ public final class Users {
 
     /** A backstop is replaced within milliseconds, so random faults would rarely interrupt that. */
     void onBackstopCancelling() throws IOException {
+        isShutdownDue |= shutsDownAtCancel;
+        shutsDownAtCancel = false;
         if (failsOverAtCancel && world.isCalm()) {
             failsOverAtCancel = false;
             observer.onAction("gateway 1 is killed while it cancels a backstop");
             world.killGateway(0);
         }
+    }
+
+    /** Returns whether the operator has decided to shut the gateways down since the last call. */
+    boolean takeShutdown() {
+        final boolean isDue = isShutdownDue;
+        isShutdownDue = false;
+        return isDue;
+    }
+
+    boolean probesEntry() {
+        return probesEntry;
     }
 
     /** No strategy makes another decision, and no kill file remains. */
@@ -135,6 +155,45 @@ public final class Users {
             case GAP -> gap(shardId, random.nextLong(-GAP_PPM, GAP_PPM));
             case PAIR_LIST -> observer.onAction(traders.selectPairs(shardId, random));
             case FAILOVER_AT_CANCEL -> failsOverAtCancel = true;
+            default -> combine(action, orders, risk, random);
+        }
+    }
+
+    private void combine(Action action, ManualOrders orders, RiskCommands risk, SplittableRandom random) {
+        final int shardId = action.shardId();
+        final PairRotation pairs = new PairRotation(world, console, traders, shardId);
+        switch (action.kind()) {
+            case USE_LEVERAGE -> useLeverage(random);
+            case USE_TAKE_PROFITS -> {
+                bot.useTakeProfits();
+                hook.useTakeProfits();
+            }
+            case SET_LEVERAGE -> risk.leverage();
+            case HANDLE_EXITS -> run("the bracket strategy starts, and handles its exit", traders::handleExits);
+            case EXIT_STRATEGY ->
+                control(
+                        random.nextBoolean() ? Traders.BRACKETS : random.nextInt(Traders.COUNT),
+                        random.nextBoolean() ? "GRACEFUL_EXIT" : "FORCE_EXIT");
+            case BOT_ADDITION -> observer.onAction(bot.add(shardId, random));
+            case SELL_OWN_COINS -> orders.sellCoins();
+            case EXPOSURE_LIMIT -> risk.wideExposureLimit();
+            case OWNER_LOSS_LIMIT -> risk.ownerLossLimit();
+            case FUNDING -> run("funding is due", world.market()::payFunding);
+            case DROP_PAIR -> run("all strategies drop shard " + shardId, pairs::drop);
+            case RETIRE_PAIR -> run("all strategies remove shard " + shardId, pairs::retire);
+            case ADD_PAIR -> run("all strategies add shard " + shardId, pairs::add);
+            case SHUTDOWN -> isShutdownDue = true;
+            case SHUTDOWN_AT_CANCEL -> shutsDownAtCancel = true;
+            case PROBE_ENTRY -> probesEntry = true;
+            default -> throw new IllegalArgumentException("no user performs " + action.kind());
+        }
+    }
+
+    private void useLeverage(SplittableRandom random) {
+        if (world.engine().levels().has(Behaviour.VENUE_EVENTS)) {
+            observer.onAction("the strategies request their leverage before each entry");
+            traders.useLeverage(random);
+            bot.useLeverage(Traders.leverage(random));
         }
     }
 

@@ -86,7 +86,7 @@ public final class RecoverySimulation implements ClusterObserver {
         reader = new ModelledReader(log, this::onViolation);
 
         users = new Users(world, this, actions, plan.busyShard(), random.split());
-        stops = new StopChecker(Users.setup(world, false), recovered);
+        stops = new StopChecker(Users.setup(world, false, Integer.MAX_VALUE), recovered);
     }
 
     public void run() throws IOException {

@@ -149,5 +149,8 @@ record Attempts(CellRecord cell) {
                         ? Exemption.BACKSTOP_CANCELLED_OUTSIDE
                         : Exemption.BACKSTOP_FAILED;
         order.holding.failuresNs.put(failure, cell.verdicts.runningNs());
+        if (order.role == Role.TARGET) {
+            order.holding.failuresNs.put(Exemption.FAILED_TARGET, cell.verdicts.runningNs());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.simulation.stops.Order.Role;
@@ -49,6 +50,21 @@ record BackstopRules(CellRecord cell) {
         }
         if (coveredLots < wantedLots(holding, stops)) {
             cell.verdicts.owe(holding, COVER, causes(holding, stops, ppm, coveredLots));
+        }
+    }
+
+    /** A position that had a backstop before a graceful shutdown has one after it. */
+    void checkShutdown(Holding holding, Set<String> venueStops) {
+        final long ppm = cell.restrictions.limit(RiskLimit.BACKSTOP_PPM, holding);
+        final List<Order> stops = stops(holding);
+        if (ppm > 0
+                && wantedLots(holding, stops) > 0
+                && delays(holding).containsAll(causes(holding, stops, ppm, 0))
+                && venueStops.stream()
+                        .map(ClientOrderId::parse)
+                        .noneMatch(id -> id.shardId() == holding.shard.id && id.ownerId() == holding.owner)) {
+            cell.verdicts.fail(
+                    Checker.BACKSTOPPED, holding + " has lost its backstop in a graceful shutdown, without a warning");
         }
     }
 

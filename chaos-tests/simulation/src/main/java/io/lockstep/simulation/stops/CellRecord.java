@@ -22,6 +22,9 @@ final class CellRecord {
     /** Including those that have ended, since a fill can be late. */
     final Map<Long, Order> orders = new HashMap<>();
 
+    /** The behaviour level before the current input. */
+    int level;
+
     CellRecord(Setup setup, ClusterObserver observer) {
         this.setup = setup;
 
@@ -39,6 +42,10 @@ final class CellRecord {
                             + holding.shard.unownedLots() + ", bid " + holding.shard.bidTicks);
                     holding.orders.forEach(order -> observer.onNote("checker:   " + order.details()));
                 });
+    }
+
+    boolean checksOutcomes() {
+        return level >= setup.outcomeLevel();
     }
 
     Stream<Holding> holdings() {

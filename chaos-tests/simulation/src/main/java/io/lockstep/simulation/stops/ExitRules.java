@@ -243,7 +243,7 @@ record ExitRules(CellRecord cell) {
     }
 
     /** What excuses an exit of this size from filling now. */
-    private Set<Exemption> causes(Holding holding, int side, long lots) {
+    Set<Exemption> causes(Holding holding, int side, long lots) {
         final ShardRecord shard = holding.shard;
         final Set<Exemption> causes = cell.obstacles(holding);
         if (shard.isUnconfirmed()) {

@@ -3,6 +3,7 @@ package io.lockstep.simulation.stops;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.BalanceReportDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
+import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.CancelAllDecoder;
 import io.lockstep.codecs.log.CancelOrderDecoder;
 import io.lockstep.codecs.log.HoldingsSampledDecoder;
@@ -11,6 +12,8 @@ import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OriginDecoder;
 import io.lockstep.codecs.log.PositionAssignedDecoder;
+import io.lockstep.codecs.log.SignalReceivedDecoder;
+import io.lockstep.codecs.log.StrategyCommandDecoder;
 import io.lockstep.codecs.log.TradeCloseRequestedDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
 import io.lockstep.codecs.log.TradeStopSetDecoder;
@@ -36,9 +39,11 @@ final class Inputs {
 
     private final CellRecord cell;
     private final Ownership ownership;
+    private final CloseRules closes;
     private final Map<Integer, Long> sequences = new HashMap<>();
 
-    Inputs(CellRecord cell, Ownership ownership) {
+    Inputs(CellRecord cell, Ownership ownership, CloseRules closes) {
+        this.closes = closes;
         this.cell = cell;
         this.ownership = ownership;
     }
@@ -77,6 +82,10 @@ final class Inputs {
             case AmendOrderDecoder.TEMPLATE_ID -> once(input, new AmendOrderDecoder(), m -> onAmend(m, view));
             case TradeCloseRequestedDecoder.TEMPLATE_ID ->
                 once(input, new TradeCloseRequestedDecoder(), m -> onClose(m, view));
+            case StrategyCommandDecoder.TEMPLATE_ID -> once(input, new StrategyCommandDecoder(), closes::onCommand);
+            case SignalReceivedDecoder.TEMPLATE_ID ->
+                once(input, new SignalReceivedDecoder(), m -> closes.onTarget(m.shardId(), m.strategyId()));
+            case BotDecisionDecoder.TEMPLATE_ID -> closes.onDecision(input.as(new BotDecisionDecoder()));
             case TradeStopSetDecoder.TEMPLATE_ID -> {
                 return () -> once(input, new TradeStopSetDecoder(), m -> onSetStop(m, view));
             }
@@ -117,13 +126,14 @@ final class Inputs {
         cell.holdings()
                 .filter(Restrictions.Area.of(request.scopeKind(), request.scopeId())::covers)
                 .forEach(holding -> {
-                    holding.orders.forEach(Inputs::release);
+                    holding.orders.forEach(this::release);
+                    closes.onCancel(holding);
                     releaseStop(holding);
                     holding.toCloseLots = 0;
                 });
     }
 
-    private static void release(@Nullable Order order) {
+    private void release(@Nullable Order order) {
         if (order == null) {
             return;
         }
@@ -132,6 +142,7 @@ final class Inputs {
         order.onEntriesCancelled();
 
         if (order.isDue()) {
+            closes.onCancel(order.holding);
             order.holding.toCloseLots = 0;
         }
         if (order.role == Role.STOP) {
@@ -151,6 +162,9 @@ final class Inputs {
             return;
         }
         order.terms = view.order(order.id);
+        if (order.isDue()) {
+            closes.onCancel(order.holding);
+        }
         if (order.isExit()) {
             amendExit(order, request);
         }
@@ -189,6 +203,7 @@ final class Inputs {
         holding.isClosingOnLoss = false;
         holding.toCloseLots = holding.shard.inSteps(request.quantityLots()
                 + holding.shard.inSteps(Math.abs(holding.lots())) * request.fractionPpm() / 1_000_000);
+        closes.onClose(holding, holding.toCloseLots);
     }
 
     private void onSetStop(TradeStopSetDecoder request, UserView view) {

@@ -87,6 +87,7 @@ final class Order {
     boolean isObsolete;
 
     // From the events.
+    long priceTicks;
     long leavesLots;
     long filledLots;
     boolean isEnded;
@@ -124,6 +125,9 @@ final class Order {
     boolean isCancelling;
     /** Whether an order had to wait for this backstop before the venue confirmed it. Only then can its cancellation be sent. */
     boolean isDisplaced;
+
+    /** Whether another exit was due during this attempt of a take-profit. */
+    boolean hasGivenWay;
     /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
     boolean isOvertaken;
 

@@ -20,7 +20,8 @@ record Ownership(CellRecord cell, Division division) {
     void onFill(FillAppliedDecoder fill, UserView view) {
         final ShardRecord shard = cell.shards.get(fill.shardId());
         final int side = CellRecord.sign(fill.side());
-        final long feeUnits = shard.isSpot && side > 0 && cell.setup.rules().isBuyFeeInBase() ? fill.feeUnits() : 0;
+        final long feeUnits =
+                shard.isSpot && view.asset(fill.feeAssetId()).equals(TradedWorld.base(shard.id)) ? fill.feeUnits() : 0;
         final long units = side * fill.quantityLots() * LOT - feeUnits;
         final Order lost = cell.lost.onFill(fill);
         final Order order = lost != null ? lost : cell.orders.get(fill.orderId());

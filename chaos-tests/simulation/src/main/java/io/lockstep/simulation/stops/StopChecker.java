@@ -9,13 +9,10 @@ import io.lockstep.codecs.outbox.CancelAttemptDecoder;
 import io.lockstep.codecs.outbox.FeedChangedDecoder;
 import io.lockstep.codecs.outbox.FeedState;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
-import io.lockstep.codecs.outbox.InputAckDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
 import io.lockstep.codecs.outbox.LeaseChangedDecoder;
 import io.lockstep.codecs.outbox.LeaseRefusedDecoder;
-import io.lockstep.codecs.outbox.LeaseRenewedDecoder;
 import io.lockstep.codecs.outbox.LevelChangedDecoder;
-import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.OrderType;
@@ -46,12 +43,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Follows a log entry by entry, and reviews all positions after each change and five times a second. */
 public final class StopChecker {
     /** From this behaviour level on, the rules hold. */
-    private static final int LEVEL = 9;
+    public static final int LEVEL = 9;
 
     private static final long REVIEW_EVERY_NS = 200 * VirtualTime.MS;
 
@@ -63,6 +59,8 @@ public final class StopChecker {
     private final BotStops bots;
     private final ExitRules exits;
     private final BackstopRules backstops;
+    private final CloseRules closes;
+    private final TargetRules targets;
     private final List<Message> outputs = new ArrayList<>();
     private final List<Order> cancelledBackstops = new ArrayList<>();
     private final Set<Long> closedSessions = new HashSet<>();
@@ -72,7 +70,9 @@ public final class StopChecker {
     public StopChecker(Setup setup, ClusterObserver observer) {
         cell = new CellRecord(setup, observer);
         ownership = new Ownership(cell, new Division(cell));
-        inputs = new Inputs(cell, ownership);
+        closes = new CloseRules(cell);
+        targets = new TargetRules(cell);
+        inputs = new Inputs(cell, ownership, closes);
         newOrders = new NewOrders(cell);
         attempts = new Attempts(cell);
         bots = new BotStops(cell);
@@ -81,12 +81,7 @@ public final class StopChecker {
     }
 
     public void onOutput(DirectBuffer buffer, int offset, int length) {
-        final int template = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
-        if (template != InputAckDecoder.TEMPLATE_ID && template != LeaseRenewedDecoder.TEMPLATE_ID) {
-            final byte[] copy = new byte[length];
-            buffer.getBytes(offset, copy);
-            outputs.add(new Message(new UnsafeBuffer(copy)));
-        }
+        Message.addOutput(outputs, buffer, offset, length);
     }
 
     /** The outputs so far precede the entry's message, and are judged without it. */
@@ -117,6 +112,7 @@ public final class StopChecker {
         outputs(BotLeaseInfoDecoder.TEMPLATE_ID)
                 .forEach(each -> bots.onResponse(input, each.as(new BotLeaseInfoDecoder())));
         afterOutputs.run();
+        cell.level = view.level();
 
         if (!cell.setup.checksFromStart()
                 && !cell.verdicts.isEnforcing()
@@ -149,6 +145,7 @@ public final class StopChecker {
             final long firstId = response.as(new OrdersOpenedDecoder()).firstOrderId();
             if (input.template() == SubmitOrdersDecoder.TEMPLATE_ID && !cell.orders.containsKey(firstId)) {
                 newOrders.onRequest(input.as(new SubmitOrdersDecoder()), firstId, view);
+                closes.onRequest(Objects.requireNonNull(cell.orders.get(firstId)));
             }
         }
         final List<OrderChangedDecoder> events = outputs(OrderChangedDecoder.TEMPLATE_ID).stream()
@@ -180,7 +177,11 @@ public final class StopChecker {
             case PlaceOrderDecoder.TEMPLATE_ID -> attempts.onPlace(output.as(new PlaceOrderDecoder()));
             case AttemptChangedDecoder.TEMPLATE_ID -> attempts.onChange(output.as(new AttemptChangedDecoder()));
             case CancelAttemptDecoder.TEMPLATE_ID -> onCancel(output.as(new CancelAttemptDecoder()));
-            case FillAppliedDecoder.TEMPLATE_ID -> ownership.onFill(output.as(new FillAppliedDecoder()), view);
+            case FillAppliedDecoder.TEMPLATE_ID -> {
+                ownership.onFill(output.as(new FillAppliedDecoder()), view);
+                closes.onFill(
+                        cell.orders.get(output.as(new FillAppliedDecoder()).orderId()));
+            }
             case RiskLimitChangedDecoder.TEMPLATE_ID ->
                 cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
             case TradingStateChangedDecoder.TEMPLATE_ID -> onState(output.as(new TradingStateChangedDecoder()));
@@ -220,6 +221,7 @@ public final class StopChecker {
         }
         order.pendingNs = event.state() == OrderState.PENDING ? cell.verdicts.nowNs() : order.pendingNs;
         order.filledLots = event.filledLots();
+        order.priceTicks = event.priceTicks();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         order.keepIfContinued();
         if (order.role == Role.TARGET) {
@@ -281,6 +283,10 @@ public final class StopChecker {
         for (ShardRecord shard : cell.shards) {
             final List<UserView.Position> listed = view.positions(shard.id);
             ownership.division().compare(shard, listed);
+            if (cell.checksOutcomes()) {
+                closes.review(shard, listed);
+                shard.holdings.forEach(targets::review);
+            }
             LevelRaise.noteEarlierTerms(cell, shard, view);
             for (Holding holding : shard.holdings) {
                 if (holding.units != 0 || !holding.orders.isEmpty()) {
@@ -338,6 +344,15 @@ public final class StopChecker {
                 .forEach(shard -> cell.verdicts.fail(
                         Checker.BACKSTOPPED,
                         "an exit on shard " + shard.id + " has traded beyond its position (rule 4)"));
+    }
+
+    /** To be called before a graceful shutdown. Returns the check of the client order ids of the venue's stops after it. */
+    public Consumer<Set<String>> onShutdown() {
+        final List<Holding> covered = cell.holdings()
+                .filter(each ->
+                        each.sum(each.exitSide(), order -> order.role == Role.BACKSTOP, order -> order.liveLots) > 0)
+                .toList();
+        return venueStops -> covered.forEach(each -> backstops.checkShutdown(each, venueStops));
     }
 
     /** Whether the backstop of an open position is being cancelled. */

@@ -20,7 +20,7 @@ public interface UserView {
             long leavesLots) {
 
         /** Whether it is an operator's plain order, which can reduce every owner (rule 2). */
-        boolean isForShard() {
+        public boolean isForShard() {
             return owner == Holding.ALL_OWNERS;
         }
 
@@ -31,6 +31,10 @@ public interface UserView {
 
     /** @param hasAlert whether the condition of the alert for unprotected positions holds */
     record Position(int owner, long lots, long stopTicks, String state, boolean hasAlert) {}
+
+    int level();
+
+    String asset(int assetId);
 
     Terms order(long orderId);
 

@@ -18,8 +18,11 @@ final class Verdicts {
     private static final long MAX_STEP_NS = 100 * VirtualTime.MS;
 
     /** Their deadlines count from the failure: see {@link #addIfRecent}. */
-    private static final Set<Exemption> FAILURES =
-            EnumSet.of(Exemption.FAILED_ATTEMPT, Exemption.BACKSTOP_FAILED, Exemption.BACKSTOP_CANCELLED_OUTSIDE);
+    private static final Set<Exemption> FAILURES = EnumSet.of(
+            Exemption.FAILED_ATTEMPT,
+            Exemption.FAILED_TARGET,
+            Exemption.BACKSTOP_FAILED,
+            Exemption.BACKSTOP_CANCELLED_OUTSIDE);
 
     /** @param failure completes a sentence about the subject */
     record Duty(Checker checker, long withinNs, String failure) {}

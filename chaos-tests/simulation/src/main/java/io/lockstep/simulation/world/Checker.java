@@ -63,6 +63,16 @@ public enum Checker {
     BACKSTOPPED,
     /** A close succeeds whenever the venue would accept it. */
     CLOSED,
+    /** An accepted close finishes or raises an alert, and a closed trade stays closed. */
+    FINISHED,
+    /** A take-profit stays while its position does, and executes at its price. */
+    TARGETED,
+    /** Each owner's PnL equals its fills, fees and funding. */
+    ACCOUNTED,
+    /** A loss limit halts its scope if, and only if, that loss has happened. */
+    LIMITED,
+    /** A strategy whose headline is "can trade" can enter, at the leverage that it has requested. */
+    ENTERED,
     /** The engine's own invariants hold after every input. */
     INVARIANT,
     /** Nothing throws. */

@@ -19,6 +19,9 @@ public interface ClusterObserver {
     /** A situation that counts for coverage has occurred. */
     default void onMark(Mark mark) {}
 
+    /** An owner has met an event while it had an open position. */
+    default void onEncounter(Encounter encounter) {}
+
     /** A rule for stops was suspended for a documented cause. */
     default void onExemption(Exemption exemption) {}
 

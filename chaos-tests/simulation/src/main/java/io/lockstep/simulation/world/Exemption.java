@@ -9,6 +9,7 @@ public enum Exemption {
     UNCONFIRMED("the venue has not confirmed the position after a restore or a difference", 10),
     AWAITS_VENUE("the venue has not answered a request for which the exit must wait", 2),
     FAILED_ATTEMPT("an exit was rejected, not sent or not filled", 10),
+    FAILED_TARGET("a take-profit was rejected, not sent or not filled", 66),
     BELOW_MINIMUM("the quantity is below the venue's minimum order", 10),
     LIMIT_PASSED("the market has passed a stop's limit price", 10),
     BACKSTOP_FAILED("a backstop was rejected, not sent or ended by the venue", 34),

@@ -7,8 +7,10 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayegress.account.AccountSettings;
+import io.lockstep.gatewayegress.account.AccountShutdown;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.gatewayegress.outbox.OutboxReader;
@@ -171,7 +173,7 @@ public final class ModelledGateway implements ClusterLink.Listener {
         end.poll(this);
         writer.poll(nowNs, this::offer);
         for (final Account account : accounts) {
-            if (!isClosing) {
+            if (!isClosing || account.outbox.epoch() != 0) {
                 account.election.poll(nowNs, writer.isConnected() && account.gateway.isConnected());
                 account.outbox.onTimer(nowNs);
             }
@@ -224,6 +226,37 @@ public final class ModelledGateway implements ClusterLink.Listener {
             if (account.outbox.onMessage(nowNs, header, buffer, offset)) {
                 return;
             }
+        }
+    }
+
+    /** The steps of {@code OrderGateway.close} without a standby. Returns the warnings. */
+    List<String> shutDown(Runnable tick) {
+        isClosing = true;
+        final GracefulShutdown shutdown = new GracefulShutdown(GracefulShutdown.Policy.CANCEL);
+        accounts.stream()
+                .filter(each -> each.outbox.epoch() != 0)
+                .forEach(each -> shutdown.add(each.outbox.accountId(), new AccountShutdown(each.gateway), false));
+        final List<String> warnings = shutdown.run(new LeaseRenewals(), tick, around.time::nowNs);
+        accounts.forEach(account -> account.outbox.release());
+        final long untilNs = around.time.nowNs() + VirtualTime.SECOND / 2;
+        while (writer.acknowledged() < writer.lastSequence() && around.time.nowNs() < untilNs) {
+            tick.run();
+        }
+        return warnings;
+    }
+
+    private final class LeaseRenewals implements GracefulShutdown.Engine {
+        private long lastSequence;
+
+        @Override
+        public void renewLeases() {
+            accounts.forEach(account -> account.outbox.renewNow());
+            lastSequence = writer.lastSequence();
+        }
+
+        @Override
+        public boolean hasResponded() {
+            return !writer.isConnected() || writer.acknowledged() >= lastSequence;
         }
     }
 

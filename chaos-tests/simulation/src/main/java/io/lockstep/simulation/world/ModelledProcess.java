@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class ModelledProcess {
     private long asleepUntilNs;
     private long clockOffsetNs;
     private long resumes;
+    private long deafUntilNs;
 
     ModelledProcess(
             int id,
@@ -81,6 +83,25 @@ final class ModelledProcess {
         bornNs = Long.MAX_VALUE;
     }
 
+    List<String> shutDown(long delayNs, Runnable tick) throws IOException {
+        if (gateway == null) {
+            return List.of();
+        }
+        deafUntilNs = around.time().nowNs() + delayNs;
+        around.network().cut(Node.VENUE, node());
+        final List<String> warnings = gateway.shutDown(tick);
+        if (deafUntilNs != 0) {
+            hearVenue();
+        }
+        die("shut down");
+        return warnings;
+    }
+
+    private void hearVenue() {
+        deafUntilNs = 0;
+        around.network().heal(Node.VENUE, node());
+    }
+
     /** Ends the wait of a gateway that is down. */
     void startNow() {
         bornNs = 0;
@@ -97,6 +118,9 @@ final class ModelledProcess {
 
     void poll() throws IOException {
         final long nowNs = around.time().nowNs();
+        if (deafUntilNs != 0 && nowNs >= deafUntilNs) {
+            hearVenue();
+        }
         if (gateway == null) {
             if (nowNs >= bornNs) {
                 begin();

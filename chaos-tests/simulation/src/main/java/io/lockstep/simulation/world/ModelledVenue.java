@@ -3,6 +3,7 @@ package io.lockstep.simulation.world;
 import io.lockstep.cell.Harness;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.venue.FrontEnd;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,17 +87,25 @@ public final class ModelledVenue implements AutoCloseable {
     static PaperVenue traded(VirtualTime time, long seed, Path directory, WorldSettings world) throws IOException {
         final VenueRules rules = world.rules();
         final long coinUnits = rules.walletLots() * TradedWorld.UNITS_PER_LOT;
+        final List<FeedInstrument> listed =
+                TradedWorld.listed(world.exchange(), world.hasPositions(), rules.stepLots());
+        final Map<String, Long> wallet = new TreeMap<>(
+                world.hasPositions()
+                        ? Map.of("USDT", SMALL_WALLET_UNITS, "BTC", coinUnits, "ETH", coinUnits)
+                        : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS));
+        if (rules.hasFeeCoin()) {
+            listed.add(FeeCoin.listed(world.exchange()));
+            wallet.put(FeeCoin.ASSET, FeeCoin.WALLET_UNITS);
+        }
         return PaperVenue.open(
                 time.nowNs(),
                 time.nowNs(),
-                new Listings(TradedWorld.listed(world.exchange(), world.hasPositions(), rules.stepLots())),
+                new Listings(listed),
                 new Fees(1_000, 1_000, 200, 500, rules.isBuyFeeInBase()),
                 new Latency(
                         new Latency.Bounds(VirtualTime.MS, 2 * VirtualTime.MS, VirtualTime.MS, 2 * VirtualTime.MS),
                         seed),
-                world.hasPositions()
-                        ? Map.of("USDT", SMALL_WALLET_UNITS, "BTC", coinUnits, "ETH", coinUnits)
-                        : Map.of("USDT", START_UNITS, "BTC", START_UNITS, "ETH", START_UNITS),
+                wallet,
                 directory.resolve(VenueLedger.FILE_NAME));
     }
 

@@ -8,6 +8,8 @@ import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.TradeEncoder;
 import io.lockstep.gatewayingress.feed.MarketData;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Prices that walk, told to the venue and to the engine: quotes, trades between others, and marks. */
 public final class SeededMarket {
@@ -24,6 +26,9 @@ public final class SeededMarket {
     private final long[] bids = TradedWorld.MIDDLES.clone();
     private final long[] asks = TradedWorld.MIDDLES.clone();
     private final long[] anchors = TradedWorld.MIDDLES.clone();
+    private final boolean hasFeeCoin;
+    private IntPredicate isReleased = _ -> false;
+    private long earlyFundings;
     private long extraLots;
     private boolean isHedged;
     private boolean tradesOnJumps;
@@ -39,6 +44,7 @@ public final class SeededMarket {
         this.log = log;
         quoteNs = settings.quoteNs();
         stepLots = settings.rules().stepLots();
+        hasFeeCoin = settings.rules().hasFeeCoin();
     }
 
     /** The first quotes. */
@@ -78,6 +84,22 @@ public final class SeededMarket {
         publishesTrades = true;
     }
 
+    /** The feed ends the prices of an instrument while this holds, as it does for a retired pair. */
+    public void release(IntPredicate instruments) {
+        isReleased = instruments;
+    }
+
+    /** The next mark price settles a funding payment. */
+    public void payFunding() {
+        earlyFundings++;
+    }
+
+    private void publish(int id, MessageEncoderFlyweight message) {
+        if (!isReleased.test(id)) {
+            log.say(message);
+        }
+    }
+
     void hedge() {
         isHedged = true;
     }
@@ -109,6 +131,9 @@ public final class SeededMarket {
         }
         if (time.nowNs() - markedNs >= MARK_EVERY_NS) {
             markedNs = time.nowNs();
+            if (hasFeeCoin) {
+                FeeCoin.quote(markedNs, venue, log);
+            }
             for (int id = 0; id < TradedWorld.SHARDS; id++) {
                 heartbeat(id);
                 if (!TradedWorld.isSpot(id)) {
@@ -120,7 +145,9 @@ public final class SeededMarket {
 
     /** As a feed says it now and then: whose session was lost, its books are stale until it says that they are not. */
     private void heartbeat(int id) {
-        log.say(log.begin(new FeedStatusEncoder()).instrumentId(id).state(FeedState.SYNCED));
+        log.say(log.begin(new FeedStatusEncoder())
+                .instrumentId(id)
+                .state(isReleased.test(id) ? FeedState.STALE : FeedState.SYNCED));
     }
 
     /** Goes back to where prices began, a little at a time, so that no limit of price is ever near. */
@@ -136,14 +163,16 @@ public final class SeededMarket {
         final long askLots = extraLots + inSteps(random.nextLong(1, 500));
         sequence++;
         venue.bestQuote(time.nowNs(), id, sequence, bids[id], bidLots, asks[id], askLots);
-        log.say(log.begin(new BestQuoteEncoder())
-                .instrumentId(id)
-                .receiveTimeNs(time.nowNs())
-                .venueSequence(sequence)
-                .bidTicks(bids[id])
-                .bidLots(bidLots)
-                .askTicks(asks[id])
-                .askLots(askLots));
+        publish(
+                id,
+                log.begin(new BestQuoteEncoder())
+                        .instrumentId(id)
+                        .receiveTimeNs(time.nowNs())
+                        .venueSequence(sequence)
+                        .bidTicks(bids[id])
+                        .bidLots(bidLots)
+                        .askTicks(asks[id])
+                        .askLots(askLots));
     }
 
     private void trade(int id) {
@@ -154,13 +183,15 @@ public final class SeededMarket {
         final long lots = inSteps(random.nextLong(1, 1_000));
         venue.trade(time.nowNs(), id, aggressor, sequence, ticks, lots);
         if (publishesTrades) {
-            log.say(log.begin(new TradeEncoder())
-                    .instrumentId(id)
-                    .aggressor(aggressor)
-                    .receiveTimeNs(time.nowNs())
-                    .tradeId(sequence)
-                    .priceTicks(ticks)
-                    .quantityLots(lots));
+            publish(
+                    id,
+                    log.begin(new TradeEncoder())
+                            .instrumentId(id)
+                            .aggressor(aggressor)
+                            .receiveTimeNs(time.nowNs())
+                            .tradeId(sequence)
+                            .priceTicks(ticks)
+                            .quantityLots(lots));
         }
     }
 
@@ -170,14 +201,16 @@ public final class SeededMarket {
 
     private void mark(int id) {
         final long middle = (bids[id] + asks[id]) / 2;
-        final long nextFundingNs = (time.nowNs() / FUNDING_EVERY_NS + 1) * FUNDING_EVERY_NS;
+        final long nextFundingNs = (time.nowNs() / FUNDING_EVERY_NS + 1 + earlyFundings) * FUNDING_EVERY_NS;
         venue.mark(time.nowNs(), id, middle, middle, FUNDING_PPB, nextFundingNs);
-        log.say(log.begin(new MarkPriceEncoder())
-                .instrumentId(id)
-                .receiveTimeNs(time.nowNs())
-                .markTicks(middle)
-                .indexTicks(middle)
-                .fundingRatePpb(FUNDING_PPB)
-                .nextFundingNs(nextFundingNs));
+        publish(
+                id,
+                log.begin(new MarkPriceEncoder())
+                        .instrumentId(id)
+                        .receiveTimeNs(time.nowNs())
+                        .markTicks(middle)
+                        .indexTicks(middle)
+                        .fundingRatePpb(FUNDING_PPB)
+                        .nextFundingNs(nextFundingNs));
     }
 }

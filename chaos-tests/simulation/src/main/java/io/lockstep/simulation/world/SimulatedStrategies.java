@@ -3,6 +3,7 @@ package io.lockstep.simulation.world;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.Strategy;
@@ -34,6 +35,12 @@ public final class SimulatedStrategies {
 
     public static final Duration MAX_LIMIT_TIMEOUT = Duration.ofSeconds(3);
 
+    /** A parameter: the leverage that is requested before each entry in a derivative, or 0. */
+    public static final String LEVERAGE = "leverage";
+
+    /** A parameter of {@link #RANDOM_BRACKETS}: whether it closes its position itself when it is asked to exit. */
+    public static final String HANDLES_EXIT = "handlesExit";
+
     private SimulatedStrategies() {}
 
     static @Nullable Strategy create(String kind, StrategyContext context) {
@@ -43,13 +50,31 @@ public final class SimulatedStrategies {
                         context,
                         portfolio -> new RandomPortfolio(portfolio, context, kind.equals(MANAGED_PORTFOLIO)),
                         Steps.limiter(context));
-            case RANDOM_BRACKETS -> new RandomBrackets(context);
+            case RANDOM_BRACKETS ->
+                new RandomBrackets(
+                        context, context.parameter(LEVERAGE, 0, 0, 100), context.parameter(HANDLES_EXIT, 0, 0, 1));
             default -> Strategies.create(kind, context);
         };
     }
 
     /** A tick strategy that enters with brackets, and sometimes adds a stop, closes a part of its position, or faults. */
-    private record RandomBrackets(StrategyContext context) implements Strategy {
+    private record RandomBrackets(StrategyContext context, Parameter leverage, Parameter handlesExit)
+            implements Strategy {
+        @Override
+        public boolean onExit(boolean force) {
+            if (handlesExit.get() == 0) {
+                return false;
+            }
+            final long step = context.shard().instrument().quantityStepLots();
+            final long held = context.holding().lots() / step * step;
+            if (held != 0) {
+                context.submit(context.shard(), held > 0 ? Side.SELL : Side.BUY, Math.abs(held))
+                        .market();
+            }
+            context.exited();
+            return true;
+        }
+
         @Override
         public void onQuote(Shard shard) {
             final SplittableRandom random =
@@ -71,6 +96,9 @@ public final class SimulatedStrategies {
             } else if (draw < 40) {
                 final Side side = shard.instrument().kind().isSpot() || random.nextBoolean() ? Side.BUY : Side.SELL;
                 final long distance = side.sign() * random.nextLong(ticks / 1_000, ticks / 100);
+                if (leverage.get() > 0 && !shard.instrument().kind().isSpot()) {
+                    context.leverage(shard, (int) leverage.get(), false);
+                }
                 final Proposal entry =
                         context.submit(shard, side, lots).market().stopAt(ticks - distance);
                 if (draw > 20) {
@@ -88,6 +116,7 @@ public final class SimulatedStrategies {
         private final StrategyContext context;
         private final boolean isManaged;
         private final Param seed;
+        private final Param leverage;
         private final Variable quotes;
 
         RandomPortfolio(Portfolio portfolio, StrategyContext context, boolean isManaged) {
@@ -95,6 +124,7 @@ public final class SimulatedStrategies {
             this.portfolio = portfolio;
             this.isManaged = isManaged;
             seed = portfolio.param("seed", 0, 0, Integer.MAX_VALUE);
+            leverage = portfolio.param(LEVERAGE, 0, 0, 100);
             quotes = portfolio.variable("quotes", 0);
         }
 
@@ -113,6 +143,9 @@ public final class SimulatedStrategies {
             quotes.set(quotes.get() + 1);
             final SplittableRandom random = new SplittableRandom((long) (seed.get() + quotes.get()));
             final int draw = seed.get() == 0 ? -1 : random.nextInt(20);
+            if ((draw == 0 || draw == 1) && leverage.get() > 0 && instrument.canShort()) {
+                instrument.leverage((int) leverage.get(), false);
+            }
             if (draw == 1 && context.has(Behaviour.ADJUSTABLE_TRADES)) {
                 adjust(instrument, random);
             } else if (draw == 0) {

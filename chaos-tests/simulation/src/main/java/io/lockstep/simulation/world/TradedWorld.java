@@ -76,7 +76,7 @@ public final class TradedWorld {
         return isHedged && !isSpot(shard) ? BASES.size() : shard;
     }
 
-    private static PositionSide side(int shard, boolean isHedged) {
+    public static PositionSide side(int shard, boolean isHedged) {
         if (!isHedged || isSpot(shard)) {
             return PositionSide.NET;
         }

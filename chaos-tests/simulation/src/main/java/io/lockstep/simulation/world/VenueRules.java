@@ -11,18 +11,28 @@ import java.util.SplittableRandom;
  * @param isBuyFeeInBase whether a spot purchase pays its fee in the coin bought
  * @param walletLots the opening balance of each coin, which belongs to no position
  * @param hasInitDefaults whether the cell and the venue begin with the settings and limits of {@code init}
+ * @param hasFeeCoin whether the account holds BNB, in which Binance then charges the spot fees
  */
-public record VenueRules(long stepLots, boolean isBuyFeeInBase, long walletLots, boolean hasInitDefaults) {
-    public static final VenueRules PLAIN = new VenueRules(1, false, 0, false);
+public record VenueRules(
+        long stepLots, boolean isBuyFeeInBase, long walletLots, boolean hasInitDefaults, boolean hasFeeCoin) {
+    public static final VenueRules PLAIN = new VenueRules(1, false, 0, false, false);
 
     public static VenueRules random(SplittableRandom random) {
         return new VenueRules(
-                random.nextInt(3) == 0 ? 10 : 1, random.nextInt(3) == 0, random.nextInt(3) == 0 ? 500 : 0, false);
+                random.nextInt(3) == 0 ? 10 : 1,
+                random.nextInt(3) == 0,
+                random.nextInt(3) == 0 ? 500 : 0,
+                false,
+                false);
     }
 
     public VenueRules withInitDefaults() {
         final VenueConfig venue = VenueConfig.load(null, Harness.POSITION_WORLD.settings("venue"));
-        return new VenueRules(stepLots, venue.fees().isSpotBuyFeeInBase(), walletLots, true);
+        return new VenueRules(stepLots, venue.fees().isSpotBuyFeeInBase(), walletLots, true, hasFeeCoin);
+    }
+
+    public VenueRules withFeeCoin() {
+        return new VenueRules(stepLots, isBuyFeeInBase, walletLots, hasInitDefaults, true);
     }
 
     public Harness harness() {

@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +146,10 @@ public final class World implements AutoCloseable {
                 feed,
                 settings.hasPositions(),
                 settings.rules().stepLots());
+        if (settings.rules().hasFeeCoin()) {
+            FeeCoin.list(settings.exchange(), feed);
+            venue.exchange().payFeesIn(venue.exchange().listings().all().get(FeeCoin.INSTRUMENT));
+        }
         awaitTaken(feed, untilNs);
         TradedWorld.define(desk, market.isHedged());
         awaitTaken(desk, untilNs);
@@ -292,6 +297,28 @@ public final class World implements AutoCloseable {
     /** @param gateway from 0 */
     public void killGateway(int gateway) throws IOException {
         gateways.get(gateway).die("killed");
+    }
+
+    /**
+     * Shuts all gateways down gracefully, the standby first. They start again by themselves.
+     *
+     * @param delayNs for which the venue's responses are held up
+     * @return their warnings
+     */
+    public List<String> shutDownGateways(long delayNs) throws IOException {
+        final List<String> warnings = new ArrayList<>();
+        for (ModelledProcess process : gateways.reversed()) {
+            warnings.addAll(process.shutDown(delayNs, this::tickUnchecked));
+        }
+        return warnings;
+    }
+
+    private void tickUnchecked() {
+        try {
+            tick();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public void killGatewayForEver(int gateway) throws IOException {

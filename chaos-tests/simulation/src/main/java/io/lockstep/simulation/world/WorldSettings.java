@@ -102,6 +102,10 @@ public record WorldSettings(
                 rules);
     }
 
+    public WorldSettings withFeeCoin() {
+        return withPositions(rules.withFeeCoin()).withFirstLevel(firstLevel);
+    }
+
     /** Whether there is a newer build than the one it begins with. */
     public boolean isUpgradable() {
         return firstLevel < Levels.NEWEST;

@@ -83,7 +83,7 @@ public final class Portfolio {
     }
 
     /** @param atAnyAge whether the last prices count, however old, where there are no fresh ones */
-    long profitUnits(RiskScope scope, boolean atAnyAge) {
+    public long profitUnits(RiskScope scope, boolean atAnyAge) {
         return total(atAnyAge ? Measure.PROFIT_AT_LAST_PRICES : Measure.PROFIT, scope, null, Side.BUY, 0);
     }
 

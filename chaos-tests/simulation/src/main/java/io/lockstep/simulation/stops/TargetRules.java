@@ -1,0 +1,79 @@
+package io.lockstep.simulation.stops;
+
+import io.lockstep.codecs.outbox.OrderType;
+import io.lockstep.simulation.stops.Order.Role;
+import io.lockstep.simulation.stops.Verdicts.Duty;
+import io.lockstep.simulation.world.Checker;
+import io.lockstep.simulation.world.Exemption;
+import io.lockstep.simulation.world.VirtualTime;
+import java.util.Set;
+
+/** Checks {@link Checker#TARGETED}: a take-profit stays while its position does, and executes at its price. */
+record TargetRules(CellRecord cell) {
+    private static final Duty EXECUTE =
+            new Duty(Checker.TARGETED, 3 * VirtualTime.SECOND, "has reached its price, but does not fill (rule 8)");
+
+    void review(Holding holding) {
+        for (Order target : holding.orders) {
+            if (isTakeProfit(target) && !target.isReleased && !target.isObsolete && target.expiresNs == 0) {
+                final long lots =
+                        holding.shard.inSteps(holding.isPortfolio ? target.heldLots() : target.owedPositionLots());
+                if (lots > 0 && !holding.shard.isBelowMinimum(target.side, lots, holding.shard.bidTicks)) {
+                    review(target, lots);
+                }
+            }
+        }
+    }
+
+    private void review(Order target, long lots) {
+        final Holding holding = target.holding;
+        if (target.isEnded
+                && !target.hasGivenWay
+                && (!holding.isPortfolio || hasArmedStop(holding))
+                && !isDisplaced(target)) {
+            cell.verdicts.fail(
+                    Checker.TARGETED,
+                    target + " has ended" + (cell.restrictions.isHalted(holding) ? " in a halt" : "") + ", although "
+                            + lots + " lots remain");
+        } else if (!target.isEnded && isReached(target) && !isDisplaced(target)) {
+            final Set<Exemption> causes = new ExitRules(cell).causes(holding, target.side, lots);
+            cell.verdicts.addIfRecent(causes, holding, Exemption.FAILED_TARGET);
+            if (target.liveLots > 0) {
+                causes.add(Exemption.AWAITS_VENUE);
+            }
+            cell.verdicts.owe(target, EXECUTE, causes);
+        }
+        target.hasGivenWay = target.liveLots > 0 && (target.hasGivenWay || isDisplaced(target));
+    }
+
+    /** A triggered stop or a close cancels it (rule 8), and so does a backstop's fill or a portfolio's next take-profit. */
+    private static boolean isDisplaced(Order target) {
+        final Holding holding = target.holding;
+        return holding.spareLots > 0
+                || holding.shard
+                        .orders()
+                        .anyMatch(each -> each != target
+                                && each.side == target.side
+                                && (each.holding == holding || each.terms.isForShard())
+                                && (each.isDue()
+                                        || each.mayHaveTriggered()
+                                        || (holding.isPortfolio && isTakeProfit(each) && !each.isEnded)));
+    }
+
+    private static boolean isReached(Order target) {
+        return target.priceTicks == 0
+                ? target.isTriggered
+                : (target.isTriggered || target.terms.type() == OrderType.LIMIT)
+                        && target.side * (target.priceTicks - target.holding.shard.quoteTicks(target.side)) > 0;
+    }
+
+    /** A portfolio's limit order belongs to its target position. */
+    private static boolean isTakeProfit(Order order) {
+        return order.role == Role.TARGET && !(order.holding.isPortfolio && order.terms.type() == OrderType.LIMIT);
+    }
+
+    /** A portfolio that closes or reverses its position gives up all exits together, and {@link ExitRules} then requires that close. */
+    private static boolean hasArmedStop(Holding holding) {
+        return holding.orders.stream().anyMatch(each -> each.role == Role.STOP && each.isArmed() && !each.isEnded);
+    }
+}
