@@ -160,7 +160,10 @@ record Knobs(
                 venueFaults,
                 faults,
                 broken,
-                Combinations.addTo(actions, attackMs, busyShard(seed), random),
+                Combinations.addTo(actions, attackMs, busyShard(seed), random).stream()
+                        // Level 9 cancels the stop of a strategy that exits by itself.
+                        .filter(each -> each.kind() != Action.Kind.HANDLE_EXITS || !world.isUpgradable())
+                        .toList(),
                 isLevelFixed);
     }
 

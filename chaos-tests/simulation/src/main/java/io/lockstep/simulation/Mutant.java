@@ -2,6 +2,7 @@ package io.lockstep.simulation;
 
 import io.lockstep.simulation.Mutation.Change;
 import io.lockstep.simulation.world.Checker;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Defects that must be caught, each with who must catch it: they test the checkers, and the worlds that faults are sought in. */
@@ -305,6 +306,39 @@ enum Mutant {
             "the kill switch rejects an operator's close",
             Checker.CLOSED,
             engine("risk.ExitRules", "isOperatorClose", new Change.DoesNothing())),
+    SHUTDOWN_DROPS_BACKSTOP(
+            "a graceful shutdown does not wait for a backstop that is being replaced",
+            Checker.BACKSTOPPED,
+            gateway("account.AccountShutdown", "isMovingBackstop", new Change.DoesNothing()),
+            gateway("account.AccountShutdown", "queryPositions", new Change.DoesNothing())),
+    SHARD_CLOSE_NOT_RETRIED(
+            "the close of a shard ends with its first attempt",
+            Checker.FINISHED,
+            engine("exit.TradeEnds", "onAccepted", new Change.DoesNothing())),
+    ADDITION_SURVIVES(
+            "an entry outlives the trade that another owner has closed",
+            Checker.FINISHED,
+            engine("exit.TradeEnds", "abandon", new Change.DoesNothing())),
+    HALT_CANCELS_TARGETS(
+            "a halt cancels take-profits",
+            Checker.TARGETED,
+            engine("exit.Halts", "survivesHalt", new Change.IsOnly("isExit", "STOP"))),
+    FEES_ADDED_TO_PROFIT(
+            "an owner's fees are added to its profit",
+            Checker.ACCOUNTED,
+            engine("portfolio.OwnPosition", "book", new Change.Negates(2))),
+    THIRD_ASSET_FEE_OMITTED(
+            "an owner's PnL omits fees in a third asset",
+            Checker.ACCOUNTED,
+            engine("exit.Attribution", "convertFee", new Change.DoesNothing())),
+    OTHERS_LOSSES_COUNTED(
+            "a strategy's loss limit counts all trades on its shards",
+            Checker.LIMITED,
+            engine("risk.Valuation", "separatesOwners", new Change.DoesNothing())),
+    LEVERAGE_NOT_AWAITED(
+            "an entry does not wait for its leverage",
+            Checker.ENTERED,
+            engine("order.OrderWorker", "firstAttempt", new Change.LeavesOut("isPending"))),
     EXIT_WITHOUT_TIMER(
             "a blocked exit gets no timer for its retry",
             Checker.INVARIANT,
@@ -330,6 +364,12 @@ enum Mutant {
     /** Who must catch it. */
     Checker checker() {
         return checker;
+    }
+
+    /** The other defects are sought in worlds without the added features, in which the manual's seeds find them. */
+    boolean needsCombinations() {
+        return this == SHUTDOWN_DROPS_BACKSTOP
+                || EnumSet.range(Checker.FINISHED, Checker.ENTERED).contains(checker);
     }
 
     List<Mutation> mutations() {

@@ -26,10 +26,12 @@ final class MutantRun {
 
     private final MethodHandle run;
     private final boolean hasPositions;
+    private final boolean hasCombinations;
 
     MutantRun(Mutant mutant) {
         run = load(mutant);
         hasPositions = mutant.checker().needsPositions();
+        hasCombinations = mutant.needsCombinations();
     }
 
     /** @param who looks: of these only the one who must catch it, if it is among them */
@@ -70,7 +72,8 @@ final class MutantRun {
                     .findStatic(
                             loader.loadClass(MutantSeed.class.getName()),
                             "run",
-                            MethodType.methodType(String.class, long.class, boolean.class, String.class));
+                            MethodType.methodType(
+                                    String.class, long.class, boolean.class, boolean.class, String.class));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(mutant + " cannot be planted", e);
         }
@@ -78,7 +81,7 @@ final class MutantRun {
 
     private String run(long seed, String checkers) {
         try {
-            return (String) run.invokeExact(seed, hasPositions, checkers);
+            return (String) run.invokeExact(seed, hasPositions, hasCombinations, checkers);
         } catch (Throwable t) {
             throw new IllegalStateException("seed " + seed, t);
         }

@@ -15,10 +15,12 @@ public final class MutantSeed {
      * @param checkers who looks, with commas between
      * @return who saw something, with commas between; empty is well
      */
-    public static String run(long seed, boolean hasPositions, String checkers) {
+    public static String run(long seed, boolean hasPositions, boolean hasCombinations, String checkers) {
         final Set<Checker> looking = EnumSet.noneOf(Checker.class);
         List.of(checkers.split(",")).forEach(name -> looking.add(Checker.valueOf(name)));
-        final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, hasPositions)), looking, null);
+        final Knobs knobs = Knobs.of(seed, hasPositions);
+        final Outcome outcome =
+                Campaign.run(new Trace(seed, hasCombinations ? knobs.withCombinationsOf(seed) : knobs), looking, null);
         return String.join(
                 ",", MutantRun.seen(outcome).stream().map(Checker::name).toList());
     }

@@ -11,6 +11,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -43,6 +44,12 @@ record Mutation(String className, String method, Change change) {
         /** It calls another method of the same shape. */
         record CallsInstead(String called, String instead) implements Change {}
 
+        /** A test of an enum's value holds only for one constant. */
+        record IsOnly(String called, String constant) implements Change {}
+
+        /** It negates a parameter of type long, counted from 0. */
+        record Negates(int parameter) implements Change {}
+
         /** It takes another constant of the same enum, or another field of the same type. */
         record TakesInstead(String field, String instead) implements Change {}
     }
@@ -69,7 +76,12 @@ record Mutation(String className, String method, Change change) {
                     && of.methodName().equalsString(method)
                     && of.code().isPresent()) {
                 switch (change) {
-                    case Change.LeavesOut _, Change.AsksThread _, Change.CallsInstead _, Change.TakesInstead _ ->
+                    case Change.LeavesOut _,
+                            Change.AsksThread _,
+                            Change.CallsInstead _,
+                            Change.TakesInstead _,
+                            Change.IsOnly _,
+                            Change.Negates _ ->
                         builder.transformMethod(
                                 of, java.lang.classfile.MethodTransform.transformingCode(code(planted)));
                     default -> {
@@ -117,7 +129,22 @@ record Mutation(String className, String method, Change change) {
     }
 
     private boolean isChanged(CodeBuilder code, CodeElement element) {
+        if (element instanceof LoadInstruction load
+                && change instanceof Change.Negates(var parameter)
+                && load.slot() == code.parameterSlot(parameter)) {
+            code.with(load).lneg();
+            return true;
+        }
         if (element instanceof InvokeInstruction call) {
+            if (change instanceof Change.IsOnly(var called, var constant)
+                    && call.name().equalsString(called)) {
+                code.getstatic(call.owner().asSymbol(), constant, call.owner().asSymbol())
+                        .invokevirtual(
+                                ConstantDescs.CD_Object,
+                                "equals",
+                                MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object));
+                return true;
+            }
             if (change instanceof Change.LeavesOut(var called) && call.name().equalsString(called)) {
                 leaveOut(code, call);
                 return true;

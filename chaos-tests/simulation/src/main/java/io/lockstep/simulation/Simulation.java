@@ -111,6 +111,11 @@ final class Simulation implements ClusterObserver {
         if (Knobs.hasBackstops(seed) && seed % 2 != 0) {
             world.hedge();
         }
+        if (knobs.actions().stream()
+                .anyMatch(
+                        each -> each.kind() == Action.Kind.SHUTDOWN || each.kind() == Action.Kind.SHUTDOWN_AT_CANCEL)) {
+            world.useBookmarks();
+        }
         return new PositionTrading(
                 world,
                 this,

@@ -61,7 +61,9 @@ public enum Obstacle {
     PRICES_NOT_LIVE("the prices of %s are not the exchange's", "Run only feeds whose source is the exchange"),
     NO_BUDGET("%s has no budget from the firm's risk service", "Check the service and its log"),
     UNOWNED_POSITION("a position on %s has no owner", "Assign or close it on the dashboard's Trades page"),
-    IN_DOUBT("an order on %s is in doubt", "If this lasts, read the gateway's log"),
+    IN_DOUBT(
+            "an order on %s is in doubt, or the venue has not confirmed its position",
+            "If this lasts, read the gateway's log"),
     WARMING_UP("it is warming up on %s", "Wait for more bars; lockstep command show STRATEGY counts them");
 
     static final String WHOLE_CELL = "the cell";

@@ -195,7 +195,8 @@ public final class Obstacles {
             return Obstacle.PRICES_NOT_LIVE;
         } else if (shard.owners().unowned().exists()) {
             return Obstacle.UNOWNED_POSITION;
-        } else if (shard.inDoubt() > 0) {
+        } else if (shard.inDoubt() > 0
+                || state.recovery().awaitsComparison(shard.account().accountId())) {
             return Obstacle.IN_DOUBT;
         } else if (OwnerStops.areBackstopsTaken(state.scopes(), shard, strategyId)) {
             return Obstacle.SHARED_BACKSTOP;

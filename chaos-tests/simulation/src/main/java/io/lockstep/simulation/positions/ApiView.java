@@ -67,4 +67,15 @@ public record ApiView(EngineState state) implements UserView {
     public String asset(int assetId) {
         return state.assets().name(assetId);
     }
+
+    @Override
+    public boolean isOpen(long orderId) {
+        return state.orders().findOpen(orderId) != null;
+    }
+
+    @Override
+    public boolean isWalletKnown(int shardId) {
+        final Shard shard = state.shards().find(shardId);
+        return shard != null && shard.accounts().isHeldKnown();
+    }
 }

@@ -46,7 +46,15 @@ public final class Combinations {
                 all.addAll(draw(feature, durationMs, busyShard, own));
             }
         }
-        all.addAll(script);
+        // No gateway reads a retired pair, so its wallet could not be compared after changes from outside.
+        final List<Integer> retired = all.stream()
+                .filter(each -> each.kind() == Kind.RETIRE_PAIR)
+                .map(Action::shardId)
+                .toList();
+        script.stream()
+                .filter(each -> !(retired.contains(each.shardId())
+                        && (each.kind() == Kind.OUTSIDE_TRADE || each.kind() == Kind.WITHDRAWAL)))
+                .forEach(all::add);
         all.sort(Comparator.comparingLong(Action::atMs));
         return all;
     }

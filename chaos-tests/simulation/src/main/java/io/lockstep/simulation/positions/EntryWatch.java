@@ -2,6 +2,7 @@ package io.lockstep.simulation.positions;
 
 import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.IntentKind;
+import io.lockstep.codecs.log.LeverageRequestedDecoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.ScopeRetiredDecoder;
 import io.lockstep.codecs.log.StrategyParameterSetDecoder;
@@ -58,10 +59,11 @@ final class EntryWatch {
     private final PnlWatch pnl;
     private final Map<Integer, Long> requestedLeverage = new HashMap<>();
 
-    /** An operator's request for leverage replaces those of the strategies. */
+    /** Where an operator has withdrawn the strategies' requests. The operator's own requests are all higher, and replace none. */
     private final Set<Integer> overriddenInstruments = new HashSet<>();
 
     private long hookResponses;
+    private long firstCheckedOrderId;
 
     EntryWatch(World world, ClusterObserver observer, VenueFills fills, PnlWatch pnl) {
         this.world = world;
@@ -88,7 +90,9 @@ final class EntryWatch {
                 retired -> requestedLeverage
                         .keySet()
                         .removeIf(id -> retired.scopeKind() == Scope.STRATEGY && retired.scopeId() == id));
-        if (step.isChecked()) {
+        if (!step.isChecked()) {
+            firstCheckedOrderId = step.state().orders().nextOrderId();
+        } else {
             step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step.state()));
             step.onOutputs(new FillAppliedDecoder(), fill -> checkLeverage(fill, step.state()));
             step.onOutputs(
@@ -98,8 +102,10 @@ final class EntryWatch {
     }
 
     /** Also for a request that waits for its approval. */
-    void onOperatorLeverage(int shardId) {
-        overriddenInstruments.add(world.market().instrument(shardId));
+    void onOperatorLeverage(LeverageRequestedDecoder request) {
+        if (request.leverage() == 0) {
+            overriddenInstruments.add(world.market().instrument(request.shardId()));
+        }
     }
 
     private void checkRejection(ProposalRejectedDecoder rejection, EngineState state) {
@@ -125,6 +131,7 @@ final class EntryWatch {
     private void checkLeverage(FillAppliedDecoder fill, EngineState state) {
         final SyntheticOrder order = state.orders().find(fill.orderId());
         if (order == null
+                || order.orderId() < firstCheckedOrderId
                 || order.isBackstop()
                 || order.role().reduces()
                 || TradedWorld.isSpot(fill.shardId())

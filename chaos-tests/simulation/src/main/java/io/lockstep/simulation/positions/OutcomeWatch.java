@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Divides the log into steps for the checkers of money and entries, and for the coverage table. */
 final class OutcomeWatch {
-    /** From this behaviour level on, the outcomes hold. */
-    static final int LEVEL = 10;
 
     private static final Set<Integer> PRICES = Set.of(
             BestQuoteDecoder.TEMPLATE_ID,
@@ -71,7 +69,7 @@ final class OutcomeWatch {
                 && !closedSessions.contains(entry.session())
                 && !PRICES.contains(input.template());
         if (isNew && input.template() == LeverageRequestedDecoder.TEMPLATE_ID) {
-            entries.onOperatorLeverage(input.as(new LeverageRequestedDecoder()).shardId());
+            entries.onOperatorLeverage(input.as(new LeverageRequestedDecoder()));
         }
         step(isNew && !hasOutput(InputRejectedDecoder.TEMPLATE_ID) ? input : null, state);
     }

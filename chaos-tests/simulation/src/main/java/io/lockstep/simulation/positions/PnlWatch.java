@@ -6,6 +6,7 @@ import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.PositionChangedDecoder;
 import io.lockstep.codecs.outbox.PostingReason;
 import io.lockstep.simulation.stops.Message;
+import io.lockstep.simulation.stops.StopChecker;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.ClusterObserver;
 import io.lockstep.simulation.world.TradedWorld;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Checks {@link Checker#ACCOUNTED}. An owner's PnL is its cash flow plus the value of its position, so no average cost is needed. Prices and fees come
@@ -64,7 +66,7 @@ final class PnlWatch {
     void onStep(Step step) {
         before = after;
         after = new HashMap<>();
-        Owner.ALL.forEach(owner -> after.put(owner, reported(owner, step.state())));
+        IntStream.range(0, TradedWorld.SHARDS).forEach(shardId -> read(shardId, step.state()));
         final boolean isBooking =
                 step.output(new PositionChangedDecoder(), _ -> true).isPresent() || step.posts(PostingReason.FUNDING);
         if (isBooking || !after.equals(before)) {
@@ -80,7 +82,9 @@ final class PnlWatch {
         final boolean isRight = Math.abs(reportedUnits - flow.cashUnits) <= flow.toleranceUnits + ROUNDING_UNITS;
         cashUnits.merge(owner, isRight ? reportedUnits : flow.cashUnits, Long::sum);
         // Level 9 reports the PnL of removed pairs only as one sum.
-        if (!isRight && step.isChecked() && (isBooking || step.state().levels().current() >= OutcomeWatch.LEVEL)) {
+        if (!isRight
+                && step.isChecked()
+                && (isBooking || step.state().levels().current() >= StopChecker.OUTCOME_LEVEL)) {
             observer.onViolation(
                     Checker.ACCOUNTED,
                     "the PnL of " + owner + " is off by " + (reportedUnits - flow.cashUnits) + " units after "
@@ -99,7 +103,12 @@ final class PnlWatch {
         } else if (input != null && step.posts(PostingReason.FUNDING)) {
             final FundingReportDecoder funding = input.as(new FundingReportDecoder());
             final long netUnits = sum(owner.shardId(), this::units);
-            final long amountUnits = funding.shardId() == owner.shardId() ? funding.amountUnits() : 0;
+            // Venues report funding by symbol, so in hedge mode the report does not name the side.
+            final long amountUnits =
+                    step.output(new PositionChangedDecoder(), each -> each.shardId() == owner.shardId())
+                                    .isPresent()
+                            ? funding.amountUnits()
+                            : 0;
             return new Flow(
                     netUnits != 0 ? amountUnits * units(owner) / netUnits : owner.isOperator() ? amountUnits : 0,
                     0,
@@ -107,11 +116,8 @@ final class PnlWatch {
         }
         // An assignment moves a position at its entry price, which is within a tenth of the market.
         final boolean isAssignment = input != null && input.template() == PositionAssignedDecoder.TEMPLATE_ID;
-        final long movedUnits = sum(owner.shardId(), each -> Math.abs(change(each)));
-        return new Flow(
-                -value(units, midTicks),
-                isAssignment ? value(movedUnits, midTicks) / 10 : 0,
-                "an input without a fill");
+        final long movedUnits = isAssignment ? sum(owner.shardId(), each -> Math.abs(change(each))) : 0;
+        return new Flow(-value(units, midTicks), value(movedUnits, midTicks) / 10, "an input without a fill");
     }
 
     /** The fee is divided by quantity. Owners that are crossed, and coins that are written off at the mid price, change further quantities. */
@@ -154,17 +160,18 @@ final class PnlWatch {
     }
 
     /** The operator has what is left of the shard's PnL. */
-    private static Figures reported(Owner owner, EngineState state) {
-        final Shard shard = state.shards().get(owner.shardId());
-        long cash = owner.isOperator()
-                ? state.valuation().profit(shard, true) - value(shard.position().units(), ticks(state, owner.shardId()))
-                : 0;
+    private void read(int shardId, EngineState state) {
+        final Shard shard = state.shards().get(shardId);
+        long restUnits =
+                state.valuation().profit(shard, true) - value(shard.position().units(), ticks(state, shardId));
         for (var each = shard.owners().operator().next(); each != null; each = each.next()) {
-            final long ownUnits =
-                    each.position().realisedUnits() - each.position().costUnits();
-            cash += owner.isOperator() ? -ownUnits : each.id() == owner.strategyId() ? ownUnits : 0;
+            final long cash = each.realisedUnits() - each.position().costUnits();
+            after.put(new Owner(shardId, each.id()), new Figures(each.position().units(), cash));
+            restUnits -= cash;
         }
-        return new Figures(shard.owners().units(owner.strategyId()), cash);
+        after.put(
+                new Owner(shardId, SyntheticOrder.NO_STRATEGY),
+                new Figures(shard.owners().sharedUnits(shard), restUnits));
     }
 
     private static long ticks(EngineState state, int shardId) {

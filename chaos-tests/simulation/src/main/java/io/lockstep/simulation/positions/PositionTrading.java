@@ -46,7 +46,7 @@ public final class PositionTrading {
         this.users = users;
         this.isLevelFixed = isLevelFixed;
         this.hasFaults = hasFaults;
-        final int outcomeLevel = isLevelFixed ? StopChecker.LEVEL : OutcomeWatch.LEVEL;
+        final int outcomeLevel = isLevelFixed ? StopChecker.LEVEL : StopChecker.OUTCOME_LEVEL;
         outcomes = new OutcomeWatch(world, observer, outcomeLevel);
         stops = new StopChecker(Users.setup(world, isLevelFixed, outcomeLevel), observer);
         trades = new TradeWatch(observer);

@@ -133,8 +133,30 @@ record Division(CellRecord cell) {
                 && (order.isDue() || order.awaitsRetry() || order.liveLots > 0 || !(order.isWaiting || order.isEnded));
     }
 
+    /** Whether what the operator sells beyond all positions opens no short (rule 3). */
+    static boolean sellsCapital(ShardRecord shard, UserView view) {
+        return shard.isSpot && view.level() >= StopChecker.OUTCOME_LEVEL && view.isWalletKnown(shard.id);
+    }
+
+    /** The operator is short on spot only while an exit would buy the coins back (rule 3). */
+    private static void endShort(Holding operator, UserView view) {
+        if (operator.units < 0
+                && sellsCapital(operator.shard, view)
+                && operator.sum(
+                                1,
+                                each -> each.role != Role.BACKSTOP
+                                        && view.isOpen(each.id)
+                                        && view.order(each.id).onlyReduces()
+                                        && each.isExit(),
+                                _ -> 1)
+                        == 0) {
+            take(operator, -operator.units);
+        }
+    }
+
     /** After a difference, the checker continues from the listed position. */
-    void compare(ShardRecord shard, List<UserView.Position> listed) {
+    void compare(ShardRecord shard, List<UserView.Position> listed, UserView view) {
+        endShort(shard.holding(Holding.OPERATOR), view);
         listed.forEach(position -> shard.holding(position.owner()));
         for (Holding holding : shard.holdings) {
             final long lots = listedLots(holding, listed);

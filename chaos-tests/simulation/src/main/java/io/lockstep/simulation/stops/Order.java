@@ -126,7 +126,7 @@ final class Order {
     /** Whether an order had to wait for this backstop before the venue confirmed it. Only then can its cancellation be sent. */
     boolean isDisplaced;
 
-    /** Whether another exit was due during this attempt of a take-profit. */
+    /** Whether this attempt of a take-profit has met a due exit, or was cancelled without a position. */
     boolean hasGivenWay;
     /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
     boolean isOvertaken;

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.TransferReportDecoder;
 import io.lockstep.codecs.outbox.FillAppliedDecoder;
 import io.lockstep.codecs.outbox.FillOrigin;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.simulation.stops.Order.Role;
 import io.lockstep.simulation.world.Checker;
 import io.lockstep.simulation.world.Exemption;
@@ -75,7 +76,7 @@ record Ownership(CellRecord cell, Division division) {
     /** Corrects rounding remainders, and deducts any decrease from the quantity that the filled entry's exits must cover. */
     private void correctRemainders(ShardRecord shard, @Nullable Order filled, long filledLots, UserView view) {
         final long countedLots = filled == null ? 0 : filled.holding.against(-filled.side);
-        division.compare(shard, view.positions(shard.id));
+        division.compare(shard, view.positions(shard.id), view);
         if (filled != null) {
             final long lots = Math.min(filledLots, countedLots - filled.holding.against(-filled.side));
             filled.children.forEach(
@@ -195,6 +196,13 @@ record Ownership(CellRecord cell, Division division) {
 
         final long before = holding.against(-order.side);
         order.children.forEach(child -> child.entryLots = 0);
+        if (holding.shard.isSpot
+                && order.terms.type() == OrderType.MARKET
+                && !holding.isOperator()
+                && !holding.isPortfolio
+                && order.heldLots() > 0) {
+            spareBrackets(order, Math.abs(units) / LOT);
+        }
         final long rest = holding.isOperator() && (order.children.isEmpty() || holding.shard.isHedged)
                 ? division.closeUnreported(
                         holding.shard, division.reduce(holding.shard, units, view), order.isSentReduceOnly, view)
@@ -202,7 +210,11 @@ record Ownership(CellRecord cell, Division division) {
         final long goneUnits = goneUnits(holding, rest);
         Division.take(
                 holding,
-                holding.shard.isSpot && units < 0 && holding.isOperator() && order.terms.isReduceOnly()
+                holding.shard.isSpot
+                                && units < 0
+                                && holding.isOperator()
+                                && (order.terms.isReduceOnly()
+                                        || (order.terms.isForShard() && Division.sellsCapital(holding.shard, view)))
                         ? 0
                         : rest - goneUnits);
         final long added = holding.against(-order.side) - before;
@@ -210,6 +222,13 @@ record Ownership(CellRecord cell, Division division) {
         holding.wantsStop |=
                 holding.isPortfolio && added > 0 && !holding.isStopCancelled && !holding.isReceivedWithoutStop;
         order.sizeChildren(Math.ceilDiv(Math.abs(units), LOT), added);
+    }
+
+    /** A strategy's market order shrinks the brackets that cover more than it leaves (rule 4). */
+    private static void spareBrackets(Order order, long lots) {
+        final Holding holding = order.holding;
+        final long stopLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.leavesLots);
+        holding.spareLots += Math.clamp(stopLots - holding.shard.inSteps(order.heldLots() - lots), 0, lots);
     }
 
     private void onExit(Order order, long lots, long units, UserView view) {
@@ -236,8 +255,7 @@ record Ownership(CellRecord cell, Division division) {
         if (order.role == Role.BACKSTOP) {
             holding.spareLots += lots;
         } else if (order.role == Role.CLOSE && !holding.isOperator()) {
-            final long stopLots = holding.sum(order.side, each -> each.role == Role.STOP, each -> each.leavesLots);
-            holding.spareLots += Math.clamp(stopLots - holding.shard.inSteps(order.heldLots() - lots), 0, lots);
+            spareBrackets(order, lots);
         }
         // If its unowned coins have left meanwhile, the shortfall reduces the positions in the order of rule 2.
         final boolean hasLostCoins = order.sellsWallet && order.isOvertaken && holding.isOperator();
@@ -300,7 +318,7 @@ record Ownership(CellRecord cell, Division division) {
             List.copyOf(from.orders).forEach(order -> order.readOwner(view));
             Division.take(from, -units);
             Division.take(to, units);
-            division.compare(shard, view.positions(shard.id));
+            division.compare(shard, view.positions(shard.id), view);
         }
         shard.suspenseUnits -= from.isOperator() && from != to ? Division.within(units, shard.suspenseUnits) : 0;
     }

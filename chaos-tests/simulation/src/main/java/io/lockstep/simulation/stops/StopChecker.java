@@ -49,6 +49,9 @@ public final class StopChecker {
     /** From this behaviour level on, the rules hold. */
     public static final int LEVEL = 9;
 
+    /** From this one on, closes finish, and money belongs to its owners. */
+    public static final int OUTCOME_LEVEL = 10;
+
     private static final long REVIEW_EVERY_NS = 200 * VirtualTime.MS;
 
     private final CellRecord cell;
@@ -282,7 +285,7 @@ public final class StopChecker {
         isCancellingBackstop = false;
         for (ShardRecord shard : cell.shards) {
             final List<UserView.Position> listed = view.positions(shard.id);
-            ownership.division().compare(shard, listed);
+            ownership.division().compare(shard, listed, view);
             if (cell.checksOutcomes()) {
                 closes.review(shard, listed);
                 shard.holdings.forEach(targets::review);

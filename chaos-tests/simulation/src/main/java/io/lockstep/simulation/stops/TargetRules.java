@@ -20,6 +20,8 @@ record TargetRules(CellRecord cell) {
                         holding.shard.inSteps(holding.isPortfolio ? target.heldLots() : target.owedPositionLots());
                 if (lots > 0 && !holding.shard.isBelowMinimum(target.side, lots, holding.shard.bidTicks)) {
                     review(target, lots);
+                } else {
+                    target.hasGivenWay = target.isCancelling && target.liveLots > 0;
                 }
             }
         }
@@ -42,6 +44,9 @@ record TargetRules(CellRecord cell) {
                 causes.add(Exemption.AWAITS_VENUE);
             }
             cell.verdicts.owe(target, EXECUTE, causes);
+        }
+        if (holding.spareLots > 0 && target.liveLots == 0) {
+            target.limitTo(target.leavesLots);
         }
         target.hasGivenWay = target.liveLots > 0 && (target.hasGivenWay || isDisplaced(target));
     }
@@ -74,6 +79,10 @@ record TargetRules(CellRecord cell) {
 
     /** A portfolio that closes or reverses its position gives up all exits together, and {@link ExitRules} then requires that close. */
     private static boolean hasArmedStop(Holding holding) {
-        return holding.orders.stream().anyMatch(each -> each.role == Role.STOP && each.isArmed() && !each.isEnded);
+        return holding.orders.stream()
+                .anyMatch(each -> each.role == Role.STOP
+                        && each.terms.type() == OrderType.STOP_MARKET
+                        && each.isArmed()
+                        && !each.isEnded);
     }
 }

@@ -38,6 +38,11 @@ public interface UserView {
 
     Terms order(long orderId);
 
+    boolean isOpen(long orderId);
+
+    /** Whether the venue has reported the balance of a spot shard's coin. */
+    boolean isWalletKnown(int shardId);
+
     List<Position> positions(int shardId);
 
     /** Whether a strategy is defined on a shard. */

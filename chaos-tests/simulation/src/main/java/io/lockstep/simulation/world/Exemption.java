@@ -19,7 +19,7 @@ public enum Exemption {
     BACKSTOP_OFFSET("another owner offsets the position, or a limit order offers its coins", 2),
     BACKSTOP_OWNERS("other owners have all the backstops that the limit permits", 2),
     SOLE_HOLDER("a backstop exceeds a derivative position of one owner, to which the venue limits it", 2),
-    SOLD_COINS("the stop buys back coins that were sold from the wallet, and has no backstop", 2),
+    SOLD_COINS("the stop of a bracket or a tick strategy buys back coins of the wallet, and has no backstop", 2),
     OVERTAKEN(
             "an exit was at the venue when its position or its quantity was reduced, or an outside trade added to it",
             0),

@@ -116,6 +116,11 @@ public final class World implements AutoCloseable {
         venue.hedge();
     }
 
+    /** Gateways then also book what was traded outside Lockstep while none of them ran. To be called before {@link #start}. */
+    public void useBookmarks() {
+        gateways.forEach(ModelledProcess::useBookmarks);
+    }
+
     public Harness harness() {
         return settings.rules().harness();
     }
