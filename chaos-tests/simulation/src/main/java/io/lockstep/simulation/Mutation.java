@@ -137,6 +137,7 @@ record Mutation(String className, String method, Change change) {
         }
         if (element instanceof InvokeInstruction call) {
             if (change instanceof Change.IsOnly(var called, var constant)
+                    && call.typeSymbol().parameterCount() == 0
                     && call.name().equalsString(called)) {
                 code.getstatic(call.owner().asSymbol(), constant, call.owner().asSymbol())
                         .invokevirtual(

@@ -111,9 +111,7 @@ final class Simulation implements ClusterObserver {
         if (Knobs.hasBackstops(seed) && seed % 2 != 0) {
             world.hedge();
         }
-        if (knobs.actions().stream()
-                .anyMatch(
-                        each -> each.kind() == Action.Kind.SHUTDOWN || each.kind() == Action.Kind.SHUTDOWN_AT_CANCEL)) {
+        if (knobs.actions().stream().anyMatch(Action::shutsDown)) {
             world.useBookmarks();
         }
         return new PositionTrading(

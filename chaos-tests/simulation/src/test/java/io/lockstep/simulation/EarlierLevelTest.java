@@ -3,6 +3,7 @@ package io.lockstep.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.simulation.world.Checker;
+import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Level 8 breaks the rules for stops in known ways, which random worlds must find. A changed generator needs a new search for seeds. */
+/** Levels 8 and 9 break the rules in known ways, which random worlds must find. A changed generator needs a new search for seeds. */
 @Tag("slow")
 @Timeout(300)
 final class EarlierLevelTest {
@@ -32,14 +33,36 @@ final class EarlierLevelTest {
             a stop that cannot trigger is accepted      |   66 | PROTECTED   | .* can never trigger
             """)
     void shouldFindTheDefect(String defect, long seed, Checker checker, String message) throws IOException {
-        assertThat(Campaign.run(atLevel8(seed), Set.of(checker), null).violations())
+        assertThat(Campaign.run(stored(8, seed), Set.of(checker), null).violations())
                 .as(defect)
                 .anyMatch(each -> each.what().matches(message + ".*"));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            exited() cancels the strategy's close  |   38 | FINISHED  | exit of strategy 5 .* does not finish
+            a dropped pair trips a loss limit      |  503 | LIMITED   | STRATEGY 3 is halted after a loss of 0,
+            a dropped pair blocks all entries      | 1224 | ENTERED   | .* STALE_VALUATION for a retired pair
+            a sale of own coins is a short         |    7 | ACCOUNTED | .* is short after selling
+            a closed trade is opened again         |   40 | FINISHED  | .* opens a closed trade again
+            the close of a shard gives up          |   27 | FINISHED  | close --shard .* does not finish
+            a strategy's PnL omits fees in BNB     |    1 | ACCOUNTED | the PnL of strategy .* a fee in BNB
+            an entry gets another owner's leverage |    4 | ENTERED   | .* has requested leverage
+            """)
+    void shouldFindTheWrongOutcomeOfLevel9(String defect, long seed, Checker checker, String message)
+            throws IOException {
+        final Trace trace = stored(9, seed);
+        assertThat(Campaign.run(trace, Set.of(checker), null).violations())
+                .as(defect)
+                .anyMatch(each -> each.what().matches(message + ".*"));
+        assertThat(Campaign.run(new Trace(seed, trace.knobs().atLevel(Levels.NEWEST)), null)
+                        .violations())
+                .isEmpty();
+    }
+
     @Test
     void shouldShrinkAFailureToAFewCommands() throws IOException {
-        final Trace trace = atLevel8(41);
+        final Trace trace = stored(8, 41);
         final Trace least =
                 new Shrinker(trace, Campaign.run(trace, null), 60, each -> Campaign.run(each, null), _ -> {}).shrink();
         final Story story = new Story(1);
@@ -56,7 +79,7 @@ final class EarlierLevelTest {
     }
 
     /** The random script that this seed once drew. It is stored, because each new kind of action changes what a seed draws. */
-    private static Trace atLevel8(long seed) throws IOException {
-        return Trace.parse(Files.readString(Path.of("src/test/resources/simulate/level-8", seed + ".json")));
+    private static Trace stored(int level, long seed) throws IOException {
+        return Trace.parse(Files.readString(Path.of("src/test/resources/simulate/level-" + level, seed + ".json")));
     }
 }

@@ -3,6 +3,8 @@ package io.lockstep.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,8 @@ final class PositionWorldsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3, 6, 7, 9, 15, 19, 38, 42, 63})
     void shouldProtectAndClosePositions(long seed) {
-        final Outcome outcome = Campaign.run(new Trace(seed, Knobs.of(seed, true)), null);
+        final Outcome outcome =
+                Campaign.run(new Trace(seed, Knobs.of(seed, true).withCombinationsOf(seed)), null);
 
         assertThat(outcome.violations()).isEmpty();
         assertThat(outcome.fills()).isPositive();
@@ -55,7 +58,10 @@ final class PositionWorldsTest {
                 "MEMORY_NOT_METERED",
                 "STOP_LEFT_BEHIND",
                 "BOTH_STOPS_SELL",
-                "KILL_BLOCKS_CLOSE"
+                "KILL_BLOCKS_CLOSE",
+                "SHUTDOWN_DROPS_BACKSTOP",
+                "ADDITION_SURVIVES",
+                "THIRD_ASSET_FEE_OMITTED"
             })
     @Tag("long")
     void shouldCatchAPlantedDefect(Mutant mutant) {
@@ -82,8 +88,20 @@ final class PositionWorldsTest {
 
     @Test
     void shouldReplayAStoredTrace() throws IOException {
-        final Trace trace = new Trace(3, Knobs.of(3, true));
+        final Trace trace = new Trace(1, Knobs.of(1, true).withCombinationsOf(1));
 
         assertThat(Campaign.run(Trace.parse(trace.json()), null)).isEqualTo(Campaign.run(trace, null));
+    }
+
+    @Test
+    void shouldFailForAnEmptyEntryOfTheCoverageTableWithoutAReason() {
+        final StringWriter out = new StringWriter();
+        assertThat(SimulateMain.commandLine().setOut(new PrintWriter(out)).execute("--coverage", "--seed", "1"))
+                .isEqualTo(2);
+        assertThat(out.toString())
+                .containsPattern("THIRD_ASSET_FEE .* [1-9]")
+                .containsPattern("EXIT_COMMAND +0 .*the operator is not a strategy")
+                .containsPattern("empty without a reason: .*LEVEL_RAISE/BOT")
+                .doesNotContain("EXIT_COMMAND/OPERATOR");
     }
 }

@@ -245,6 +245,7 @@ final class SimulationTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 0);
     }
 
@@ -290,7 +291,8 @@ final class SimulationTest {
     @Test
     void shouldKnowWhatItNeverSaw() {
         final Totals totals = new Totals(false);
-        totals.add(new Outcome(1, List.of(), 0, 0, 0, 0, 0, 0, Map.of(), Map.of(Mark.TAIL_CUT, 1L), Map.of(), 0));
+        totals.add(new Outcome(
+                1, List.of(), 0, 0, 0, 0, 0, 0, Map.of(), Map.of(Mark.TAIL_CUT, 1L), Map.of(), Map.of(), 0));
         assertThat(Set.copyOf(totals.unseen())).isEqualTo(EnumSet.complementOf(EnumSet.of(Mark.TAIL_CUT)));
     }
 

@@ -85,6 +85,10 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
     private static final Set<Kind> RARE =
             EnumSet.of(Kind.QUARANTINE, Kind.LIQUIDATION, Kind.CREATE_KILL_FILE, Kind.LOSS_LIMIT, Kind.LIMIT);
 
+    public boolean shutsDown() {
+        return kind == Kind.SHUTDOWN || kind == Kind.SHUTDOWN_AT_CANCEL;
+    }
+
     /** Draws from a random subset of the kinds and shards, so that some worlds are crowded and others have long, simple histories. */
     public static List<Action> script(SplittableRandom random, long durationMs, int busyShard, Set<Kind> excluded) {
         final int percent = random.nextInt(30, 100);

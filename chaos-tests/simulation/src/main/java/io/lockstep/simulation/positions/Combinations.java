@@ -46,15 +46,9 @@ public final class Combinations {
                 all.addAll(draw(feature, durationMs, busyShard, own));
             }
         }
-        // No gateway reads a retired pair, so its wallet could not be compared after changes from outside.
-        final List<Integer> retired = all.stream()
-                .filter(each -> each.kind() == Kind.RETIRE_PAIR)
-                .map(Action::shardId)
-                .toList();
-        script.stream()
-                .filter(each -> !(retired.contains(each.shardId())
-                        && (each.kind() == Kind.OUTSIDE_TRADE || each.kind() == Kind.WITHDRAWAL)))
-                .forEach(all::add);
+        all.addAll(script.stream()
+                .filter(each -> all.stream().noneMatch(added -> hides(added, each)))
+                .toList());
         all.sort(Comparator.comparingLong(Action::atMs));
         return all;
     }
@@ -74,5 +68,13 @@ public final class Combinations {
             }
         }
         return actions;
+    }
+
+    /** A change from outside that no gateway sees is a ledger difference, which only month worlds resolve. */
+    private static boolean hides(Action added, Action outside) {
+        final boolean isRetired = added.kind() == Kind.RETIRE_PAIR && added.shardId() == outside.shardId();
+        return outside.kind() == Kind.WITHDRAWAL
+                ? isRetired || added.shutsDown()
+                : outside.kind() == Kind.OUTSIDE_TRADE && isRetired;
     }
 }

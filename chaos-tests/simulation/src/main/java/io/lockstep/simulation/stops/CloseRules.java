@@ -121,9 +121,16 @@ final class CloseRules {
         endedSides.put(cell.shards.get(shardId).holding(owner), 0);
     }
 
-    void onFill(@Nullable Order order) {
-        if (order != null) {
-            traders.add(order.holding);
+    /** What an addition still fills is closed too, unless a portfolio may have set a new target since. */
+    void onFill(@Nullable Order order, long lots) {
+        if (order == null) {
+            return;
+        }
+        final Holding holding = order.holding;
+        traders.add(holding);
+        if (additions.contains(order) && (!holding.isPortfolio || endedSides.getOrDefault(holding, 0) == order.side)) {
+            closes.add(new Close(
+                    "the close of a late fill", holding, -order.side, () -> holding.against(-order.side), lots));
         }
     }
 
@@ -131,15 +138,23 @@ final class CloseRules {
         closes.removeIf(each -> each.holding.shard == shard && isFinished(each, listed));
         for (Holding holding : shard.holdings) {
             final int side = Long.signum(shard.inSteps(holding.lots()));
-            final int before = Objects.requireNonNullElse(sides.put(holding, side), 0);
+            final int before = Objects.requireNonNullElse(sides.put(holding, isLeaving(holding) ? 0 : side), 0);
             if (!traders.remove(holding) && before != 0 && side == 0 && !holding.isOperator()) {
                 end(holding, before);
             }
-            if (before == 0 && side != 0) {
+            if (side != 0 && closes.stream().noneMatch(each -> each.holding == holding)) {
                 endedSides.replace(holding, 0);
             }
             holding.orders.stream().filter(CloseRules::isEntry).forEach(this::reviewEntry);
         }
+    }
+
+    /** A portfolio that is itself closing or reversing its position, or has only a remainder, keeps the target of its next trade. */
+    private boolean isLeaving(Holding holding) {
+        return holding.isPortfolio
+                && (!holding.hasArmedStop()
+                        || holding.dueLots(holding.exitSide()) > 0
+                        || closes.stream().anyMatch(each -> each.holding == holding));
     }
 
     private void end(Holding holding, int side) {

@@ -1,6 +1,7 @@
 package io.lockstep.simulation.stops;
 
 import io.lockstep.codecs.outbox.OrderChangedDecoder;
+import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.simulation.world.Exemption;
 import io.lockstep.simulation.world.TradedWorld;
 import java.util.ArrayList;
@@ -107,6 +108,15 @@ final class Holding {
                 && shard.bidTicks > 0
                 && TradedWorld.valueUnits(shard.bidTicks, shard.inSteps(against(side)))
                         < TradedWorld.MIN_NOTIONAL_UNITS;
+    }
+
+    /** A portfolio gives its stop-loss up only to close or reverse the position. */
+    boolean hasArmedStop() {
+        return orders.stream()
+                .anyMatch(each -> each.role == Order.Role.STOP
+                        && each.terms.type() == OrderType.STOP_MARKET
+                        && each.isArmed()
+                        && !each.isEnded);
     }
 
     long dueLots(int side) {

@@ -91,6 +91,7 @@ final class Order {
     long leavesLots;
     long filledLots;
     boolean isEnded;
+    boolean isFilled;
     boolean isEndedBelowMinimum;
     boolean isWaiting = true;
     boolean hasReason;

@@ -181,9 +181,9 @@ public final class StopChecker {
             case AttemptChangedDecoder.TEMPLATE_ID -> attempts.onChange(output.as(new AttemptChangedDecoder()));
             case CancelAttemptDecoder.TEMPLATE_ID -> onCancel(output.as(new CancelAttemptDecoder()));
             case FillAppliedDecoder.TEMPLATE_ID -> {
-                ownership.onFill(output.as(new FillAppliedDecoder()), view);
-                closes.onFill(
-                        cell.orders.get(output.as(new FillAppliedDecoder()).orderId()));
+                final FillAppliedDecoder fill = output.as(new FillAppliedDecoder());
+                ownership.onFill(fill, view);
+                closes.onFill(cell.orders.get(fill.orderId()), fill.quantityLots());
             }
             case RiskLimitChangedDecoder.TEMPLATE_ID ->
                 cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
@@ -225,6 +225,7 @@ public final class StopChecker {
         order.pendingNs = event.state() == OrderState.PENDING ? cell.verdicts.nowNs() : order.pendingNs;
         order.filledLots = event.filledLots();
         order.priceTicks = event.priceTicks();
+        order.isFilled = event.state() == OrderState.FILLED;
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         order.keepIfContinued();
         if (order.role == Role.TARGET) {

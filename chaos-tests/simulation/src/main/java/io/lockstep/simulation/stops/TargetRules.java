@@ -29,9 +29,12 @@ record TargetRules(CellRecord cell) {
 
     private void review(Order target, long lots) {
         final Holding holding = target.holding;
+        final boolean wasSentAsEntry = target.entryLots > 0 && target.isOvertaken;
         if (target.isEnded
+                && !target.isFilled
+                && !wasSentAsEntry
                 && !target.hasGivenWay
-                && (!holding.isPortfolio || hasArmedStop(holding))
+                && (!holding.isPortfolio || holding.hasArmedStop())
                 && !isDisplaced(target)) {
             cell.verdicts.fail(
                     Checker.TARGETED,
@@ -51,7 +54,7 @@ record TargetRules(CellRecord cell) {
         target.hasGivenWay = target.liveLots > 0 && (target.hasGivenWay || isDisplaced(target));
     }
 
-    /** A triggered stop or a close cancels it (rule 8), and so does a backstop's fill or a portfolio's next take-profit. */
+    /** A triggered stop or a close cancels it (rule 8), and so does a backstop's fill or its successor. */
     private static boolean isDisplaced(Order target) {
         final Holding holding = target.holding;
         return holding.spareLots > 0
@@ -60,9 +63,7 @@ record TargetRules(CellRecord cell) {
                         .anyMatch(each -> each != target
                                 && each.side == target.side
                                 && (each.holding == holding || each.terms.isForShard())
-                                && (each.isDue()
-                                        || each.mayHaveTriggered()
-                                        || (holding.isPortfolio && isTakeProfit(each) && !each.isEnded)));
+                                && (each.isDue() || each.mayHaveTriggered() || continues(each, target)));
     }
 
     private static boolean isReached(Order target) {
@@ -77,12 +78,9 @@ record TargetRules(CellRecord cell) {
         return order.role == Role.TARGET && !(order.holding.isPortfolio && order.terms.type() == OrderType.LIMIT);
     }
 
-    /** A portfolio that closes or reverses its position gives up all exits together, and {@link ExitRules} then requires that close. */
-    private static boolean hasArmedStop(Holding holding) {
-        return holding.orders.stream()
-                .anyMatch(each -> each.role == Role.STOP
-                        && each.terms.type() == OrderType.STOP_MARKET
-                        && each.isArmed()
-                        && !each.isEnded);
+    private static boolean continues(Order next, Order target) {
+        return isTakeProfit(next)
+                && !next.isEnded
+                && (target.holding.isPortfolio || (next.partner != null && next.partner == target.partner));
     }
 }

@@ -61,8 +61,7 @@ final class RandomCommandsTest implements ClusterObserver {
                 .filteredOn(message -> Set.of(InputFamily.COMMANDS, InputFamily.CONFIGURATION)
                         .contains(InputFamily.of(Integer.parseInt(message.group(2)))))
                 // Month worlds send these, because they need events at the venue.
-                .filteredOn(message ->
-                        !message.group(1).matches("LeverageRequested|BalancesAccepted|HoldingAdopted|MarginQuery"))
+                .filteredOn(message -> !message.group(1).matches("BalancesAccepted|HoldingAdopted|MarginQuery"))
                 .hasSizeGreaterThan(30)
                 .allSatisfy(message -> assertThat(inputs)
                         .as("RandomCommands sends " + message.group(1))

@@ -28,7 +28,7 @@ final class Lifetimes {
         if (order.isHeld() || Claims.isLeaving(order) || order.shard().owners().isExit(order)) {
             return;
         }
-        if (order.role() == OrderRole.CONDITIONAL_ENTRY && !hasFired(order) && Holdings.lots(order) > 0) {
+        if (becomesExit(order)) {
             OrderEdits.setRole(order, Roles.ofExit(order.terms()));
             setOpeningLots(order, Math.max(0, Claims.leavesLots(order) - Holdings.lots(order)));
             order.reserve(order.openLots());
@@ -75,6 +75,10 @@ final class Lifetimes {
         if (lots == 0) {
             worker.withdraw(exit);
         }
+    }
+
+    static boolean becomesExit(SyntheticOrder order) {
+        return order.role() == OrderRole.CONDITIONAL_ENTRY && !hasFired(order) && Holdings.lots(order) > 0;
     }
 
     private static boolean hasFired(SyntheticOrder order) {

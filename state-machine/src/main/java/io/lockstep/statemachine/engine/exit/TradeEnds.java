@@ -167,10 +167,10 @@ final class TradeEnds {
         }
     }
 
-    /** The stop of an OTO stays with its entry, and a manual spot sale opens nothing. */
+    /** The stop of an OTO stays with its entry, a stop entry protects a reversed position (rule 5), and a manual spot sale opens nothing. */
     private static boolean isEntry(SyntheticOrder order) {
         return !order.role().reduces()
-                && !(order.isHeld() && order.role() == OrderRole.CONDITIONAL_ENTRY)
+                && !(order.role() == OrderRole.CONDITIONAL_ENTRY && (order.isHeld() || Lifetimes.becomesExit(order)))
                 && !(order.ownerId() == Owner.ANY && Holdings.isSpotSale(order.shard(), order.side()));
     }
 

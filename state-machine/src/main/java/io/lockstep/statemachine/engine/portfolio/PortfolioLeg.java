@@ -263,6 +263,7 @@ public final class PortfolioLeg {
                 && (working == null
                         || isExitFailing()
                         || working.state() == OrderState.WAITING
+                        || working.attempt().isDeferred()
                         || working.state() == OrderState.IN_DOUBT);
     }
 

@@ -198,6 +198,7 @@ public final class Protection {
                     && (order.ownerId() == ownerId || order.ownerId() == Owner.ANY)
                     && (order.state() == OrderState.WAITING
                             || order.state() == OrderState.IN_DOUBT
+                            || order.attempt().isDeferred()
                             || order.purpose().failures() > 0)
                     && OrderSizes.isTradable(shard, order.side().sign() * order.leavesLots())) {
                 ofClose = order.purpose().failures() > 0 ? StopState.REFUSED : StopState.BLOCKED;
