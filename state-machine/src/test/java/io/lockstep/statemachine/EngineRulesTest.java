@@ -141,6 +141,16 @@ final class EngineRulesTest {
                 .noneMatch(check -> check.getOriginOwner().getPackageName().endsWith(".engine.exit"));
     }
 
+    /** Levels 9 and 10 share one set of exit rules, and differ only at these places. */
+    @Test
+    void shouldAddNoDifferenceBetweenTheLevelsOfTodaysExitRules() {
+        final Set<String> checks = Set.of("TradeEnds.apply", "ExitRules.endTrades", "ExitRules.separateMoney");
+
+        assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
+                .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
+                .hasSize(13);
+    }
+
     @Test
     void shouldKeepTheStateFreeOfTheCodeThatActsOnIt() {
         final String actors =

@@ -114,7 +114,8 @@ final class TradeReaderTest {
                     false,
                     timeNs,
                     FillOrigin.ORDER,
-                    new VenueTrade.OriginalIds("t" + id, "o")));
+                    new VenueTrade.OriginalIds("t" + id, "o"),
+                    0));
             reader.read(nowNs, shard, () -> {}, () -> {});
         }
         assertThat(told).containsExactly("900 of 0 ORDER", "20 of 0 ORDER", "500 of 0 ORDER");

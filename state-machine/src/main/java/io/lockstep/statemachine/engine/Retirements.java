@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.bot.BotKind;
 import io.lockstep.statemachine.engine.deployment.Deployment;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Leases;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
@@ -57,6 +58,12 @@ public final class Retirements {
         }
         if (deployment != null) {
             state.deployments().remove(slot.name());
+        }
+        for (int id = 0; id < state.shards().end(); id++) {
+            final Shard shard = state.shards().find(id);
+            if (shard != null && shard.owners().includes(slot.strategyId())) {
+                shard.owners().get(slot.strategyId()).setLeverage(MarginMode.CROSS, 0);
+            }
         }
         strategies.retire(slot);
         state.valuation().sums().invalidate();

@@ -21,6 +21,10 @@ import java.util.Arrays;
 
 /** The snapshot rows of owners, and of what their orders are for. Each read returns the row's length. */
 final class OwnerTables {
+    // The bits of an order's hasPosition.
+    private static final int HAS_POSITION = 1;
+    private static final int CLOSED_BY_FORCE = 2;
+
     private OwnerTables() {}
 
     static void write(SnapshotRows rows, Slots<Shard> shards) {
@@ -54,12 +58,14 @@ final class OwnerTables {
         if (order.ownerId() != usualOwnerId(order.role(), order.strategyId())
                 || purpose.extraLots() != 0
                 || purpose.hasPosition()
+                || purpose.isClosedByForce()
                 || purpose.failures() != 0) {
             rows.done(rows.begin(new OrderPurposeRowEncoder())
                     .orderId(order.orderId())
                     .extraLots(purpose.extraLots())
                     .ownerId(order.ownerId())
-                    .hasPosition(SnapshotRows.flag(purpose.hasPosition()))
+                    .hasPosition((short) ((purpose.hasPosition() ? HAS_POSITION : 0)
+                            | (purpose.isClosedByForce() ? CLOSED_BY_FORCE : 0)))
                     .failures((short) purpose.failures()));
         }
     }
@@ -107,7 +113,8 @@ final class OwnerTables {
         final Purpose purpose =
                 SnapshotReader.latest(state.orders().find(row.orderId())).purpose();
         purpose.set(purpose.role(), row.ownerId(), row.extraLots());
-        purpose.setHasPosition(row.hasPosition() != 0);
+        purpose.setHasPosition((row.hasPosition() & HAS_POSITION) != 0);
+        purpose.setClosedByForce((row.hasPosition() & CLOSED_BY_FORCE) != 0);
         purpose.setFailures(row.failures());
         return row.encodedLength();
     }

@@ -162,7 +162,8 @@ final class ModelRisk {
             return RejectReason.INSTRUMENT_CLOSED;
         }
         final boolean reduces = reductions.reduces(wish);
-        if (state != TradingState.ACTIVE && !reduces) {
+        if (state != TradingState.ACTIVE
+                && !(wish.strategy == ModelWorld.OPERATORS ? reduces : reductions.reducesSender(wish))) {
             return RejectReason.REDUCING;
         }
         if (shard.account.environment == VenueEnvironment.LIVE

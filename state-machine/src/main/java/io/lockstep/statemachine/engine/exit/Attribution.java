@@ -1,10 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
-import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -36,7 +33,7 @@ final class Attribution implements ExitPolicy.Trades {
     private final NewExits exits;
     private final TradeEnds ends;
     private final Coins coins;
-    private final Levels levels;
+    private final ExitRules rules;
     private final Valuation valuation;
     private final Reconciler reconciler;
     private final Transfers transfers = new Transfers();
@@ -64,7 +61,7 @@ final class Attribution implements ExitPolicy.Trades {
             Reconciler reconciler) {
         this.ends = ends;
         this.coins = coins;
-        levels = parts.state().levels();
+        rules = parts.risk().exitRules();
         valuation = parts.state().valuation();
         shards = parts.state().shards();
         orders = parts.state().orders();
@@ -113,7 +110,7 @@ final class Attribution implements ExitPolicy.Trades {
 
     @Override
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
-        final boolean sharesFee = levels.has(Behaviour.OWNED_MONEY);
+        final boolean sharesFee = rules.separateMoney();
         final long feeUnits = trade.feeUnits() + (sharesFee ? convertFee(shard, trade) : 0);
         if (order != null && order.role() == OrderRole.ENTRY && bookToSoleHolder(order, trade, feeUnits)) {
             return;
@@ -332,9 +329,7 @@ final class Attribution implements ExitPolicy.Trades {
         } else if (isSignalExit(order)) {
             links.shrinkBrackets(shard, order.ownerId(), order.side(), lots);
         }
-        if (order.reason() == RejectReason.TRADE_ENDED) {
-            ends.onLateFill(order, lots);
-        }
+        ends.onFill(order, lots);
     }
 
     /** The part of the current fill that has changed no position. */

@@ -55,6 +55,7 @@ final class BackstopEvents implements ExitPolicy.BackstopRules {
         } else {
             leg.onBackstopFill();
         }
+        ends.onFill(backstop, lots);
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             final boolean isOwn = order.ownerId() == backstop.ownerId();
             if (isOwn && leg != null && order.isArmed()) {

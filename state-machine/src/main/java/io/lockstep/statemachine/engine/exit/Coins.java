@@ -1,7 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RecoveryState;
@@ -14,6 +12,7 @@ import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.risk.ExitRules;
 
 /** Rule 3: spot positions never have more coins than their wallet, and a sale of the holder's own coins opens no short. */
 final class Coins {
@@ -22,13 +21,13 @@ final class Coins {
     private final RoleClassifier classifier;
     private final Outputs out;
     private final TradeEnds ends;
-    private final Levels levels;
+    private final ExitRules rules;
     private final RecoveryState recovery;
     private final Transfers transfers = new Transfers();
 
     Coins(ExitParts parts, RoleClassifier classifier, TradeEnds ends) {
         this.ends = ends;
-        levels = parts.state().levels();
+        rules = parts.risk().exitRules();
         recovery = parts.state().recovery();
         bookkeeper = parts.bookkeeper();
         worker = parts.desk().worker();
@@ -40,7 +39,7 @@ final class Coins {
     long unownedPart(Shard shard, long soldUnits) {
         if (!shard.accounts().isHeldKnown()
                 && recovery.awaitsComparison(shard.account().accountId())
-                && levels.has(Behaviour.OWNED_MONEY)) {
+                && rules.separateMoney()) {
             // The wallet will show what the owners have lost. Recovered entries wait in the suspense account.
             return soldUnits
                     - Math.clamp(
@@ -66,9 +65,7 @@ final class Coins {
 
     /** Whether what the operator sells beyond all positions is known to be the holder's own coins. */
     boolean areCapital(Shard shard) {
-        return shard.accounts().isHeldKnown()
-                && shard.instrument().kind().isSpot()
-                && levels.has(Behaviour.OWNED_MONEY);
+        return shard.accounts().isHeldKnown() && shard.instrument().kind().isSpot() && rules.separateMoney();
     }
 
     boolean isOperatorShort(Shard shard) {

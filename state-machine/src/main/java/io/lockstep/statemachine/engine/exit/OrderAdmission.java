@@ -86,6 +86,9 @@ final class OrderAdmission implements ExitPolicy.Admission {
                 || terms.quantityLots() <= Claims.freeLots(shard, senderId, terms.side())) {
             return true;
         }
+        if (risk.isHalted(shard, senderId)) {
+            return true; // the halt rejects it
+        }
         agenda.repeatLeverage(shard, shard.owners().get(senderId));
         return !SharedLeverage.differsFor(shard, senderId);
     }

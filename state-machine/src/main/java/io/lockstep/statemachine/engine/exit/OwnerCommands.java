@@ -181,7 +181,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
             if (OrderSizes.isTradable(shard, -OwnerStops.lotsOf(shard, ownerId))) {
                 ends.close(shard, ownerId, isForced);
             } else {
-                ends.cancelEntries(shard, ownerId);
+                ends.cancelEntries(shard, ownerId, isForced);
             }
         }
         halts.onStrategyExited(parts.state().scopes().get(Scope.STRATEGY, ownerId));

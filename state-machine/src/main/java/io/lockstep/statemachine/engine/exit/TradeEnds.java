@@ -1,7 +1,5 @@
 package io.lockstep.statemachine.engine.exit;
 
-import io.lockstep.statemachine.engine.Behaviour;
-import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Algorithm;
@@ -13,6 +11,8 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.SyntheticOrders;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
@@ -24,24 +24,26 @@ import io.lockstep.statemachine.engine.risk.ExitRules;
  * what they still fill, and leaves the exits until the position is flat.
  */
 final class TradeEnds {
-    private final Levels levels;
+    private final ExitRules rules;
+    private final SyntheticOrders orders;
     private final OrderWorker worker;
     private final NewExits exits;
 
     TradeEnds(ExitParts parts, NewExits exits) {
-        levels = parts.state().levels();
+        rules = parts.risk().exitRules();
+        orders = parts.state().orders();
         worker = parts.desk().worker();
         this.exits = exits;
     }
 
     /** False at behaviour level 9, where a close leaves the entries of tick strategies and of the operator. */
     boolean apply() {
-        return levels.has(Behaviour.ENDED_TRADES);
+        return rules.endTrades();
     }
 
     /** @param isForced whether the close passes a kill and needs no prices */
     void close(Shard shard, int ownerId, boolean isForced) {
-        cancelEntries(shard, ownerId);
+        cancelEntries(shard, ownerId, isForced);
         final PortfolioLeg leg = shard.owners().find(ownerId);
         final long lots = Holdings.lots(shard, ownerId, Holdings.closingSide(shard, ownerId));
         if (leg != null) {
@@ -104,7 +106,7 @@ final class TradeEnds {
         for (Owner owner = shard.owners().operator(); owner != null && apply(); owner = owner.next()) {
             final int side = Transfers.tradeSide(shard, owner, shard.owners().units(owner.id()));
             if (side != 0) {
-                abandon(shard, owner, side);
+                abandon(shard, owner, side, true);
             }
         }
     }
@@ -122,7 +124,7 @@ final class TradeEnds {
                     && apply()
                     && Transfers.tradeSide(shard, owner, shard.owners().units(owner.id())) != side
                     && (owner.id() != Owner.OPERATOR || hasManualStop(shard, side))) {
-                abandon(shard, owner, side);
+                abandon(shard, owner, side, false);
             }
         }
     }
@@ -138,7 +140,7 @@ final class TradeEnds {
     }
 
     /** A portfolio that is itself leaving the position has no entry for it, and keeps the target of its next trade. */
-    private void abandon(Shard shard, Owner owner, int side) {
+    private void abandon(Shard shard, Owner owner, int side, boolean isForced) {
         final PortfolioLeg leg = owner.leg();
         if (leg != null) {
             final Target target = leg.target();
@@ -147,20 +149,21 @@ final class TradeEnds {
             }
             leg.abandonTarget();
         }
-        cancelEntries(shard, owner.id());
+        cancelEntries(shard, owner.id(), isForced);
     }
 
     /** Held orders go first, because the end of their parents would release them. */
-    void cancelEntries(Shard shard, int ownerId) {
+    void cancelEntries(Shard shard, int ownerId, boolean isForced) {
         if (apply()) {
-            cancelEntries(shard, ownerId, true);
-            cancelEntries(shard, ownerId, false);
+            cancelEntries(shard, ownerId, isForced, true);
+            cancelEntries(shard, ownerId, isForced, false);
         }
     }
 
-    private void cancelEntries(Shard shard, int ownerId, boolean areHeld) {
+    private void cancelEntries(Shard shard, int ownerId, boolean isForced, boolean areHeld) {
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
             if (order.isHeld() == areHeld && OwnerStops.ownerOf(order) == ownerId && isEntry(order)) {
+                order.purpose().setClosedByForce(isForced || order.purpose().isClosedByForce());
                 OrderEdits.setReason(order, RejectReason.TRADE_ENDED); // it may be leaving already
                 worker.cancel(order, RejectReason.TRADE_ENDED);
             }
@@ -168,22 +171,54 @@ final class TradeEnds {
     }
 
     /** The stop of an OTO stays with its entry, a stop entry protects a reversed position (rule 5), and a manual spot sale opens nothing. */
-    private static boolean isEntry(SyntheticOrder order) {
-        return !order.role().reduces()
-                && !(order.role() == OrderRole.CONDITIONAL_ENTRY && (order.isHeld() || Lifetimes.becomesExit(order)))
+    private boolean isEntry(SyntheticOrder order) {
+        if (order.role().reduces()) {
+            return false;
+        } else if (order.isHeld()) {
+            final SyntheticOrder parent = orders.findOpen(order.parentId());
+            return parent == null || parent.role() != OrderRole.PROTECTED_ENTRY;
+        }
+        return !Lifetimes.becomesExit(order)
                 && !(order.ownerId() == Owner.ANY && Holdings.isSpotSale(order.shard(), order.side()));
     }
 
-    /** An entry of an ended trade has filled before its cancellation. A portfolio's later target takes the fill over. */
-    void onLateFill(SyntheticOrder entry, long lots) {
+    void onFill(SyntheticOrder order, long lots) {
+        if (lots > 0 && order.reason() == RejectReason.TRADE_ENDED) {
+            closeLateFill(order, lots);
+        } else if (order.role().reduces() || order.isBackstop()) {
+            extendShardClose(order.shard(), order.side().opposite(), lots);
+        }
+    }
+
+    /** The exit of an offsetting owner enlarges the net position, and so the close that covered all of it. */
+    private void extendShardClose(Shard shard, Side side, long lots) {
+        final long netLots = Holdings.lots(shard, Owner.ANY, side);
+        long closingLots = 0;
+        for (SyntheticOrder order = shard.orders().first(); order != null && netLots > 0; order = order.nextInShard()) {
+            closingLots +=
+                    order.role() == OrderRole.CLOSE && order.ownerId() == Owner.ANY && isClose(order, Owner.ANY, side)
+                            ? order.leavesLots()
+                            : 0;
+        }
+        if (closingLots > 0 && closingLots < netLots && closingLots + lots >= netLots && apply()) {
+            exits.close(shard, Owner.OPERATOR, Owner.ANY, netLots - closingLots, true);
+        }
+    }
+
+    /** An entry of an ended trade has filled before its cancellation. A portfolio's next trade takes the fill over. */
+    private void closeLateFill(SyntheticOrder entry, long lots) {
+        final boolean isForced = entry.purpose().isClosedByForce();
         final Shard shard = entry.shard();
         final int ownerId = OwnerStops.ownerOf(entry);
         final PortfolioLeg leg = shard.owners().find(ownerId);
         final long heldLots = Holdings.lots(shard, ownerId, entry.side().opposite());
         if (heldLots > 0 && leg == null) {
-            exits.close(shard, Owner.OPERATOR, ownerId, Math.min(lots, heldLots), false);
-        } else if (heldLots > 0 && leg != null && !leg.target().isPending()) {
-            leg.close(false);
+            exits.close(shard, Owner.OPERATOR, ownerId, Math.min(lots, heldLots), isForced);
+        } else if (heldLots > 0
+                && leg != null
+                && !leg.target().isPending()
+                && !(entry.isEnded() && heldLots > lots + OrderSizes.stepLots(shard))) {
+            leg.close(isForced);
         }
     }
 }

@@ -9,6 +9,7 @@ public final class Purpose {
     int ownerId = SENDER;
     private long extraLots;
     private boolean hasPosition;
+    private boolean isClosedByForce;
     private int failures;
 
     /** For a proposal. {@link OrderEdits#setRole} changes the role of an open order. */
@@ -17,6 +18,7 @@ public final class Purpose {
         ownerId = newOwnerId;
         extraLots = newExtraLots;
         hasPosition = false;
+        isClosedByForce = false;
         failures = 0;
     }
 
@@ -53,6 +55,15 @@ public final class Purpose {
 
     public void setHasPosition(boolean value) {
         hasPosition = value;
+    }
+
+    /** For an entry of an ended trade: whether the close of its fills passes a kill. */
+    public boolean isClosedByForce() {
+        return isClosedByForce;
+    }
+
+    public void setClosedByForce(boolean value) {
+        isClosedByForce = value;
     }
 
     /** The exit's consecutive attempts without a fill. */

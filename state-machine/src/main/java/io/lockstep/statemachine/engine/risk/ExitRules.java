@@ -75,6 +75,16 @@ public final class ExitRules {
         return levels.has(Behaviour.PROTECTED_POSITIONS);
     }
 
+    /** False at behaviour level 9, which shares the package {@code exit} with later levels. */
+    public boolean endTrades() {
+        return levels.has(Behaviour.ENDED_TRADES);
+    }
+
+    /** Likewise. */
+    public boolean separateMoney() {
+        return levels.has(Behaviour.OWNED_MONEY);
+    }
+
     /** Whether a halt keeps an owner's exits from being sent. */
     public boolean areSuspended(Shard shard, int strategyId) {
         for (RiskScope scope : scopes.of(shard, strategyId)) {

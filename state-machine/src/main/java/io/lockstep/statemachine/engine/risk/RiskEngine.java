@@ -257,7 +257,7 @@ public final class RiskEngine {
             return RejectReason.INSTRUMENT_CLOSED;
         }
         final boolean reduces = order.reduces();
-        if (!checks.flag(Check.REDUCING, reduces || state == TradingState.ACTIVE)) {
+        if (!checks.flag(Check.REDUCING, state == TradingState.ACTIVE || passesReducing(reduces))) {
             return RejectReason.REDUCING;
         }
         if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
@@ -280,6 +280,13 @@ public final class RiskEngine {
         return checks.show(Check.IN_DOUBT, shard.inDoubt(), 0, reduces || shard.inDoubt() == 0)
                 ? budgetChecks.checkAttempt(order)
                 : RejectReason.SHARD_IN_DOUBT;
+    }
+
+    /** A strategy's entry is no reduction just because it offsets another owner. */
+    private boolean passesReducing(boolean reduces) {
+        return order.strategyId != SyntheticOrder.NO_STRATEGY && levels.has(Behaviour.ATOMIC_HALT)
+                ? order.reducesOwner()
+                : reduces;
     }
 
     /** @param mayLackFills whether the position may be closed already, so that a limit order could open another */

@@ -122,6 +122,14 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
             request.finish(LeverageRequest.ABOVE_LIMIT);
         }
         send(shard);
+        final Shard other = SharedLeverage.otherSide(state.shards(), shard);
+        if (other != null
+                && request.isPending()
+                && !other.leverageRequest().isFor(mode, leverage)
+                && state.levels().has(Behaviour.OWNED_MONEY)) {
+            begin(other, mode, leverage); // its entries must wait for the change too
+            send(other);
+        }
     }
 
     /** A constructor also runs when a snapshot is loaded, so it must change nothing. A strategy that is not running is ignored. */

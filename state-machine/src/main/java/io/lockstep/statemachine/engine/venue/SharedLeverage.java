@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
+import org.jspecify.annotations.Nullable;
 
 /** A venue has one leverage for all owners of a symbol, and for both sides in hedge mode. An open trade keeps it. */
 public final class SharedLeverage {
@@ -13,7 +14,7 @@ public final class SharedLeverage {
 
     /** Whether a strategy has requested other settings than the shard has now. */
     public static boolean differsFor(Shard shard, int ownerId) {
-        if (shard.instrument().kind().isSpot()) {
+        if (shard.instrument().kind().isSpot() || !shard.owners().includes(ownerId)) {
             return false;
         }
         final Owner owner = shard.owners().get(ownerId);
@@ -22,25 +23,33 @@ public final class SharedLeverage {
 
     /** Whether a strategy's request would change the settings of another owner's trade. */
     public static boolean isBlocked(Slots<Shard> shards, Shard shard, int ownerId) {
+        if (!differsFor(shard, ownerId)) {
+            return false;
+        }
         final Owner owner = shard.owners().get(ownerId);
         final boolean isAtVenue = shard.leverage() == owner.leverage() && shard.marginMode() == owner.marginMode();
-        return differsFor(shard, ownerId)
-                && (!isAtVenue || shard.leverageRequest().isPending())
-                && isUsedByOthers(shards, shard, ownerId);
+        return (!isAtVenue || shard.leverageRequest().isPending()) && isUsedByOthers(shards, shard, ownerId);
     }
 
     /** For the operator, who sets the leverage of all other strategies, only those with their own request count. */
     static boolean isUsedByOthers(Slots<Shard> shards, Shard shard, int ownerId) {
+        final Shard other = otherSide(shards, shard);
+        return isUsedByOthers(shard, ownerId) || (other != null && isUsedByOthers(other, ownerId));
+    }
+
+    /** In hedge mode, the other shard of the same symbol and account. */
+    static @Nullable Shard otherSide(Slots<Shard> shards, Shard shard) {
         for (int id = 0; shard.positionSide() != PositionSide.NET && id < shards.end(); id++) {
             final Shard other = shards.find(id);
             if (other != null
+                    && other != shard
                     && other.account() == shard.account()
                     && other.book() == shard.book()
-                    && isUsedByOthers(other, ownerId)) {
-                return true;
+                    && !other.isRetired()) {
+                return other;
             }
         }
-        return isUsedByOthers(shard, ownerId);
+        return null;
     }
 
     private static boolean isUsedByOthers(Shard shard, int ownerId) {
