@@ -221,7 +221,8 @@ run_long_classes() {
 
 print_test_summary() (
     shopt -s nullglob
-    "$jdk/bin/java" "$home/chaos-tests/services/src/main/java/io/lockstep/services/TestSummary.java" \
+    "$jdk/bin/java" -Djdk.xml.maxGeneralEntitySizeLimit=0 -Djdk.xml.totalEntitySizeLimit=0 \
+        "$home/chaos-tests/services/src/main/java/io/lockstep/services/TestSummary.java" \
         "$home"/{*,*/*}/target/surefire-reports/TEST-*.xml
 )
 

@@ -43,6 +43,9 @@ final class ModelCoins {
 
     /** The part of an outside sale that reduces no position. */
     BigInteger soldFromWallet(ModelShard shard, BigInteger sold) {
+        if (!isKnown(shard)) {
+            return sold.subtract(shard.suspense.max(BigInteger.ZERO)).max(BigInteger.ZERO);
+        }
         return sold.subtract(shard.suspense.max(BigInteger.ZERO))
                 .min(unowned(shard))
                 .max(beyondPosition(shard, sold));
@@ -64,6 +67,9 @@ final class ModelCoins {
         final BigInteger first = isSuspenseFirst ? closing(change, shard.suspense) : BigInteger.ZERO;
         final BigInteger own = closing(change.subtract(first), before.subtract(shard.suspense));
         final BigInteger rest = change.subtract(own);
+        if (opensSuspense && !rest.equals(closing(rest, shard.suspense))) {
+            shard.lastOrderBeforeSuspense = world.lastOrderId();
+        }
         shard.suspense = shard.suspense.add(opensSuspense ? rest : closing(rest, shard.suspense));
     }
 

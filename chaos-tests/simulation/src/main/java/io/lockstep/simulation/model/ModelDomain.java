@@ -86,7 +86,7 @@ public final class ModelDomain {
         } else if (order == null) {
             final boolean isOfLostAttempt = named != null && named.shard == shard && named.leg.side() == side;
             final boolean awaitsWallet =
-                    shard.instrument.isSpot() && shard.account.mayLackFills && !new ModelCoins(world).isKnown(shard);
+                    shard.instrument.isSpot() && shard.isUnowned && !new ModelCoins(world).isKnown(shard);
             return !isOfLostAttempt
                     && !(awaitsWallet && side == Side.SELL)
                     && world.strategies.values().stream().allMatch(each -> each.shard != shard || each.heldLots == 0);

@@ -37,6 +37,9 @@ public final class ModelShard {
     /** The part of the position that trades outside Lockstep opened. */
     BigInteger suspense = BigInteger.ZERO;
 
+    /** A later order cannot have filled before the latest trade that added to the suspense account. */
+    long lastOrderBeforeSuspense = Long.MAX_VALUE;
+
     // The fees in one third asset whose value was fixed at their fills.
     String convertedAsset = "";
     BigInteger converted = BigInteger.ZERO;

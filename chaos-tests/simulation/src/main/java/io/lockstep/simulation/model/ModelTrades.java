@@ -67,7 +67,7 @@ final class ModelTrades {
             coins.divide(
                     shard,
                     before.units,
-                    order == null || (!onlyReduces && shard.isLate(fill)),
+                    order == null || (!onlyReduces && shard.isLate(fill) && order.id <= shard.lastOrderBeforeSuspense),
                     order == null || onlyReduces);
         } else {
             book(

@@ -2,7 +2,6 @@ package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Outputs;
-import io.lockstep.statemachine.engine.RecoveryState;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
@@ -22,13 +21,13 @@ final class Coins {
     private final Outputs out;
     private final TradeEnds ends;
     private final ExitRules rules;
-    private final RecoveryState recovery;
+
     private final Transfers transfers = new Transfers();
 
     Coins(ExitParts parts, RoleClassifier classifier, TradeEnds ends) {
         this.ends = ends;
         rules = parts.risk().exitRules();
-        recovery = parts.state().recovery();
+
         bookkeeper = parts.bookkeeper();
         worker = parts.desk().worker();
         out = parts.out();
@@ -37,9 +36,8 @@ final class Coins {
 
     /** How much of an outside sale reduces no position. To be called before it is booked. */
     long unownedPart(Shard shard, long soldUnits) {
-        if (!shard.accounts().isHeldKnown()
-                && recovery.awaitsComparison(shard.account().accountId())
-                && rules.separateMoney()) {
+        if (!shard.accounts().isHeldKnown() && rules.separateMoney()) {
+
             // The wallet will show what the owners have lost. Recovered entries wait in the suspense account.
             return soldUnits
                     - Math.clamp(
