@@ -107,6 +107,8 @@
     <log4j.version>2.25.4</log4j.version>
     <lucene.version>10.5.0</lucene.version>
     <opensearch.version>3.8.0</opensearch.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
     <errorprone.version>2.50.0</errorprone.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>

@@ -4,11 +4,13 @@
 
 # shellcheck source=ops/launcher/lint.sh
 . "$home/ops/launcher/lint.sh"
+# shellcheck source=ops/launcher/mutation.sh
+. "$home/ops/launcher/mutation.sh"
 # shellcheck source=ops/launcher/test-selected.sh
 . "$home/ops/launcher/test-selected.sh"
 
 list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
-long_parts=(components cells demos members recovery simulation benchmarks python bots drills wheels package month upgrade chaos-{1..4})
+long_parts=(components cells demos members recovery simulation mutation benchmarks python bots drills wheels package month upgrade chaos-{1..4})
 
 # The slow tests of the default run. They must need nothing but the JDK.
 default_slow_tests=(
@@ -187,6 +189,7 @@ run_long_part() {
         members) run_long_classes io/lockstep/chaostests/members ;;
         recovery) run_long_classes io/lockstep/chaostests '!io/lockstep/chaostests/members' ;;
         simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;
+        mutation) test_mutants ;;
         python) build && "$home/gateway-ingress/python/check" pytest -m 'long and not package' --ignore tests/demo_cell ;;
         bots) build && "$home/gateway-ingress/python/check" pytest -m long tests/demo_cell ;;
         drills)
