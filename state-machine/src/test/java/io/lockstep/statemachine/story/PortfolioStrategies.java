@@ -35,6 +35,7 @@ public final class PortfolioStrategies implements StrategyFactory {
             case "averages@2" -> new HostedStrategy(context, portfolio -> new Averages(portfolio, true));
             case "asks-a-model" -> new HostedStrategy(context, AsksAModel::new);
             case "sells-on-a-trade" -> new SellsOnATrade(context);
+            case "stops-itself" -> new StopsItself(context);
             default -> released.create(kind, context);
         };
     }
