@@ -25,7 +25,7 @@ public enum Obstacle {
             "no process applies its pair list, so it only manages its open trades",
             "List the bot in the deployment file, and run lockstep apply"),
     KILLED("the kill switch has halted %s, and suspends its stops", "To resume: lockstep command unkill%s"),
-    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep command unkill%s"),
+    REDUCE_ONLY("an operator has made %s reduce-only", "To resume: lockstep resume%s"),
     DAILY_LOSS_UNTIL_MIDNIGHT(
             "the daily loss limit has halted %s",
             "Trading resumes at midnight UTC, or after you raise the limit and run lockstep command unkill%s"),
@@ -61,7 +61,9 @@ public enum Obstacle {
     PRICES_NOT_LIVE("the prices of %s are not the exchange's", "Run only feeds whose source is the exchange"),
     NO_BUDGET("%s has no budget from the firm's risk service", "Check the service and its log"),
     UNOWNED_POSITION("a position on %s has no owner", "Assign or close it on the dashboard's Trades page"),
-    IN_DOUBT("an order on %s is in doubt", "If this lasts, read the gateway's log"),
+    IN_DOUBT(
+            "an order on %s is in doubt, or the venue has not confirmed its position",
+            "If this lasts, read the gateway's log"),
     WARMING_UP("it is warming up on %s", "Wait for more bars; lockstep command show STRATEGY counts them");
 
     static final String WHOLE_CELL = "the cell";
@@ -83,7 +85,7 @@ public enum Obstacle {
                 + (listed < subjects.size() ? " and " + (subjects.size() - listed) + " more" : "");
         final String first = subjects.getFirst();
         return reason.replace("%s", all) + ". "
-                + remedy.replace("unkill%s", first.equals(WHOLE_CELL) ? "unkill" : "unkill --%s")
+                + remedy.replaceAll("(unkill|resume)%s", first.equals(WHOLE_CELL) ? "$1" : "$1 --%s")
                         .replace("%s", first);
     }
 

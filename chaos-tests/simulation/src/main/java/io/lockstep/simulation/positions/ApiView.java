@@ -57,4 +57,25 @@ public record ApiView(EngineState state) implements UserView {
         return Stream.of(new Protection(state).monitored())
                 .anyMatch(each -> each.shardId() == shardId && each.state().isUnprotected());
     }
+
+    @Override
+    public int level() {
+        return state.levels().current();
+    }
+
+    @Override
+    public String asset(int assetId) {
+        return state.assets().name(assetId);
+    }
+
+    @Override
+    public boolean isOpen(long orderId) {
+        return state.orders().findOpen(orderId) != null;
+    }
+
+    @Override
+    public boolean isWalletKnown(int shardId) {
+        final Shard shard = state.shards().find(shardId);
+        return shard != null && shard.accounts().isHeldKnown();
+    }
 }

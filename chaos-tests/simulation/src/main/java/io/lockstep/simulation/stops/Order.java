@@ -87,9 +87,11 @@ final class Order {
     boolean isObsolete;
 
     // From the events.
+    long priceTicks;
     long leavesLots;
     long filledLots;
     boolean isEnded;
+    boolean isFilled;
     boolean isEndedBelowMinimum;
     boolean isWaiting = true;
     boolean hasReason;
@@ -124,6 +126,9 @@ final class Order {
     boolean isCancelling;
     /** Whether an order had to wait for this backstop before the venue confirmed it. Only then can its cancellation be sent. */
     boolean isDisplaced;
+
+    /** Whether this attempt of a take-profit has met a due exit, or was cancelled without a position. */
+    boolean hasGivenWay;
     /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
     boolean isOvertaken;
 

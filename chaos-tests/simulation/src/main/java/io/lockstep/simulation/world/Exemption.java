@@ -9,6 +9,7 @@ public enum Exemption {
     UNCONFIRMED("the venue has not confirmed the position after a restore or a difference", 10),
     AWAITS_VENUE("the venue has not answered a request for which the exit must wait", 2),
     FAILED_ATTEMPT("an exit was rejected, not sent or not filled", 10),
+    FAILED_TARGET("a take-profit was rejected, not sent or not filled", 66),
     BELOW_MINIMUM("the quantity is below the venue's minimum order", 10),
     LIMIT_PASSED("the market has passed a stop's limit price", 10),
     BACKSTOP_FAILED("a backstop was rejected, not sent or ended by the venue", 34),
@@ -18,7 +19,7 @@ public enum Exemption {
     BACKSTOP_OFFSET("another owner offsets the position, or a limit order offers its coins", 2),
     BACKSTOP_OWNERS("other owners have all the backstops that the limit permits", 2),
     SOLE_HOLDER("a backstop exceeds a derivative position of one owner, to which the venue limits it", 2),
-    SOLD_COINS("the stop buys back coins that were sold from the wallet, and has no backstop", 2),
+    SOLD_COINS("the stop of a bracket or a tick strategy buys back coins of the wallet, and has no backstop", 2),
     OVERTAKEN(
             "an exit was at the venue when its position or its quantity was reduced, or an outside trade added to it",
             0),

@@ -88,13 +88,12 @@ final class Attribution implements ExitPolicy.Trades {
     @Override
     public long unownedUnits(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill) {
         if (!Holdings.isSpotSale(shard, order == null ? fill.side() : order.side())
-                || (order != null
-                        && !onlyCloses(order)
-                        && !(order.ownerId() == Owner.ANY && coins.areCapital(shard)))) {
+                || (order != null && !onlyCloses(order) && !(isPlainManual(order) && coins.areCapital(shard)))) {
             return 0;
         }
-        final long soldUnits = Math.max(
-                0, Money.multiply(fill.quantityLots(), shard.instrument().unitsPerLot()));
+        final long unitsPerLot = shard.instrument().unitsPerLot();
+        final long soldUnits =
+                Math.max(0, Money.multiply(fill.quantityLots(), unitsPerLot) + fill.fractionUnits(unitsPerLot));
         if (order == null) {
             final SyntheticOrder known = LostFills.includes(fill) ? lost.order(shard, fill) : null;
             if (known != null) {
@@ -102,7 +101,14 @@ final class Attribution implements ExitPolicy.Trades {
             }
             return LostFills.includes(fill) ? 0 : coins.unownedPart(shard, soldUnits);
         }
-        return Coins.unownedPart(order, soldUnits);
+        return onlyCloses(order)
+                ? Coins.unownedPart(order, soldUnits)
+                : Math.max(0, soldUnits - Holdings.grossUnits(shard, Side.SELL));
+    }
+
+    private static boolean isPlainManual(SyntheticOrder order) {
+        return order.ownerId() == Owner.ANY
+                || (order.ownerId() == Owner.OPERATOR && order.role() == OrderRole.REDUCTION);
     }
 
     @Override
@@ -313,7 +319,7 @@ final class Attribution implements ExitPolicy.Trades {
             links.onFill(order, lots);
         }
         if (order.role().isExit()) {
-            links.onUnownedSale(order, lots, unbookedLots(shard, lots));
+            links.onUnownedSale(order, lots, unbookedLots(shard, bookedUnits == 0 ? lots : filledLots));
         }
         if (openedLots > 0 && order.role() == OrderRole.PROTECTED_ENTRY) {
             links.cover(order, openedLots);
