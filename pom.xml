@@ -378,7 +378,7 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
+            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>src/mutation/*.java</include></includes>
             <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
             <removeUnusedImports/>
           </java>

@@ -82,7 +82,8 @@ final class StoryBooks {
                                 .venueTradeId(w[2])
                                 .venueOrderId(w[3]);
                     case "transfer" ->
-                        log.begin(log.transferReport).venueTimeNs(option(w, "atMs", 0) * 1_000_000L)
+                        log.begin(log.transferReport)
+                                .venueTimeNs(option(w, "atMs", 0) * 1_000_000L)
                                 .accountId(id)
                                 .transactionId(Long.parseLong(w[2]))
                                 .amountUnits(Decimals.parse(w[3], -8))
