@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.story.StoryWorld;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class SpotFundsTest {
@@ -25,7 +26,9 @@ final class SpotFundsTest {
         assertThat(funds.reservedUnits(shard, Side.BUY, false)).isEqualTo(2_098 * USDT);
         // The headroom is 0.1% of the market purchase.
         assertThat(funds.reservedUnits(shard, Side.BUY, true)).isEqualTo(2_100 * USDT);
-        assertThat(SpotFunds.reservedUnits(state.orders().find(1))).isEqualTo(2_002 * USDT);
-        assertThat(SpotFunds.reservedUnits(state.orders().find(2))).isEqualTo(98 * USDT);
+        assertThat(SpotFunds.reservedUnits(Objects.requireNonNull(state.orders().find(1))))
+                .isEqualTo(2_002 * USDT);
+        assertThat(SpotFunds.reservedUnits(Objects.requireNonNull(state.orders().find(2))))
+                .isEqualTo(98 * USDT);
     }
 }
