@@ -41,7 +41,7 @@ final class EarlierLevelTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             exited() cancels the strategy's close  |   38 | FINISHED  | exit of strategy 5 .* does not finish
-            a dropped pair trips a loss limit      |  503 | LIMITED   | STRATEGY 3 is halted after a loss of 0,
+            a dropped pair trips a loss limit      | 2344 | LIMITED   | STRATEGY 4 is halted after a loss of 0,
             a dropped pair blocks all entries      | 1224 | ENTERED   | .* STALE_VALUATION for a retired pair
             a sale of own coins is a short         |    7 | ACCOUNTED | .* is short after selling
             a closed trade is opened again         |   40 | FINISHED  | .* opens a closed trade again

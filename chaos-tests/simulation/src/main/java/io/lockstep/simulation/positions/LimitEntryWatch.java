@@ -1,5 +1,6 @@
 package io.lockstep.simulation.positions;
 
+import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder;
@@ -223,7 +224,7 @@ final class LimitEntryWatch {
         }
     }
 
-    /** An attempt is released when it is first PENDING. It may then wait for a backstop's cancellation, while the price moves. */
+    /** An attempt is released when it is first PENDING, or waits for its leverage. It may then wait for a backstop's cancellation, while the price moves. */
     private void checkRelease(OrderChangedDecoder event) {
         final Entry entry = entries.get(event.orderId());
         if (entry == null) {
@@ -231,12 +232,14 @@ final class LimitEntryWatch {
         }
         entry.isAtVenue = event.state() != OrderState.WAITING;
         entry.isAmended &= entry.isAtVenue;
-        if (event.state() != OrderState.PENDING || event.attempt() <= entry.releasedAttempt) {
+        final boolean awaitsLeverage = !entry.isAtVenue && event.reason() == RejectReason.LEVERAGE_PENDING;
+final int attempt = event.attempt() + (awaitsLeverage ? 1 : 0);
+if ((event.state() != OrderState.PENDING && !awaitsLeverage) || attempt <= entry.releasedAttempt) {
             return;
         }
         final boolean isReplacement = entry.isAmended;
         entry.isAmended = false;
-        entry.releasedAttempt = event.attempt();
+        entry.releasedAttempt = attempt;
         if (isReplacement || !entry.isLimit || !mustWait(event.shardId(), entry.owner)) {
             return;
         }

@@ -63,7 +63,8 @@ final class SelectionWatch {
         } else if (portfolio.rules().pairs().timeNs() == state.clock().nowNs()) {
             final Set<Integer> shards = new HashSet<>();
             message.shards().forEach(each -> shards.add(each.shardId()));
-            selectedShards.put(message.strategyId(), shards);
+            // A selection with a removed pair is rejected, and can have the time of the one before it.
+if (shards.stream().allMatch(id -> new ApiView(state).trades(message.strategyId(), id))) { selectedShards.put(message.strategyId(), shards); }
         }
     }
 }

@@ -22,17 +22,17 @@ record TargetRules(CellRecord cell) {
                     review(target, lots);
                 } else {
                     target.hasGivenWay = target.isCancelling && target.liveLots > 0;
-                }
+                } target.hadPosition = lots > 0;
             }
         }
     }
 
     private void review(Order target, long lots) {
         final Holding holding = target.holding;
-        final boolean wasSentAsEntry = target.entryLots > 0 && target.isOvertaken;
+        
         if (target.isEnded
                 && !target.isFilled
-                && !wasSentAsEntry
+                && target.hadPosition
                 && !target.hasGivenWay
                 && (!holding.isPortfolio || holding.hasArmedStop())
                 && !isDisplaced(target)) {
