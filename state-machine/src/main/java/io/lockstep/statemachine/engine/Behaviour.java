@@ -279,10 +279,26 @@ public enum Behaviour {
             9,
             "A stop that a bot sends with a stale signal applies to the open position, if that has no such stop or a farther one.",
             "The stop was dropped with the signal."),
+    ATOMIC_HALT(
+            10,
+            "One input halts a scope: it cancels the entries, rejects new ones, and drops the requests to resume. Exits keep working.",
+            "A halt took two inputs, so its entries stayed if the sender failed between them."),
+    DISTANT_TIMERS(
+            10,
+            "A strategy's timer never fires if its delay exceeds the range of the clock.",
+            "The deadline overflowed, so the timer fired at once."),
     ENDED_TRADES(
             10,
             "Every close cancels its trade's additions, keeps the stop until the position is flat, and is retried until it has filled.",
             "`exit` cancelled a strategy's close and its stop, and a closed trade was bought again."),
+    COVERED_SHUTDOWN(
+            10,
+            "A gateway may query the positions and their backstops.",
+            "At its shutdown, it could neither wait for a backstop that was due nor name the positions without one."),
+    FINER_FILLS(
+            10,
+            "A fill with a fraction of a lot is booked exactly, and positions are compared with the venue's in whole lots.",
+            "After the venue had made its quantity step finer, such a fill halted the shard and got no stop."),
     OWNED_MONEY(
             10,
             "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",
