@@ -107,7 +107,7 @@ public final class SimulateMain implements Callable<Integer> {
             names = "--level",
             paramLabel = "N",
             description =
-                    "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops are still checked.")
+                    "Run the cell at this behaviour level, without upgrades. With --positions, today's rules for stops and outcomes are still checked.")
     private @Nullable Integer level;
 
     @Option(

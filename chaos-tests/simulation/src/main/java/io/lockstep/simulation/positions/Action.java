@@ -64,6 +64,7 @@ public record Action(long atMs, Kind kind, int shardId, int seed) {
         EXPOSURE_LIMIT(0),
         OWNER_LOSS_LIMIT(0),
         FUNDING(0),
+        HALT(0),
         DROP_PAIR(0),
         RETIRE_PAIR(0),
         ADD_PAIR(0),

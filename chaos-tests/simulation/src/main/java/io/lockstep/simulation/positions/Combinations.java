@@ -31,7 +31,8 @@ public final class Combinations {
             new Feature(8_000, Kind.DROP_PAIR, Kind.RETIRE_PAIR),
             new Feature(6_000, Kind.ADD_PAIR),
             new Feature(12_000, Kind.SHUTDOWN),
-            new Feature(8_000, Kind.SHUTDOWN_AT_CANCEL, Kind.SET_STOP));
+            new Feature(8_000, Kind.SHUTDOWN_AT_CANCEL, Kind.SET_STOP),
+            new Feature(5_000, Kind.HALT, Kind.GAP, Kind.RESUME));
 
     private static final int PERCENT = 40;
     private static final long MAX_STEP_MS = 900;
@@ -70,7 +71,7 @@ public final class Combinations {
         return actions;
     }
 
-    /** A change from outside that no gateway sees is a ledger difference, which only month worlds resolve. */
+    /** A change from outside that no gateway sees is a ledger difference. */
     private static boolean hides(Action added, Action outside) {
         final boolean isRetired = added.kind() == Kind.RETIRE_PAIR && added.shardId() == outside.shardId();
         return outside.kind() == Kind.WITHDRAWAL

@@ -3,6 +3,7 @@ package io.lockstep.simulation.positions;
 import static io.lockstep.statemachine.engine.portfolio.Owner.ANY;
 
 import io.lockstep.codecs.log.FundingReportDecoder;
+import io.lockstep.codecs.log.HaltEntriesDecoder;
 import io.lockstep.codecs.log.PairsSelectedDecoder;
 import io.lockstep.codecs.log.PositionAssignedDecoder;
 import io.lockstep.codecs.log.Scope;
@@ -48,7 +49,7 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
                         switch (m.cause()) {
                             case COMMAND -> Event.KILL;
                             case DAILY_LOSS, DRAWDOWN -> Event.LOSS_LIMIT;
-                            default -> Event.HALT;
+                            default -> Event.AUTOMATIC_HALT;
                         },
                         each -> each.isIn(m.scopeKind(), m.scopeId()));
             }
@@ -73,6 +74,9 @@ record EncounterWatch(World world, ClusterObserver observer, VenueFills fills, P
     }
 
     private void onInput(Step step) {
+        step.onInput(
+                new HaltEntriesDecoder(),
+                m -> count(Event.HALT_COMMAND, each -> each.isIn(m.scopeKind(), m.scopeId())));
         step.onInput(
                 new TradeCloseRequestedDecoder(),
                 m -> count(Event.CLOSE_TRADE, new Owner(m.shardId(), m.strategyId())::equals));

@@ -93,7 +93,7 @@ final class EntryWatch {
         if (!step.isChecked()) {
             firstCheckedOrderId = step.state().orders().nextOrderId();
         } else {
-            step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step.state()));
+            step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step));
             step.onOutputs(new FillAppliedDecoder(), fill -> checkLeverage(fill, step.state()));
             step.onOutputs(
                     new OrderChangedDecoder(),
@@ -108,9 +108,14 @@ final class EntryWatch {
         }
     }
 
-    private void checkRejection(ProposalRejectedDecoder rejection, EngineState state) {
+    private void checkRejection(ProposalRejectedDecoder rejection, Step step) {
+        final EngineState state = step.state();
+        // The headline is read after the step, in which another owner's order may have made way.
+        final boolean hasOrderEnded = step.output(
+                        new OrderChangedDecoder(), each -> state.orders().findOpen(each.orderId()) == null)
+                .isPresent();
         hookResponses += rejection.strategyId() == Traders.HOOK ? 1 : 0;
-        if (OBSTACLES.contains(rejection.reason()) && canTrade(rejection.strategyId(), state)) {
+        if (OBSTACLES.contains(rejection.reason()) && !hasOrderEnded && canTrade(rejection.strategyId(), state)) {
             observer.onViolation(
                     Checker.ENTERED,
                     new Owner(rejection.shardId(), rejection.strategyId()) + " \"can trade\", but gets "

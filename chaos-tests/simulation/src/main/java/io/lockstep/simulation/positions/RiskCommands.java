@@ -34,11 +34,11 @@ record RiskCommands(World world, Console console, int shardId, SplittableRandom 
     }
 
     void restrict() {
-        switch (random.nextInt(4)) {
-            case 0 -> console.send(SetTradingState.class, "state=REDUCING" + scope());
-            case 1 -> console.send(HaltEntries.class, scope());
-            default -> console.send(SetTradingState.class, "state=HALTED" + scope());
-        }
+        console.send(SetTradingState.class, "state=" + (random.nextInt(4) == 0 ? "REDUCING" : "HALTED") + scope());
+    }
+
+    void halt() {
+        console.send(HaltEntries.class, scope());
     }
 
     void limit() {

@@ -178,6 +178,7 @@ public final class Users {
             case SELL_OWN_COINS -> orders.sellCoins();
             case EXPOSURE_LIMIT -> risk.wideExposureLimit();
             case OWNER_LOSS_LIMIT -> risk.ownerLossLimit();
+            case HALT -> risk.halt();
             case FUNDING -> run("funding is due", world.market()::payFunding);
             case DROP_PAIR -> run("all strategies drop shard " + shardId, pairs::drop);
             case RETIRE_PAIR -> run("all strategies remove shard " + shardId, pairs::retire);
