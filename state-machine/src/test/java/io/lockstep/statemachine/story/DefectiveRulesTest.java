@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.statemachine.engine.EngineInvariants;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.exit.OwnerExits;
@@ -75,6 +76,20 @@ final class DefectiveRulesTest {
         };
 
         assertHalts(CRASH);
+    }
+
+    @Test
+    void shouldStillSendTheStopOfAHaltedShardThatRunsOutOfPasses() {
+        assertThat(world.run("balance 0 USDT 1")).contains("trading HALTED on BTCUSDT.spot#0 because DIFFERENCE");
+        world.run("report 3/EA-1 CANCELLED");
+        onStopChanged = (parts, stop) -> {
+            while (parts.passes().admits(PassLimit.Loop.EXITS, stop.shard())) {
+                // Uses up the passes of the first round.
+            }
+            onStopChanged = (_, _) -> {};
+        };
+
+        assertThat(world.run(CRASH)).anyMatch(line -> line.contains("place 2/EA-1 BTCUSDT.spot#0 SELL 6@0"));
     }
 
     @Test
