@@ -274,7 +274,7 @@ final class Positions {
 
     /** Rules 2 and 3. */
     private void fillShared(VenueOrder order, long filledLots, long reportedStrategyLots) {
-        final boolean isSpotSale = setup.isSpot() && order.sign < 0 && !plainOrders.containsKey(order.id);
+        final boolean isSpotSale = setup.isSpot() && order.sign < 0;
         final long fromWallet = !isSpotSale
                 ? 0
                 : order.id == VenueOrder.OUTSIDE

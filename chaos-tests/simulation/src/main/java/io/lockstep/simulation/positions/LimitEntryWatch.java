@@ -1,6 +1,5 @@
 package io.lockstep.simulation.positions;
 
-import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.log.AmendOrderDecoder;
 import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder;
@@ -14,6 +13,7 @@ import io.lockstep.codecs.outbox.OrderChangedDecoder;
 import io.lockstep.codecs.outbox.OrderState;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
 import io.lockstep.codecs.outbox.Scope;
@@ -233,8 +233,8 @@ final class LimitEntryWatch {
         entry.isAtVenue = event.state() != OrderState.WAITING;
         entry.isAmended &= entry.isAtVenue;
         final boolean awaitsLeverage = !entry.isAtVenue && event.reason() == RejectReason.LEVERAGE_PENDING;
-final int attempt = event.attempt() + (awaitsLeverage ? 1 : 0);
-if ((event.state() != OrderState.PENDING && !awaitsLeverage) || attempt <= entry.releasedAttempt) {
+        final int attempt = event.attempt() + (awaitsLeverage ? 1 : 0);
+        if ((event.state() != OrderState.PENDING && !awaitsLeverage) || attempt <= entry.releasedAttempt) {
             return;
         }
         final boolean isReplacement = entry.isAmended;

@@ -64,7 +64,9 @@ final class SelectionWatch {
             final Set<Integer> shards = new HashSet<>();
             message.shards().forEach(each -> shards.add(each.shardId()));
             // A selection with a removed pair is rejected, and can have the time of the one before it.
-if (shards.stream().allMatch(id -> new ApiView(state).trades(message.strategyId(), id))) { selectedShards.put(message.strategyId(), shards); }
+            if (shards.stream().allMatch(id -> new ApiView(state).trades(message.strategyId(), id))) {
+                selectedShards.put(message.strategyId(), shards);
+            }
         }
     }
 }

@@ -130,8 +130,8 @@ final class Order {
     /** Whether this attempt of a take-profit has met a due exit, or was cancelled without a position. */
     boolean hasGivenWay;
 
-/** Whether this take-profit covered a position at the last review. */
-boolean hadPosition;
+    /** Whether this take-profit covered a position at the last review. */
+    boolean hadPosition;
     /** Whether its position shrank during this attempt, for a reason that the engine could not prevent. */
     boolean isOvertaken;
 

@@ -22,14 +22,15 @@ record TargetRules(CellRecord cell) {
                     review(target, lots);
                 } else {
                     target.hasGivenWay = target.isCancelling && target.liveLots > 0;
-                } target.hadPosition = lots > 0;
+                }
+                target.hadPosition = lots > 0;
             }
         }
     }
 
     private void review(Order target, long lots) {
         final Holding holding = target.holding;
-        
+
         if (target.isEnded
                 && !target.isFilled
                 && target.hadPosition

@@ -99,7 +99,9 @@ final class ExitSender {
         final boolean needsAll = Room.rank(exit) == 0 || Holdings.openingLots(exit) > 0;
         final boolean awaitsClose =
                 exit.ownerId() != Owner.ANY && !Holdings.sellsWallet(exit) && Claims.isShardClosing(shard);
-        if (lots == 0 && Room.isBehindFartherLimit(exit) && ends.apply()) { return dropLimit(exit); } else if (lots == 0
+        if (lots == 0 && Room.isBehindFartherLimit(exit) && ends.apply()) {
+            return dropLimit(exit);
+        } else if (lots == 0
                 || awaitsClose
                 || Room.isAwaited(shard, exit.side(), Room.rank(exit))
                 || (lots < wantedLots && needsAll && Claims.inFlightLots(shard, exit.ownerId(), exit.side()) > 0)) {

@@ -62,17 +62,24 @@ final class Room {
     }
 
     /** Whether a limit target could pass its price unfilled, because an order of its owner rests farther from the market. */
-static boolean isBehindFartherLimit(SyntheticOrder target) {
-final Shard shard = target.shard();
-final Side side = target.side();
-if (target.terms().type() != OrderType.LIMIT || Claims.inFlightLots(shard, target.ownerId(), side) > 0) { return false; }
-for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-if (order.reservedLots() > 0 && keptLots(order) > 0 && Claims.isOf(order, target.ownerId(), side) && side.sign() * (target.priceTicks() - order.priceTicks()) > 0) { return true; }
-}
-return false;
-}
+    static boolean isBehindFartherLimit(SyntheticOrder target) {
+        final Shard shard = target.shard();
+        final Side side = target.side();
+        if (target.terms().type() != OrderType.LIMIT || Claims.inFlightLots(shard, target.ownerId(), side) > 0) {
+            return false;
+        }
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.reservedLots() > 0
+                    && keptLots(order) > 0
+                    && Claims.isOf(order, target.ownerId(), side)
+                    && side.sign() * (target.priceTicks() - order.priceTicks()) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-/** Whether the venue would reject a market order within its owner's position, because other orders offer that quantity. */
+    /** Whether the venue would reject a market order within its owner's position, because other orders offer that quantity. */
     static boolean mustDisplace(Shard shard, int ownerId, OrderTerms terms) {
         final Side side = terms.side();
         if (terms.type() != OrderType.MARKET
