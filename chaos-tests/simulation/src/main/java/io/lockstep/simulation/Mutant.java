@@ -54,12 +54,12 @@ enum Mutant {
     FEE_NOT_BOOKED(
             "a posting of a fill is missing",
             Checker.MODEL,
-            engine("ledger.Bookkeeper", "bookFill", new Change.LeavesOut("move"))),
+            engine("ledger.Bookkeeper", "chargeFee", new Change.LeavesOut("move"))),
     FEE_MISUNDERSTOOD(
             "a posting of a fill is missing, in engine and model",
             Checker.LEDGER,
-            engine("ledger.Bookkeeper", "bookFill", new Change.LeavesOut("move")),
-            model("ModelReports", "book", new Change.LeavesOut("move"))),
+            engine("ledger.Bookkeeper", "chargeFee", new Change.LeavesOut("move")),
+            model("ModelTrades", "book", new Change.LeavesOut("move"))),
     PROFIT_NOT_PAID(
             "the profit of a closed position is not added to the wallet",
             Checker.MODEL,
@@ -96,7 +96,7 @@ enum Mutant {
     FEE_BOOKED_AS_FUNDING(
             "a fee is booked to the wrong account, with correct totals",
             Checker.MODEL,
-            engine("ledger.Bookkeeper", "bookFill", new Change.TakesInstead("fees", "funding"))),
+            engine("ledger.Bookkeeper", "chargeFee", new Change.TakesInstead("fees", "funding"))),
     FEED_GONE_UNNOTICED(
             "market data stays valid after its feed's session has closed",
             Checker.MODEL,

@@ -283,6 +283,10 @@ public enum Behaviour {
             10,
             "One input halts a scope: it cancels the entries, rejects new ones, and drops the requests to resume. Exits keep working.",
             "A halt took two inputs, so its entries stayed if the sender failed between them."),
+    REMEMBERED_SIGNALS(
+            10,
+            "When a shard leaves a hook, signals up to the time of its last one become late.",
+            "A repeated signal traded again if its shard had been removed and added since."),
     DISTANT_TIMERS(
             10,
             "A strategy's timer never fires if its delay exceeds the range of the clock.",

@@ -20,7 +20,7 @@ final class ObstaclesTest {
             SHARED_LEVERAGE | submit 2 BUY 1@98; call 1 leverage 0 5
             SHARED_BACKSTOP | limit BACKSTOP_PPM 20000; limit BACKSTOP_OWNERS 1; fill 0/EA-0 1@100 trade=1 shard=2; set-stop 2 - 90
             NO_PAIRS        | select 1 5
-            IN_DOUBT        | member 0 10; log-loss; trading ACTIVE; approve 1
+            IN_DOUBT        | member 0 10; log-loss; agreed trading ACTIVE
             """)
     void shouldAgreeWithTheNextEntry(Obstacle expected, String lines) {
         Stream.of(("three-markets; portfolio 1 scripted 2 0; start 1; " + lines).split("; "))

@@ -83,7 +83,7 @@ public final class PositionTrading {
     /** A gateway that a fault has cut off from the engine cannot know which backstops are due. */
     private void shutDown() throws IOException {
         final boolean isHealthy = !hasFaults && world.isCalm();
-        final Consumer<Set<String>> check = stops.onShutdown();
+        final Consumer<Set<String>> check = stops.onShutdown(world.venue().openStops());
         observer.onAction("the gateways shut down gracefully");
         outcomes.onShutdown();
         final List<String> warnings = world.shutDownGateways(SLOW_RESPONSE_NS);

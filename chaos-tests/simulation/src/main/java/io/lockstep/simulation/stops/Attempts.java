@@ -138,7 +138,7 @@ record Attempts(CellRecord cell) {
         }
         order.liveLots = 0;
 
-        if (!(order.isExit() || order.wasReducing)
+        if (!(order.isExit() || order.wasReducing || order.isShardClose())
                 || change.state() == OrderState.FILLED
                 || (order.isCancelling && change.state() == OrderState.CANCELLED)) {
             return;

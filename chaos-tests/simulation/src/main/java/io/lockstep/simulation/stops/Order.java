@@ -90,8 +90,9 @@ final class Order {
     long priceTicks;
     long leavesLots;
     long filledLots;
+    long unfilledLots;
     boolean isEnded;
-    boolean isFilled;
+
     boolean isEndedBelowMinimum;
     boolean isWaiting = true;
     boolean hasReason;

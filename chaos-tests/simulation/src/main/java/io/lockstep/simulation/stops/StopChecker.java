@@ -225,7 +225,7 @@ public final class StopChecker {
         order.pendingNs = event.state() == OrderState.PENDING ? cell.verdicts.nowNs() : order.pendingNs;
         order.filledLots = event.filledLots();
         order.priceTicks = event.priceTicks();
-        order.isFilled = event.state() == OrderState.FILLED;
+        order.unfilledLots = event.quantityLots() - event.filledLots();
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         order.keepIfContinued();
         if (order.role == Role.TARGET) {
@@ -351,10 +351,17 @@ public final class StopChecker {
     }
 
     /** To be called before a graceful shutdown. Returns the check of the client order ids of the venue's stops after it. */
-    public Consumer<Set<String>> onShutdown() {
+    public Consumer<Set<String>> onShutdown(Set<String> stopsBefore) {
+        final List<Long> atVenue =
+                orderIds(stopsBefore); // the engine may not know of a cancellation at the exchange yet
+
         final List<Holding> covered = cell.holdings()
-                .filter(each ->
-                        each.sum(each.exitSide(), order -> order.role == Role.BACKSTOP, order -> order.liveLots) > 0)
+                .filter(each -> each.sum(
+                                each.exitSide(),
+                                order -> order.role == Role.BACKSTOP
+                                        && (order.awaitsVenue() || atVenue.contains(order.id)),
+                                order -> order.liveLots)
+                        > 0)
                 .toList();
         return venueStops -> covered.forEach(each -> backstops.checkShutdown(each, venueStops));
     }

@@ -18,7 +18,10 @@ record TargetRules(CellRecord cell) {
             if (isTakeProfit(target) && !target.isReleased && !target.isObsolete && target.expiresNs == 0) {
                 final long lots =
                         holding.shard.inSteps(holding.isPortfolio ? target.heldLots() : target.owedPositionLots());
-                if (lots > 0 && !holding.shard.isBelowMinimum(target.side, lots, holding.shard.bidTicks)) {
+                // A due target has shrunk with its position, and does not grow again (rule 4).
+                if (lots > 0
+                        && !holding.shard.isBelowMinimum(
+                                target.side, Math.min(lots, target.unfilledLots), holding.shard.bidTicks)) {
                     review(target, lots);
                 } else {
                     target.hasGivenWay = target.isCancelling && target.liveLots > 0;
@@ -31,8 +34,10 @@ record TargetRules(CellRecord cell) {
     private void review(Order target, long lots) {
         final Holding holding = target.holding;
 
+        final boolean endsAsEntry = target.entryLots > 0 && target.isOvertaken && target.hasReason;
         if (target.isEnded
-                && !target.isFilled
+                && !endsAsEntry
+                && target.unfilledLots > 0
                 && target.hadPosition
                 && !target.hasGivenWay
                 && (!holding.isPortfolio || holding.hasArmedStop())

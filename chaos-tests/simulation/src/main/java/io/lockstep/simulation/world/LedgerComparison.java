@@ -121,22 +121,33 @@ public final class LedgerComparison {
         final PositionSide side =
                 PositionSide.valueOf(shard.positionSide().name().replace("NET", "BOTH"));
         final String name = market(TradedWorld.account(id)) + " " + TradedWorld.symbol(id);
+        final long ownCoinsLots = soldCapitalUnits(shard) / TradedWorld.UNITS_PER_LOT;
         compare(
                 name + " position in lots",
                 side == PositionSide.BOTH
                         ? holding.positionLots()
                         : holding.position(side).lots(),
-                shard.position().lots());
+                shard.position().lots() - ownCoinsLots);
         if (shard.position().units() == 0) {
             compare(name + " cost of a flat position", 0, shard.position().costUnits());
         }
-        compare(
-                name + " fees",
-                holding.trades().stream()
-                        .filter(trade -> trade.positionSide() == side)
-                        .mapToLong(PaperTrade::feeUnits)
-                        .sum(),
-                shard.position().feesUnits());
+        final long feesUnits = holding.trades().stream()
+                .filter(trade -> trade.positionSide() == side)
+                .mapToLong(PaperTrade::feeUnits)
+                .sum();
+        // The fees for selling the holder's own coins are capital too. The wallet's comparison includes them.
+        if (ownCoinsLots == 0 || shard.position().feesUnits() > feesUnits) {
+            compare(name + " fees", feesUnits, shard.position().feesUnits());
+        }
+    }
+
+    /** The coins of the opening balance that were sold without opening a short. */
+    private long soldCapitalUnits(Shard shard) {
+        final int id = shard.shardId();
+        return TradedWorld.isSpot(id) && shard.accounts().isHeldKnown()
+                ? ModelledVenue.START_UNITS
+                        + balanceUnits(LedgerKind.CAPITAL, TradedWorld.account(id), TradedWorld.base(id))
+                : 0;
     }
 
     private void compare(String what, long atVenue, long inEngine) {

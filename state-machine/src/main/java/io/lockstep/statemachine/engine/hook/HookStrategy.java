@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.hook;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.PortfolioListener;
@@ -72,6 +73,14 @@ public final class HookStrategy implements Strategy, PortfolioListener {
     /** Invalidates every signal that the lost part of the log may have admitted. */
     void onLogLoss() {
         earliestNs[0] = context.nowNs() + MAX_CLOCK_SKEW_NS + 1;
+    }
+
+    /** The shard may return without its last signal. */
+    @Override
+    public void onRemoved(PortfolioLeg leg) {
+        if (context.has(Behaviour.REMEMBERED_SIGNALS)) {
+            earliestNs[0] = Math.max(earliestNs[0], lastSignalNs[leg.index()][0] + 1);
+        }
     }
 
     /** Rounds down, because senders give their time in whole seconds. */

@@ -13,4 +13,7 @@ public interface PortfolioListener {
 
     /** Must move {@link #nextScheduleNs} into the future. */
     void onSchedule();
+
+    /** The next version lacks this leg, and is about to inherit the rest of the state. */
+    default void onRemoved(PortfolioLeg leg) {}
 }

@@ -122,6 +122,11 @@ public final class StrategyPortfolio {
     /** Makes this the owner of its shards, and takes over the positions, exits, bars and matching state of a previous version. */
     public void install(@Nullable StrategyPortfolio previous) {
         if (previous != null) {
+            for (PortfolioLeg old : previous.legs) {
+                if (indexOf(old.shard()) < 0) {
+                    previous.listener.onRemoved(old);
+                }
+            }
             blocks.inherit(previous.blocks);
             tradeBlocks.inherit(previous.tradeBlocks);
             for (BarPeriod period : periods) {
