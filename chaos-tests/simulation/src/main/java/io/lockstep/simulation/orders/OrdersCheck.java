@@ -196,7 +196,7 @@ final class OrdersCheck implements ClusterObserver {
                 audit.venueFills(),
                 audit.duplicates(),
                 List.copyOf(forgotten),
-                LedgerComparison.differences(world.engine(), world.venue()),
+                LedgerComparison.differencesOfAllShards(world),
                 doubts.attempts(),
                 List.copyOf(doubts.unresolved()),
                 world.venue().faults().counts(),

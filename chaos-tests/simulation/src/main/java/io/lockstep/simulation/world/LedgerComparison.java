@@ -20,25 +20,29 @@ import java.util.stream.IntStream;
 public final class LedgerComparison {
     private final EngineState engine;
     private final ModelledVenue venue;
+    private final long openingCoinUnits;
     private final List<String> differences = new ArrayList<>();
 
-    private LedgerComparison(EngineState engine, ModelledVenue venue) {
-        this.engine = engine;
-        this.venue = venue;
+    private LedgerComparison(World world) {
+        engine = world.engine();
+        venue = world.venue();
+        openingCoinUnits = world.settings().hasPositions()
+                ? world.settings().rules().walletLots() * TradedWorld.UNITS_PER_LOT
+                : ModelledVenue.START_UNITS;
     }
 
     /** @return what differs, each with both numbers */
-    public static List<String> differences(EngineState engine, ModelledVenue venue) {
-        return differences(engine, venue, false);
+    public static List<String> differencesOfAllShards(World world) {
+        return differences(world, false);
     }
 
     /** In a position world, unowned coins and fees part a spot position from the sum of its trades. OWNED checks it there. */
     public static List<String> differences(World world) {
-        return differences(world.engine(), world.venue(), world.settings().hasPositions());
+        return differences(world, world.settings().hasPositions());
     }
 
-    private static List<String> differences(EngineState engine, ModelledVenue venue, boolean hasPositions) {
-        final LedgerComparison comparison = new LedgerComparison(engine, venue);
+    private static List<String> differences(World world, boolean hasPositions) {
+        final LedgerComparison comparison = new LedgerComparison(world);
         comparison.compareWallets();
         IntStream.range(0, TradedWorld.SHARDS)
                 .filter(id -> !hasPositions || !TradedWorld.isSpot(id))
@@ -145,8 +149,7 @@ public final class LedgerComparison {
     private long soldCapitalUnits(Shard shard) {
         final int id = shard.shardId();
         return TradedWorld.isSpot(id) && shard.accounts().isHeldKnown()
-                ? ModelledVenue.START_UNITS
-                        + balanceUnits(LedgerKind.CAPITAL, TradedWorld.account(id), TradedWorld.base(id))
+                ? openingCoinUnits + balanceUnits(LedgerKind.CAPITAL, TradedWorld.account(id), TradedWorld.base(id))
                 : 0;
     }
 

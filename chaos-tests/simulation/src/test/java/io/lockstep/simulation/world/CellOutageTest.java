@@ -80,8 +80,7 @@ final class CellOutageTest implements ClusterObserver {
             assertThat(world.isQuiet()).as(world.condition()).isTrue();
             assertThat(new Protection(world.engine()).positions()).isEmpty();
             assertThat(world.venue().openStops()).isEmpty();
-            assertThat(LedgerComparison.differences(world.engine(), world.venue()))
-                    .isEmpty();
+            assertThat(LedgerComparison.differencesOfAllShards(world)).isEmpty();
             assertThat(committed.fills().keySet())
                     .hasSize(2 * LOTS.size())
                     .filteredOn(
