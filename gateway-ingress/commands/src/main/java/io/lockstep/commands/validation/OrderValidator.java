@@ -23,7 +23,9 @@ import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +45,38 @@ final class OrderValidator {
 
     ValidCommand place(PlaceOrder command, long nowNs) {
         final ValidOrder order = new OrderBuilder(command, arguments).build(cell, nowNs);
+        warnOfStrategyCoins(order);
         return ValidCommand.of(order.input(), "order", order.text(nowNs))
                 .withRemedy(
                         RejectReason.INVALID_VALUE, "A post-only order needs a limit price, and cannot be IOC or FOK.");
+    }
+
+    /** The seller may mean the wallet's own coins, but a plain sale takes positions first. */
+    private void warnOfStrategyCoins(ValidOrder order) {
+        final OrderTerms terms = order.terms();
+        if (order.kind() != ListKind.SINGLE
+                || terms.side() != Side.SELL
+                || terms.type().isTriggered()
+                || terms.isReduceOnly()
+                || cell.instrument(order.shard().instrumentId())
+                        .filter(CellQueries.Instrument::isSpot)
+                        .isEmpty()) {
+            return;
+        }
+        long beyondOwnLots = terms.quantityLots();
+        long strategyLots = 0;
+        for (final OwnedPosition position : cell.positions(order.shard())) {
+            if (position.strategyId() == SyntheticOrder.NO_STRATEGY) {
+                beyondOwnLots -= Math.max(0, position.lots());
+            } else {
+                strategyLots += Math.max(0, position.lots());
+            }
+        }
+        if (beyondOwnLots > 0 && strategyLots > 0) {
+            arguments.warn(
+                    "this sale takes " + order.shard().quantities().format(Math.min(beyondOwnLots, strategyLots))
+                            + " from the positions of strategies. To sell only your own coins, adopt them first, or sell them at the exchange.");
+        }
     }
 
     ValidCommand amend(AmendOrder amend) {
