@@ -24,7 +24,12 @@ record TargetRules(CellRecord cell) {
                                 target.side, Math.min(lots, target.unfilledLots), holding.shard.bidTicks)) {
                     review(target, lots);
                 } else {
-                    target.hasGivenWay = target.isCancelling && target.liveLots > 0;
+                    // A halt cancels it as an entry, but the request follows only once the venue has confirmed the
+                    // order.
+                    target.hasGivenWay = target.liveLots > 0
+                            && (target.hasGivenWay
+                                    || target.isCancelling
+                                    || (target.entryLots > 0 && cell.restrictions.isHalted(holding)));
                 }
                 target.hadPosition = lots > 0;
             }
