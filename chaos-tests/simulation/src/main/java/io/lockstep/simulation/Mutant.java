@@ -59,6 +59,7 @@ enum Mutant {
             "a posting of a fill is missing, in engine and model",
             Checker.LEDGER,
             engine("ledger.Bookkeeper", "chargeFee", new Change.LeavesOut("move")),
+            engine("ledger.Bookkeeper", "bookFill", new Change.LeavesOut("move")),
             model("ModelTrades", "book", new Change.LeavesOut("move"))),
     PROFIT_NOT_PAID(
             "the profit of a closed position is not added to the wallet",
