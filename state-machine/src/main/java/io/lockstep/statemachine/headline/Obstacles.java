@@ -102,9 +102,7 @@ public final class Obstacles {
 
     private Optional<Shard> findUnpriced(RiskScope scope) {
         final boolean hasFunds = scope.limits().has(RiskLimit.FUNDS_UNITS);
-        if (!hasFunds
-                && !scope.limits().has(RiskLimit.GROSS_EXPOSURE_UNITS)
-                && !scope.limits().has(RiskLimit.NET_EXPOSURE_UNITS)) {
+        if (!scope.limits().limitExposure()) {
             return Optional.empty();
         }
         final Portfolio portfolio = new Portfolio(state);

@@ -44,6 +44,7 @@ final class Attribution implements ExitPolicy.Trades {
     private long filledLots;
     private long bookedUnits;
     private boolean mayPrecedeSuspense;
+    private boolean isDivided;
     private int traderId;
 
     /** The fee that the owner of the order pays alone: at behaviour level 9 all of it, and since then none. */
@@ -116,6 +117,7 @@ final class Attribution implements ExitPolicy.Trades {
             return;
         }
         transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
+        isDivided = true;
         transfers.shareFee(sharesFee ? feeUnits : 0);
         ownFeeUnits = sharesFee ? 0 : feeUnits;
         filledLots = fill.quantityLots();
@@ -377,7 +379,10 @@ final class Attribution implements ExitPolicy.Trades {
         } else if (order != null) {
             lost.reportStop(shard, OwnerStops.ownerOf(order), order.side());
         }
-        ends.afterTransfer(shard, traderId);
+        if (isDivided) {
+            isDivided = false;
+            ends.afterTransfer(shard, traderId);
+        }
         reconciler.onTrade(shard);
     }
 

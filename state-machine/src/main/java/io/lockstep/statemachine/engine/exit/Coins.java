@@ -89,8 +89,9 @@ final class Coins {
         }
         final long offeredUnits = Money.multiply(
                 shard.exposure().workingLots(Side.SELL), shard.instrument().unitsPerLot());
-        return shard.owners().suspenseUnits() < 0
-                || isOperatorShort(shard)
+        final long operatorUnits = shard.owners().units(Owner.OPERATOR);
+        return operatorUnits < shard.owners().operator().position().units()
+                || (operatorUnits < 0 && areCapital(shard))
                 || (shard.accounts().isHeldKnown()
                         && (offeredUnits == Money.OVERFLOW || Holdings.unownedUnits(shard) < offeredUnits));
     }

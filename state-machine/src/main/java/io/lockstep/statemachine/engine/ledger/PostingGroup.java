@@ -80,12 +80,17 @@ public final class PostingGroup {
      * @throws IllegalStateException where they do not sum to zero for each asset: the engine itself is wrong, and stops
      */
     void post() {
-        int balanced = Assets.NONE;
-        for (int i = 0; i < size; i++) {
-            if (account(i).assetId() != balanced) {
-                balanced = account(i).assetId();
-                requireBalanced(balanced);
+        // An asset's postings are usually adjacent, so their run sums to zero. Otherwise all its postings are added.
+        int assetId = Assets.NONE;
+        long sum = 0;
+        for (int i = 0; i <= size; i++) {
+            final int next = i < size ? account(i).assetId() : Assets.NONE;
+            if (next != assetId && sum != 0) {
+                requireBalanced(assetId);
+                sum = 0;
             }
+            assetId = next;
+            sum += i < size ? amounts[i] : 0;
         }
         for (int i = 0; i < size; i++) {
             account(i).add(amounts[i]);

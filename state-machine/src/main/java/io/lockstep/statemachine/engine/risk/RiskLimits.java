@@ -6,6 +6,8 @@ public final class RiskLimits {
 
     private final long[] values = new long[ALL.length];
 
+    private boolean limitExposure;
+
     RiskLimits() {
         for (int i = 0; i < values.length; i++) {
             values[i] = RiskLimit.NONE;
@@ -26,7 +28,14 @@ public final class RiskLimits {
         return has(RiskLimit.MAX_ORDER_LOTS);
     }
 
+    /** Whether any of them needs the value of the positions. */
+    public boolean limitExposure() {
+        return limitExposure;
+    }
+
     void set(RiskLimit limit, long value) {
         values[limit.ordinal()] = value;
+        limitExposure =
+                has(RiskLimit.GROSS_EXPOSURE_UNITS) || has(RiskLimit.NET_EXPOSURE_UNITS) || has(RiskLimit.FUNDS_UNITS);
     }
 }

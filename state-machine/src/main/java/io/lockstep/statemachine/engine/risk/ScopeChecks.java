@@ -61,6 +61,7 @@ final class ScopeChecks {
         for (RiskScope scope : scopes.of(shard, order.strategyId)) {
             RejectReason reason = openOrders(scope, order);
             if (reason == RejectReason.NONE
+                    && scope.limits().limitExposure()
                     && !(portfolio.ownerOf(scope) < Owner.ANY ? order.reducesOwner() : reduces)) {
                 reason = exposure(scope, order);
             }
