@@ -17,7 +17,7 @@ final class TestCommandTest {
     void install(@TempDir Path directory) throws Exception {
         repository = new StubRepository(directory.toRealPath());
         repository.copy("lockstep", "ops/cli/src/main/resources/io/lockstep/cli/commands.txt");
-        for (String script : List.of("jvm", "build", "lint", "test", "test-selected")) {
+        for (String script : List.of("jvm", "build", "lint", "mutation", "test", "test-selected")) {
             repository.copy("ops/launcher/" + script + ".sh");
         }
         repository.write("release", "JAVA_VERSION=\"25\"\n");

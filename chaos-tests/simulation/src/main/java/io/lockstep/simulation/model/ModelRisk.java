@@ -294,7 +294,7 @@ final class ModelRisk {
             final RejectReason reason = scope(
                     scope,
                     wish,
-                    scope.kind == Scope.STRATEGY && scope.id != ModelWorld.OPERATORS
+                    (scope.kind == Scope.STRATEGY && scope.id != ModelWorld.OPERATORS)
                             ? reductions.reducesSender(wish)
                             : reduces);
             if (reason != RejectReason.NONE) {

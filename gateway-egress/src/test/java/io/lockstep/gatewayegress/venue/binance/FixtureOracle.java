@@ -94,7 +94,7 @@ final class FixtureOracle {
                     + o.getLong("t") + ", side=" + o.getString("S") + ", priceTicks=" + units(o, "L")
                     + ", quantityLots=" + units(o, "l") + ", feeUnits=" + units(o.optString("n", "0")) + ", feeAsset="
                     + o.optString("N", "") + ", isMaker=" + o.getBoolean("m") + ", venueTimeNs=" + ns(o.getLong("T"))
-                    + ", origin=" + origin(o.getString("c")) + ", originalIds=null]";
+                    + ", origin=" + origin(o.getString("c")) + ", originalIds=null, lotFraction=0]";
             return o.getString("X").equals("FILLED")
                     ? trade + "; " + order(o.getString("c"), o.getLong("i"), "FILLED", o.optString("z", ""))
                     : trade;
@@ -159,7 +159,8 @@ final class FixtureOracle {
                 + trade.getLong("id") + ", side=" + (isBuyer ? "BUY" : "SELL") + ", priceTicks="
                 + units(trade, "price") + ", quantityLots=" + units(trade, "qty") + ", feeUnits="
                 + units(trade, "commission") + ", feeAsset=" + trade.getString("commissionAsset") + ", isMaker="
-                + isMaker + ", venueTimeNs=" + ns(trade.getLong("time")) + ", origin=ORDER, originalIds=null]";
+                + isMaker + ", venueTimeNs=" + ns(trade.getLong("time"))
+                + ", origin=ORDER, originalIds=null, lotFraction=0]";
     }
 
     private static String position(JSONObject position) {

@@ -38,10 +38,10 @@ final class DashboardTest {
     /** What the page says of commands. */
     private static final String NOTES = "import('/live.js').then(({ cell }) => cell.notes)";
 
-    /** Sells at the best price more than is wanted there: a part trades at once, and the rest when the market comes back to it. */
-    private static final String SELL_AT_BEST_BID = "(async () => {"
+    /** Buys at the best price more than is offered there: a part trades at once, and the rest when the market comes back to it. */
+    private static final String BUY_AT_BEST_ASK = "(async () => {"
             + " const field = document.querySelector('input[name=price]');"
-            + " field.value = (await (await fetch('/v1/books/0')).json()).data.bids[0][0];"
+            + " field.value = (await (await fetch('/v1/books/0')).json()).data.asks[0][0];"
             + " field.dispatchEvent(new Event('input', { bubbles: true }));"
             + " await new Promise(queueMicrotask);" // Preact renders in a microtask
             + " document.querySelector('button.send').click(); })()";
@@ -108,26 +108,26 @@ final class DashboardTest {
     private static String shouldTrade(Dashboard you, Dashboard second) throws IOException {
         loosen(you, second, "MAX_ORDER_LOTS", "0.4");
         loosen(you, second, "MAX_ORDER_NOTIONAL_UNITS", "40000");
-        loosen(you, second, "MAX_POSITION_LOTS", "4"); // for all orders, because no strategy buys them back
+        loosen(you, second, "MAX_POSITION_LOTS", "4"); // for all orders, because no strategy sells them
         you.go("market");
         you.await("document.querySelector('input[name=quantity]')");
-        you.click("Sell");
+        you.click("Buy");
         you.page().write("quantity", "1,000.5");
         you.page().write("price", "50000");
         you.awaitText("no thousands separator");
         you.page().write("quantity", QUANTITY);
-        // Within the collar, and too far away for the market maker's bid to reach it meanwhile.
+        // Within the collar, and too far away for the market maker's ask to reach it meanwhile.
         you.page()
                 .write(
                         "price",
                         you.ask(
-                                "fetch('/v1/books/0').then((r) => r.json()).then((r) => Math.round(r.data.bid * 1.005))"));
+                                "fetch('/v1/books/0').then((r) => r.json()).then((r) => Math.round(r.data.bid * 0.995))"));
         you.awaitText("Would pass all");
         you.click("1s");
         you.look("market");
         you.ask(WATCH_FILLS);
         for (int i = 0; i < ORDERS; i++) {
-            final String order = shouldSell(you);
+            final String order = shouldBuy(you);
             if (you.ask("seen[" + order + "].some((each) => Number(each) > 0 && Number(each) < " + QUANTITY + ") && "
                             + isWhole(order))
                     .equals("true")) {
@@ -154,15 +154,15 @@ final class DashboardTest {
     }
 
     /** Sends an order, and cancels it where the market goes away from its price. */
-    private static String shouldSell(Dashboard you) throws IOException {
+    private static String shouldBuy(Dashboard you) throws IOException {
         you.go("market");
         you.await("document.querySelector('input[name=quantity]')");
         final String before = you.ask(BY_HAND);
-        you.click("Sell");
+        you.click("Buy");
         while (you.ask(BY_HAND).equals(before)) { // one of our own orders may lie at that price by now
             you.page().write("quantity", QUANTITY);
             you.ask(NOTES + ".then((notes) => notes.splice(0))");
-            you.ask(SELL_AT_BEST_BID);
+            you.ask(BUY_AT_BEST_ASK);
             you.await(NOTES + ".then((notes) => notes.length > 0)");
         }
         final String order = you.ask(BY_HAND);

@@ -284,7 +284,7 @@ public final class RiskEngine {
 
     /** A strategy's entry is no reduction just because it offsets another owner. */
     private boolean passesReducing(boolean reduces) {
-        return order.strategyId != SyntheticOrder.NO_STRATEGY && levels.has(Behaviour.ATOMIC_HALT)
+        return (order.strategyId != SyntheticOrder.NO_STRATEGY && levels.has(Behaviour.ATOMIC_HALT))
                 ? order.reducesOwner()
                 : reduces;
     }
