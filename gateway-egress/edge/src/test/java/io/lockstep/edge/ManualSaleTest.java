@@ -11,7 +11,7 @@ final class ManualSaleTest {
     void shouldWarnIfItTakesAStrategysCoins() throws IOException {
         final PlayCell cell = new PlayCell(1_700_000_000_000_000_000L, 1);
         final PlayDesk desk = new PlayDesk(cell);
-        command(desk, 0, "strategy", "stop", "maker-btc-spot");
+        command(desk, 0, "strategy", "STOP", "maker-btc-spot");
         cell.tick(cell.nowNs() + 1);
         command(desk, 0, "submit --shard 0 BUY 0.01".split(" "));
         for (int i = 0; i < 10; i++) {
