@@ -184,7 +184,11 @@ final class Inputs {
         } else if (request.quantityLots() > 0) {
             Parts.amend(order, request.quantityLots() - order.filledLots);
             if (order.role == Role.CLOSE) {
-                order.holding.toCloseLots = Math.min(order.holding.toCloseLots, order.promisedLots);
+                // A larger close may exceed the net position, and then needs the venue's minimum value.
+                final long maxLots = order.holding.isPortfolio || order.holding.toCloseLots == 0
+                        ? order.holding.toCloseLots
+                        : order.heldLots();
+                order.holding.toCloseLots = Math.min(maxLots, order.promisedLots);
             }
         }
     }
