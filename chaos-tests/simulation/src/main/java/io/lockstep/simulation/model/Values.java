@@ -66,7 +66,7 @@ final class Values {
                                 < 0);
     }
 
-    /** What the orders of one sender may still trade. */
+    /** The open quantity of one sender's orders. */
     long working(ModelShard shard, int strategy, Side side) {
         return world.open.values().stream()
                 .filter(order -> order.shard == shard && order.strategy == strategy && order.leg.side() == side)

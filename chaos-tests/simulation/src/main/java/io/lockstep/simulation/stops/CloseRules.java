@@ -121,7 +121,7 @@ final class CloseRules {
         endedSides.put(cell.shards.get(shardId).holding(owner), 0);
     }
 
-    /** What an addition still fills is closed too, unless a portfolio may have set a new target since. */
+    /** An addition's late fill is closed too, unless a portfolio may have set a new target since. */
     void onFill(@Nullable Order order, long lots) {
         if (order == null) {
             return;

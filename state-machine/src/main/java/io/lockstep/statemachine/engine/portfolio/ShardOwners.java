@@ -61,7 +61,7 @@ public final class ShardOwners {
         return owner == null ? 0 : owner.position().units();
     }
 
-    /** What an owner's own orders may still trade on a side, or for {@link Owner#ANY} all orders. */
+    /** The open quantity of an owner's orders on a side, or for {@link Owner#ANY} of all orders. */
     public long workingLots(int ownerId, Side side) {
         if (ownerId == Owner.ANY) {
             return owned.exposure().workingLots(side);
