@@ -36,6 +36,25 @@ final class PortfolioExits extends ExitOrders {
         if (target.isManual() && target.value() == 0 && leg.lots() != 0 && leg.side() == 0) {
             leg.trade().setRemainder(true);
         }
+        if (isHoldingEndedTrade(leg) && rules.endTrades()) {
+            target.drop();
+        }
+    }
+
+    /** Whether the target resizes a position that a command, a loss limit or the target's own new stop closes. It would buy that again. */
+    private static boolean isHoldingEndedTrade(PortfolioLeg leg) {
+        final Target target = leg.target();
+        final Exits exits = leg.exits();
+        final int side = Long.signum(target.value());
+        if (side == 0 || side != leg.side() || target.isManual()) {
+            return false;
+        }
+        return target.isForcedOut()
+                || (!target.isClosingOut()
+                        && exits.side() == side
+                        && exits.isChanged(ExitKind.STOP_LOSS)
+                        && exits.level(ExitKind.STOP_LOSS) != 0
+                        && isReached(leg, ExitKind.STOP_LOSS));
     }
 
     @Override
