@@ -20,7 +20,9 @@ import io.lockstep.benchmarks.stream.StreamCommand;
 import io.lockstep.benchmarks.stream.TradesCommand;
 import io.lockstep.benchmarks.venue.GatewayCommand;
 import io.lockstep.benchmarks.venue.VenueCommand;
+import io.lockstep.chaostests.reference.Installation;
 import io.lockstep.codecs.Release;
+import java.io.IOException;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -59,6 +61,9 @@ import picocli.CommandLine.Command;
         },
         synopsisSubcommandLabel = "COMMAND")
 public final class BenchMain {
+    @CommandLine.Mixin
+    private AgainstOptions against = new AgainstOptions();
+
     private BenchMain() {}
 
     public static void main(String[] args) {
@@ -66,10 +71,27 @@ public final class BenchMain {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new BenchMain()).setExecutionExceptionHandler((error, command, parsed) -> {
-            command.getErr().println("lockstep bench: " + error.getMessage());
-            LoggerFactory.getLogger(BenchMain.class).debug("it failed", error);
-            return 2;
-        });
+        final BenchMain main = new BenchMain();
+        return new CommandLine(main)
+                .setExecutionStrategy(main::execute)
+                .setExecutionExceptionHandler((error, command, parsed) -> {
+                    command.getErr().println("lockstep bench: " + error.getMessage());
+                    LoggerFactory.getLogger(BenchMain.class).debug("it failed", error);
+                    return 2;
+                });
+    }
+
+    private int execute(CommandLine.ParseResult parsed) {
+        if (!against.isRequested()
+                || !parsed.hasSubcommand()
+                || parsed.subcommand().isUsageHelpRequested()) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        final CommandLine command = parsed.commandSpec().commandLine();
+        try {
+            return against.compare(parsed, Installation.current().home(), command.getOut(), command.getErr());
+        } catch (IOException | InterruptedException | IllegalArgumentException e) {
+            throw new CommandLine.ExecutionException(command, e.toString(), e);
+        }
     }
 }
