@@ -41,9 +41,10 @@ final class FileList {
      * Binance and Freqtrade, and Tardis's liquidations, which its trades already contain.
      */
     private static final Pattern NOT_TRADED = Pattern.compile(
-            "(?:markPrice|indexPrice|premiumIndex)Klines|-\\d+\\w-(?:mark|index|premiumIndex)\\.|_liquidations_\\d{4}-");
+            "(?:markPrice|indexPrice|premiumIndex)Klines|marks-\\d+\\w.[-0-9]+\\.market|-\\d+\\w-(?:mark|index|premiumIndex)\\.|_liquidations_\\d{4}-");
 
-    private static final Pattern MARKS = Pattern.compile("markPriceKlines|-\\d+\\w-mark\\.");
+    private static final Pattern MARKS =
+            Pattern.compile("markPriceKlines|marks-\\d+\\w.[-0-9]+\\.market|-\\d+\\w-mark\\.");
 
     private static final Pattern JSON = Pattern.compile("(?i).*\\.(?:json|jsonl|ndjson)(?:\\.gz|\\.zst)?");
 

@@ -1,10 +1,10 @@
 package io.lockstep.marketfiles;
 
 import io.lockstep.marketfiles.events.EventSource;
-import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import io.lockstep.marketfiles.order.MergedSource;
+import io.lockstep.marketfiles.packed.CacheFolder;
 import io.lockstep.marketfiles.packed.PackedFile;
 import io.lockstep.marketfiles.recording.Recording;
 import io.lockstep.marketfiles.text.TextFile;
@@ -57,7 +57,11 @@ public final class MarketFiles {
         for (final Path path : paths) {
             files.addAll(find(path, options));
         }
-        return merge(options.symbol() == null ? files : of(TextTable.symbol(options.symbol()), files));
+        try {
+            return merge(options.symbol() == null ? files : of(TextTable.symbol(options.symbol()), files));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /** Where one of them says that it is of a symbol, those that say that they are of another are left out. */
@@ -77,7 +81,7 @@ public final class MarketFiles {
     /** Looks at a file: at each of those in it, if it is a zip file. */
     public static List<MarketFile> find(Path path, TextOptions options) throws IOException {
         if (PackedFile.isPacked(path)) {
-            return List.of(PackedFile.find(path));
+            return List.of(CacheFolder.describe(PackedFile.find(path), path));
         }
         if (Recording.isRecording(path)) {
             return List.of(Recording.find(path));
@@ -89,7 +93,11 @@ public final class MarketFiles {
         return tables;
     }
 
-    /** Files as one source, in the order of time. */
+    /**
+     * Files as one source, in the order of time.
+     *
+     * @throws IllegalArgumentException if a file names no exchange, and its instrument could belong to several
+     */
     public static EventSource merge(List<MarketFile> files) {
         final List<SourceInstrument> instruments = new ArrayList<>();
         final List<List<Integer>> numbers = new ArrayList<>();
@@ -100,9 +108,26 @@ public final class MarketFiles {
         }
         final MergedSource source = new MergedSource(List.copyOf(instruments));
         for (int i = 0; i < files.size(); i++) {
+            requireOneExchange(files.get(i), instruments);
             source.add(files.get(i), numbers.get(i));
         }
         return source;
+    }
+
+    private static void requireOneExchange(MarketFile file, List<SourceInstrument> all) {
+        for (final SourceInstrument own : file.instruments()) {
+            final List<String> exchanges = all.stream()
+                    .filter(own::isSame)
+                    .map(SourceInstrument::exchange)
+                    .filter(exchange -> !exchange.isEmpty())
+                    .distinct()
+                    .toList();
+            if (exchanges.size() > 1) {
+                throw new IllegalArgumentException(
+                        file + " names no exchange, but other files have " + own.symbol() + " from "
+                                + String.join(" and ", exchanges) + ": move it into a folder with its exchange's name");
+            }
+        }
     }
 
     /** The place of an instrument among all, which it may join. */
@@ -122,15 +147,9 @@ public final class MarketFiles {
      */
     public static int place(List<SourceInstrument> all, SourceInstrument instrument) {
         int place = 0;
-        while (place < all.size() && !isSame(all.get(place), instrument)) {
+        while (place < all.size() && !all.get(place).isSame(instrument)) {
             place++;
         }
         return place;
-    }
-
-    private static boolean isSame(SourceInstrument one, SourceInstrument other) {
-        final boolean isSameMarket =
-                one.market() == other.market() || one.market() == Market.UNKNOWN || other.market() == Market.UNKNOWN;
-        return isSameMarket && one.symbol().equals(other.symbol());
     }
 }

@@ -8,6 +8,7 @@ import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.events.SourceListing;
 import io.lockstep.marketfiles.text.TextOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,9 @@ final class FeatherTest {
     @Test
     void shouldReadEveryCandleOfAFreqtradeFile() throws IOException {
         try (EventSource source = MarketFiles.open(List.of(file(CANDLES)), TextOptions.NONE)) {
-            assertThat(source.instruments()).containsExactly(new SourceInstrument("SHIBUSDT", Market.SPOT, -8, 0));
+            assertThat(source.instruments())
+                    .containsExactly(
+                            new SourceInstrument("SHIBUSDT", Market.SPOT, -8, 0, new SourceListing("", "USDT", 0, 0)));
             int row = 0;
             for (; source.next(); row++) {
                 final MarketEvent candle = source.event();

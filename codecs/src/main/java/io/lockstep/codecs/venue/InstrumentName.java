@@ -30,7 +30,7 @@ public record InstrumentName(String exchange, @Nullable Kind market, String spel
             + "(?:[-/_](?!(?:SWAP|PERP|" + EXPIRY + ")$)(?<quote>[\\p{L}\\p{N}]{1,20}))?"
             + "(?::(?<settlement>[\\p{L}\\p{N}]{1,20}))?"
             + "(?:(?<swap>-SWAP)|[-_](?<term>PERP|" + EXPIRY + "))?");
-    private static final Pattern PREFIX = Pattern.compile("([A-Z][A-Z0-9]*):(.+)");
+    private static final Pattern PREFIX = Pattern.compile("([A-Z][A-Z0-9-]*):(.+)");
 
     /** These select a market at any exchange. Among several exchanges, the one that uses the suffix itself is selected. */
     private static final Map<String, Kind> MARKET_SUFFIXES =

@@ -2,14 +2,18 @@ package io.lockstep.marketfiles.command;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lockstep.codecs.venue.InstrumentSpec;
 import io.lockstep.marketfiles.check.Check;
 import io.lockstep.marketfiles.check.Finding;
 import io.lockstep.marketfiles.check.Series;
 import io.lockstep.marketfiles.events.EventText;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
+import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.events.SourceListing;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -38,10 +42,29 @@ final class CheckReport {
                     EventText.time(series.firstNs()),
                     EventText.time(series.lastNs())));
         }
+        add(
+                text,
+                "listing",
+                file.instruments().stream()
+                        .filter(each -> !each.listing().equals(SourceListing.UNKNOWN))
+                        .map(CheckReport::listing)
+                        .toList());
         add(text, "detected layout", file.description());
         add(text, "first events", check.firstEvents());
         add(text, "warnings", check.findings().stream().map(Finding::text).toList());
         return text.toString();
+    }
+
+    private static String listing(SourceInstrument instrument) {
+        final InstrumentSpec spec = instrument.spec();
+        return spec.symbol() + ": " + spec.coin() + (spec.exchange().isEmpty() ? "" : " at " + spec.exchange())
+                + (instrument.contractUnits() == 0 || instrument.market() == Market.SPOT
+                        ? ""
+                        : ", " + spec.amount(BigDecimal.ONE).toPlainString() + " " + spec.amountAsset()
+                                + " per contract")
+                + (spec.fundingIntervalNs() == 0
+                        ? ""
+                        : ", funding every " + EventText.length(spec.fundingIntervalNs()));
     }
 
     private static void add(StringBuilder text, String title, List<String> lines) {
@@ -88,6 +111,18 @@ final class CheckReport {
         if (series.intervalNs() > 0) {
             json.writeStringField(
                     "interval", Duration.ofNanos(series.intervalNs()).toString());
+        }
+        final InstrumentSpec spec = series.instrument().spec();
+        if (!spec.exchange().isEmpty()) {
+            json.writeStringField("exchange", spec.exchange());
+        }
+        if (series.instrument().contractUnits() > 0) {
+            json.writeStringField("contractSize", spec.contractSize().toPlainString());
+        }
+        if (spec.fundingIntervalNs() > 0) {
+            json.writeStringField(
+                    "fundingInterval",
+                    Duration.ofNanos(spec.fundingIntervalNs()).toString());
         }
         json.writeEndObject();
     }

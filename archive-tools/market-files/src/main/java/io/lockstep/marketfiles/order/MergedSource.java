@@ -1,5 +1,6 @@
 package io.lockstep.marketfiles.order;
 
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.MarketFile;
@@ -64,6 +65,7 @@ public final class MergedSource implements EventSource {
     private int head;
     private int count;
     private final Repetitions repetitions;
+    private final FundingRateCheck fundingRates;
     private int files;
 
     /** Of the files that have ended. */
@@ -72,11 +74,24 @@ public final class MergedSource implements EventSource {
     public MergedSource(List<SourceInstrument> instruments) {
         this.instruments = instruments;
         this.repetitions = new Repetitions(instruments.size());
+        this.fundingRates = new FundingRateCheck(instruments);
     }
 
     /** To be called before the first event. */
     public void add(MarketFile file, List<Integer> numbers) {
         later.add(new Later(file, numbers, files++));
+        for (int i = 0; i < numbers.size(); i++) {
+            final SourceInstrument joined = instruments.get(numbers.get(i));
+            // Without other files, such a file counts as the default exchange's too.
+            if (!joined.exchange().equals(file.instruments().get(i).exchange())
+                    && !joined.exchange().equals(VenueRegistry.DEFAULT.name())) {
+                final String remark = "files of " + joined.symbol() + " that name no exchange are read as those of "
+                        + joined.exchange() + ": if they are from another, move them into a folder with its name";
+                if (!remarks.contains(remark)) {
+                    remarks.add(remark);
+                }
+            }
+        }
     }
 
     @Override
@@ -94,6 +109,9 @@ public final class MergedSource implements EventSource {
                 open(later.remove());
             }
         } while (count > 0 && !repetitions.isNew(event()));
+        if (count > 0) {
+            fundingRates.add(event());
+        }
         return count > 0;
     }
 
@@ -184,6 +202,7 @@ public final class MergedSource implements EventSource {
             all.addAll(at(i).source.remarks());
         }
         repetitions.addRemarks(all);
+        fundingRates.addRemarks(all);
         return all;
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.events.SourceListing;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -29,16 +30,20 @@ public final class PackedFile implements MarketFile {
     static final String REMEDY = "convert the original files again";
 
     private static final long MARK = 0x4C4F434B4D4B5430L;
-    private static final int VERSION = 1;
+    /** Adds a {@link SourceListing} to each instrument. A file that needs none keeps version 1, which earlier releases read. */
+    private static final int LISTING_VERSION = 2;
+
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int INSTRUMENTS_MAX = 1 << 20;
 
     private final Path path;
+    private final int version;
     private final long firstTimeNs;
     private final List<SourceInstrument> instruments;
 
-    private PackedFile(Path path, long firstTimeNs, List<SourceInstrument> instruments) {
+    private PackedFile(Path path, int version, long firstTimeNs, List<SourceInstrument> instruments) {
         this.path = path;
+        this.version = version;
         this.firstTimeNs = firstTimeNs;
         this.instruments = instruments;
     }
@@ -69,9 +74,9 @@ public final class PackedFile implements MarketFile {
             throw new IOException(path + " is not a " + SUFFIX + " file: create one with lockstep data convert");
         }
         final int version = in.readInt();
-        if (version != VERSION) {
-            throw new IOException(path + " has format version " + version + ", but this release reads version "
-                    + VERSION + ": " + REMEDY);
+        if (version < 1 || version > LISTING_VERSION) {
+            throw new IOException(path + " has format version " + version + ", but this release reads versions up to "
+                    + LISTING_VERSION + ": " + REMEDY);
         }
         final long firstTimeNs = in.readLong();
         final int count = in.readInt();
@@ -80,9 +85,27 @@ public final class PackedFile implements MarketFile {
         }
         final List<SourceInstrument> instruments = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            instruments.add(readInstrument(path, in));
+            instruments.add(readInstrument(path, in)
+                    .listed(version < LISTING_VERSION ? SourceListing.UNKNOWN : readListing(path, in)));
         }
-        return new PackedFile(path, firstTimeNs, List.copyOf(instruments));
+        return new PackedFile(path, version, firstTimeNs, List.copyOf(instruments));
+    }
+
+    private static SourceListing readListing(Path path, DataInputStream in) throws IOException {
+        final SourceListing listing = new SourceListing(in.readUTF(), in.readUTF(), in.readLong(), in.readLong());
+        if (listing.contractUnits() < 0 || listing.fundingIntervalNs() < 0) {
+            throw new IOException(path + ": the file is corrupt: " + REMEDY);
+        }
+        return listing;
+    }
+
+    /** Adds the values that the header lacks. */
+    PackedFile listed(SourceListing more) {
+        return new PackedFile(
+                path,
+                version,
+                firstTimeNs,
+                instruments.stream().map(each -> each.listed(more)).toList());
     }
 
     private static SourceInstrument readInstrument(Path path, DataInputStream in) throws IOException {
@@ -101,10 +124,12 @@ public final class PackedFile implements MarketFile {
      */
     public static long write(EventSource source, Path path, Consumer<MarketEvent> observer) throws IOException {
         final boolean hasEvents = source.next();
+        final boolean hasListings =
+                source.instruments().stream().anyMatch(each -> !each.listing().equals(SourceListing.UNKNOWN));
         try (OutputStream file = Files.newOutputStream(path);
                 DataOutputStream out = new DataOutputStream(new BufferedOutputStream(file, BUFFER_BYTES))) {
             out.writeLong(MARK);
-            out.writeInt(VERSION);
+            out.writeInt(hasListings ? LISTING_VERSION : 1);
             out.writeLong(hasEvents ? source.timeNs() : Long.MAX_VALUE);
             out.writeInt(source.instruments().size());
             for (final SourceInstrument instrument : source.instruments()) {
@@ -112,6 +137,12 @@ public final class PackedFile implements MarketFile {
                 out.writeUTF(instrument.market().name());
                 out.writeByte(instrument.priceExponent());
                 out.writeByte(instrument.quantityExponent());
+                if (hasListings) {
+                    out.writeUTF(instrument.exchange());
+                    out.writeUTF(instrument.quoteAsset());
+                    out.writeLong(instrument.contractUnits());
+                    out.writeLong(instrument.fundingIntervalNs());
+                }
             }
             if (!hasEvents) {
                 new BlockOutput(out, 0).finish();
@@ -141,7 +172,7 @@ public final class PackedFile implements MarketFile {
 
     @Override
     public List<String> description() {
-        return List.of("Lockstep's binary format, version " + VERSION);
+        return List.of("Lockstep's binary format, version " + version);
     }
 
     @Override

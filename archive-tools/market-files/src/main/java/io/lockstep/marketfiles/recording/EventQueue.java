@@ -4,8 +4,10 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +30,16 @@ final class EventQueue implements MarketData {
     EventQueue(FeedInstrument instrument, SourceInstrument terms, int number) {
         this.number = number;
         this.priceFactor = power(instrument.priceExponent() - terms.priceExponent());
-        this.quantityFactor = power(instrument.quantityExponent() - terms.quantityExponent());
+        final BigDecimal lot = lotSize(instrument, terms.market());
+        this.quantityFactor = lot.unscaledValue().longValueExact() * power(-lot.scale() - terms.quantityExponent());
+    }
+
+    /** In the base asset, or in contracts if they are inverse; without trailing zeros. */
+    static BigDecimal lotSize(FeedInstrument instrument, Market market) {
+        final BigDecimal contract = market == Market.INVERSE
+                ? BigDecimal.ONE
+                : BigDecimal.valueOf(instrument.terms().contractUnits(), -SourceInstrument.USUAL_EXPONENT);
+        return contract.scaleByPowerOfTen(instrument.quantityExponent()).stripTrailingZeros();
     }
 
     private static long power(int exponent) {

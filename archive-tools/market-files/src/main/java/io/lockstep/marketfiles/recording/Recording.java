@@ -1,7 +1,8 @@
 package io.lockstep.marketfiles.recording;
 
-import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
@@ -11,6 +12,7 @@ import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.events.SourceListing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,8 +48,21 @@ public final class Recording implements MarketFile {
     @Override
     public List<SourceInstrument> instruments() {
         final FeedInstrument instrument = rules.instrument();
+        final FeedTerms terms = instrument.terms();
+        final InstrumentName name = InstrumentName.of(instrument.venue(), instrument.symbol());
+        final boolean isInverse = terms.settleAsset().equals(instrument.baseAsset());
+        final Market market = !name.isDerivative() ? Market.SPOT : isInverse ? Market.INVERSE : Market.LINEAR;
+        // Low-priced coins need finer prices and coarser quantities than usual.
+        final int priceExponent = Math.min(SourceInstrument.USUAL_EXPONENT, instrument.priceExponent());
+        final int quantityExponent =
+                EventQueue.lotSize(instrument, market).scale() < 0 ? 0 : SourceInstrument.USUAL_EXPONENT;
         return List.of(new SourceInstrument(
-                instrument.symbol(), VenueRegistry.isSpot(instrument.venue()) ? Market.SPOT : Market.LINEAR));
+                name.symbol(),
+                market,
+                priceExponent,
+                quantityExponent,
+                new SourceListing(
+                        name.exchange(), instrument.quoteAsset(), terms.contractUnits(), terms.fundingIntervalNs())));
     }
 
     @Override

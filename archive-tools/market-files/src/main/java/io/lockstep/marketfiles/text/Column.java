@@ -46,7 +46,8 @@ public enum Column {
     LOW("low", "lowprice", "pricelow", "l", "min"),
     CLOSE("close", "closeprice", "priceclose", "closelast", "c", "last", "lastprice", "price"),
     VOLUME("basevolume", "volumebase", "volume", "vol", "v", "tickvol", "tickvolume"),
-    QUOTE_VOLUME("quotevolume", "quoteassetvolume", "volumequote", "volumecurrency", "turnover"),
+    QUOTE_VOLUME(
+            "quotevolume", "quoteassetvolume", "volumequote", "volumecurrency", "turnover", "volquote", "volccyquote"),
     PRICE("tradeprice", "price", "px", "p", "rate"),
     QUANTITY("quantity", "qty", "size", "amount", "volume", "vol", "q", "tradesize", "v"),
     TRADE_ID("tradeid", "aggtradeid", "aggregatetradeid", "id", "tid"),
@@ -61,14 +62,26 @@ public enum Column {
     ASK_QUANTITY("askqty", "bestaskqty", "askquantity", "asksize", "askamount", "askvolume", "asks0amount", "askvol"),
     MARK_PRICE("markprice", "mark"),
     INDEX_PRICE("indexprice", "index"),
-    FUNDING_RATE("fundingrate", "lastfundingrate"),
+    /** Beside a realised rate, OKX's funding rate is the prediction. */
+    FUNDING_RATE(
+            "realizedrate",
+            "realfundingrate",
+            "fundingrate",
+            "lastfundingrate",
+            "fundingratepct",
+            "fundingratepercent",
+            "fundingratebps"),
     NEXT_FUNDING("nextfundingtime", "fundingtimestamp"),
     /** When the recorder received the row: it defines the order of order book updates. */
     ARRIVAL_TIME("localtimestamp", "timestampofreceive"),
     EXCHANGE("exchange"),
     /** The taker's side as Gate writes it: 1 is a sale, 2 a purchase. */
     SIDE_CODE(),
-    FUNDING_HOURS(),
+    FUNDING_HOURS("fundingintervalhours", "fundingintervalhour", "fundinginterval"),
+    /** OKX's second volume: in the base asset for derivatives, and in the quote asset for spot. */
+    CURRENCY_VOLUME("volccy"),
+    /** The volume in contracts, beside that in the base asset. */
+    CONTRACT_VOLUME(),
     /** Ignored. */
     OTHER();
 

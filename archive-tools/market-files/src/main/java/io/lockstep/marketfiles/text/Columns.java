@@ -40,6 +40,10 @@ final class Columns {
             columns.places[column.ordinal()] = place == NOWHERE ? best(column, shorter) : place;
         }
         columns.findVolumes(simple);
+        if (columns.has(Column.FUNDING_RATE) && !columns.has(Column.SYMBOL)) {
+            // In other tables, this name is a quantity.
+            columns.places[Column.SYMBOL.ordinal()] = simple.indexOf("contracts");
+        }
         said.forEach((column, name) -> columns.places[column.ordinal()] = columns.find(column, name));
         return columns;
     }

@@ -1,5 +1,6 @@
 package io.lockstep.marketfiles.text;
 
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.marketfiles.events.Market;
 import java.util.Locale;
 import java.util.Map;
@@ -12,19 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class FileNames {
     /** As Binance's data site has it: BTCUSDT-1m-2024-01.zip, BTCUSD_PERP-trades-2024-01-31.csv. */
     private static final Pattern BINANCE =
-            Pattern.compile("([A-Z0-9]+(?:_(?:PERP|\\d{6}))?)-(?:[a-zA-Z]+|\\d+[a-z]+)-\\d{4}-\\d{2}.*");
+            Pattern.compile("([A-Z0-9]+(?:_(?:PERP|\\d{6}))?)-(?!USD)(?:[a-zA-Z]+|\\d+[a-z]+)-\\d{4}-\\d{2}.*");
 
-    private static final Pattern PAIR = Pattern.compile(
-            "(?<![A-Z0-9])([A-Z0-9]{2,12}?[-_/]?(?:USDT|USDC|FDUSD|BUSD|TUSD|USD|EUR|GBP|JPY|TRY|BTC|ETH|BNB)(?:_PERP)?)(?![A-Z0-9])");
+    private static final Pattern PAIR = Pattern.compile("(?<![A-Z0-9])([A-Z0-9]{2,12}?[-_/]?(?:"
+            + String.join("|", InstrumentName.QUOTE_ASSETS) + ")(?:_PERP|-SWAP| PERPETUAL|\\.P)?)(?![A-Z0-9])");
     private static final Pattern FIRST_WORD = Pattern.compile("[\\p{L}\\p{N}]+");
     private static final Pattern INVERSE = Pattern.compile("[A-Z0-9]+USD_(?:PERP|\\d{6})");
 
     /** The innermost folder that names a market, in small letters. */
     private static final Pattern FOLDER =
             Pattern.compile(".*/(spot|futures/cm|futures|futures_usdt|usdm|linear|perps?|perpetuals?|swaps?)/.*");
-
-    /** As the ccxt library has it, with the asset of settlement: BTC/USDT:USDT. */
-    private static final Pattern SETTLED = Pattern.compile("([A-Z0-9]+)/([A-Z0-9]+):\\2");
 
     /** Freqtrade's names: BTC_USDT-1h.feather is spot, BTC_USDT_USDT-1h-futures.feather has a settlement asset and a type. */
     private static final Pattern FREQTRADE = Pattern.compile(
@@ -65,9 +63,9 @@ final class FileNames {
         return freqtrade.matches() && "-funding_rate".equals(freqtrade.group(4));
     }
 
-    /** Other exchange ids cover both linear and inverse contracts. */
-    static Market marketOfTardis(String exchange) {
-        if (exchange.equals("binance-futures")) {
+    /** Most ids of derivatives cover both linear and inverse contracts. */
+    static Market marketOfTardis(String exchange, String symbol) {
+        if (exchange.equals("binance-futures") || (exchange.equals("bybit") && symbol.endsWith("USDT"))) {
             return Market.LINEAR;
         }
         return TARDIS_SPOT.matcher(exchange).matches() ? Market.SPOT : Market.UNKNOWN;
@@ -99,25 +97,33 @@ final class FileNames {
 
     /** The symbol; null where no part of the name looks like one. */
     static @Nullable String pair(String name) {
+        final String spelling = pairSpelling(name);
+        return spelling == null ? null : joined(spelling);
+    }
+
+    /** Whether Binance's data site would give a file this name. */
+    static boolean isBinanceArchive(String name) {
+        return BINANCE.matcher(file(name)).matches();
+    }
+
+    /** The symbol with its separators; null where no part of the name looks like one. */
+    static @Nullable String pairSpelling(String name) {
         final Matcher binance = BINANCE.matcher(file(name));
         if (binance.matches()) {
             return binance.group(1);
         }
         final Matcher freqtrade = FREQTRADE.matcher(file(name));
         if (freqtrade.matches() && !freqtrade.group(2).equals("PERP")) {
-            return freqtrade.group(1) + freqtrade.group(2);
+            return freqtrade.group(1) + "/" + freqtrade.group(2);
         }
-        final Matcher pair = PAIR.matcher(file(name).toUpperCase(Locale.ROOT));
-        return pair.find() ? joined(pair.group(1)) : null;
+        final String capitals = file(name).toUpperCase(Locale.ROOT);
+        final Matcher pair = PAIR.matcher(DataExchanges.removeFrom(capitals));
+        return pair.find() || pair.reset(capitals).find() ? pair.group(1) : null;
     }
 
     /** BTC/USDT, btc-usdt and BTC/USDT:USDT are BTCUSDT; the underscore of BTCUSD_PERP stays. */
     static String joined(String symbol) {
-        final String capitals = symbol.toUpperCase(Locale.ROOT);
-        final Matcher settled = SETTLED.matcher(capitals);
-        return settled.matches()
-                ? settled.group(1) + settled.group(2)
-                : capitals.replaceAll("^([A-Z0-9]+)(?:[-/ ]|_(?!PERP$|\\d+$))([A-Z0-9]+)$", "$1$2");
+        return StatedName.of(symbol).symbol();
     }
 
     static Market market(TextFile file, String symbol, TableKind kind) {

@@ -24,9 +24,9 @@ record Layout(
      *
      * @param origin who publishes this column order; null for a table with a header
      * @param ticker from a yfinance header; null otherwise
-     * @param exchange from the exchange column of a Tardis file; empty otherwise
+     * @param contractUnits the base asset in one contract, in 10^-8; 0 if the table does not show it
      */
-    record Hints(@Nullable String origin, @Nullable String ticker, String exchange) {}
+    record Hints(@Nullable String origin, @Nullable String ticker, long contractUnits) {}
 
     /** Null for candles of a fixed length. */
     @Nullable

@@ -142,22 +142,28 @@ final class LayoutFinder {
         final List<SampleRow> data = rows.subList(found.firstRow(), rows.size());
         final Columns columns = withOneTime(found.columns(), data);
         requireUnambiguous(found.kind(), columns, data);
+        if (found.kind().uses(Column.FUNDING_RATE) && StatedUnits.isRateAnnual(columns)) {
+            throw new MarketFileException(
+                    file,
+                    "the column " + columns.name(Column.FUNDING_RATE)
+                            + " is annualised, but a funding rate must be that of one payment: divide it by the payments in a year, and rename it");
+        }
         final long firstLine = data.getFirst().line();
         final Spelling spelling = SpellingFinder.find(file, separator, firstLine, columns, options);
         final SampleTimes times = SampleTimes.of(data, columns, new TimeText(spelling.dateOrder(), options.zone()));
-        final String exchange = columns.has(Column.EXCHANGE) && columns.has(Column.ARRIVAL_TIME)
-                ? data.getFirst().field(columns.place(Column.EXCHANGE))
-                : "";
+        final NumberText numbers = new NumberText(spelling.hasDecimalComma());
+        final ContractVolumes volumes = new ContractVolumes(data, numbers);
+        final Columns used = options.columns().containsKey(Column.VOLUME) ? columns : volumes.inBaseAsset(columns);
         return new Layout(
                 separator,
                 firstLine,
                 found.kind(),
-                columns,
+                used,
                 spelling,
                 times,
-                Exponents.of(data, columns, new NumberText(spelling.hasDecimalComma())),
+                Exponents.of(data, used, numbers),
                 intervalNs(found.kind(), times, columns),
-                new Layout.Hints(found.origin(), found.ticker(), exchange));
+                new Layout.Hints(found.origin(), found.ticker(), volumes.contractUnits(used)));
     }
 
     private void requireUnambiguous(TableKind kind, Columns columns, List<SampleRow> data) throws MarketFileException {

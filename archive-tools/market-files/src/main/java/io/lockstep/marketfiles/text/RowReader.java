@@ -2,6 +2,7 @@ package io.lockstep.marketfiles.text;
 
 import io.lockstep.codecs.log.Side;
 import io.lockstep.marketfiles.events.Candle;
+import io.lockstep.marketfiles.events.FundingSchedule;
 import io.lockstep.marketfiles.events.MarketListener;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import java.util.Arrays;
@@ -36,6 +37,7 @@ final class RowReader {
     private final TimeText otherTimes;
 
     private final NumberText numbers;
+    private final int rateDigits;
     private final Meanings<Side> sides = new Meanings<>(SIDES);
     private final Meanings<Boolean> truths = new Meanings<>(TRUTHS);
     private final CandleRow candle = new CandleRow();
@@ -53,6 +55,7 @@ final class RowReader {
         this.rows = rows;
         this.layout = layout;
         this.columns = layout.columns();
+        rateDigits = StatedUnits.rateDigits(columns);
         times = new TimeText(layout.spelling().dateOrder(), options.zone());
         otherTimes = new TimeText(layout.spelling().dateOrder(), options.zone());
         numbers = new NumberText(layout.spelling().hasDecimalComma());
@@ -169,6 +172,11 @@ final class RowReader {
             return NumberText.NONE;
         }
         final int place = place(wanted);
+        if (wanted == Column.FUNDING_RATE) {
+            final int end = StatedUnits.endOfRate(rows, place);
+            final int digits = end < rows.end(place) ? StatedUnits.PERCENT_DIGITS : rateDigits;
+            return numbers.parseRounded(rows.bytes(), rows.begin(place), end, exponent + digits);
+        }
         try {
             return numbers.parse(rows.bytes(), rows.begin(place), rows.end(place), exponent);
         } catch (NumberText.RangeException e) {
@@ -180,9 +188,7 @@ final class RowReader {
     private long rounded(Column wanted, int exponent, NumberText.RangeException cause) {
         final int place = place(wanted);
         final long rounded = numbers.parseRounded(rows.bytes(), rows.begin(place), rows.end(place), exponent);
-        if (wanted == Column.FUNDING_RATE) {
-            return rounded;
-        }
+
         if (Column.QUANTITIES.contains(wanted)) {
             return rounded == 0 ? 1 : rounded;
         }
@@ -282,6 +288,24 @@ final class RowReader {
         last.fundingRatePpb = rate == NumberText.NONE ? last.fundingRatePpb : rate(rate);
         listener.mark(timeNs, instrument, mark, orZero(Column.INDEX_PRICE, exponent), last.fundingRatePpb, next);
         return true;
+    }
+
+    /** Adds the funding payment that the row reports or announces, if any. */
+    void addPayment(FundingSchedule schedule) {
+        try {
+            final long dueNs = layout.kind() == TableKind.FUNDING
+                    ? timeNs()
+                    : columns.has(Column.NEXT_FUNDING) ? nextFundingNs() : 0;
+            if (dueNs != 0) {
+                schedule.add(
+                        dueNs,
+                        columns.has(Column.FUNDING_HOURS)
+                                ? StatedUnits.intervalNs(rows.text(place(Column.FUNDING_HOURS)))
+                                : 0);
+            }
+        } catch (IllegalArgumentException _) {
+            // An invalid row is reported when its event is read.
+        }
     }
 
     private long nextFundingNs() {

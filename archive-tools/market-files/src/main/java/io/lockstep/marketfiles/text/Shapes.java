@@ -63,7 +63,7 @@ final class Shapes {
             new Shape("Kraken, Bybit", TIME, OPEN, HIGH, LOW, CLOSE, VOLUME, OTHER),
             new Shape("MetaTrader", DATE, CLOCK, OPEN, HIGH, LOW, CLOSE, VOLUME),
             new Shape("Kraken API", TIME, OPEN, HIGH, LOW, CLOSE, OTHER, VOLUME, OTHER),
-            new Shape("OKX", TIME, OPEN, HIGH, LOW, CLOSE, VOLUME, OTHER, QUOTE_VOLUME, OTHER),
+            new Shape("OKX", TIME, OPEN, HIGH, LOW, CLOSE, VOLUME, Column.CURRENCY_VOLUME, QUOTE_VOLUME, OTHER),
             new Shape("Gate", TIME, VOLUME, CLOSE, HIGH, LOW, OPEN),
             new Shape("Coinbase", TIME, LOW, HIGH, OPEN, CLOSE, VOLUME),
             new Shape("Bitfinex", TIME, OPEN, CLOSE, HIGH, LOW, VOLUME),

@@ -74,9 +74,9 @@ final class SpellingFinder {
         for (final Column column : Column.NUMBERS) {
             final int place = columns.place(column);
             if (place >= 0 && place < rows.count()) {
+                final int end = column == Column.FUNDING_RATE ? StatedUnits.endOfRate(rows, place) : rows.end(place);
                 numbers.look(
-                        way -> Double.doubleToLongBits(
-                                way.approximate(rows.bytes(), rows.begin(place), rows.end(place))),
+                        way -> Double.doubleToLongBits(way.approximate(rows.bytes(), rows.begin(place), end)),
                         rows,
                         place);
             }

@@ -41,6 +41,10 @@ public record TextOptions(
         return new TextOptions(symbol, newMarket, kind, columns, zone, dateOrder, interval, hasDecimalComma, isSorted);
     }
 
+    TextOptions withZone(ZoneId newZone) {
+        return new TextOptions(symbol, market, kind, columns, newZone, dateOrder, interval, hasDecimalComma, isSorted);
+    }
+
     public TextOptions withInterval(@Nullable Duration newInterval) {
         return new TextOptions(symbol, market, kind, columns, zone, dateOrder, newInterval, hasDecimalComma, isSorted);
     }

@@ -31,6 +31,7 @@ final class TextSource implements EventSource {
     private final RowWarnings warnings;
     private final RowReader reader;
     private final SymbolColumn symbols;
+    private final @Nullable String quantityWarning;
     private final MarketEvent event = new MarketEvent();
 
     /** Null if events are ordered by their time alone. */
@@ -43,12 +44,18 @@ final class TextSource implements EventSource {
 
     /** @param symbols gives the instrument of a row; negative if it is not wanted */
     TextSource(
-            TextFile file, Layout layout, TextOptions options, List<SourceInstrument> instruments, SymbolColumn symbols)
+            TextFile file,
+            Layout layout,
+            TextOptions options,
+            List<SourceInstrument> instruments,
+            SymbolColumn symbols,
+            @Nullable String quantityWarning)
             throws IOException {
         this.file = file;
         this.layout = layout;
         this.instruments = instruments;
         this.symbols = symbols;
+        this.quantityWarning = quantityWarning;
         rows = new Rows(file, layout.separator());
         warnings = new RowWarnings(file);
         reader = new RowReader(rows, layout, options, warnings, instruments.size());
@@ -191,14 +198,8 @@ final class TextSource implements EventSource {
     @Override
     public List<String> remarks() {
         final List<String> lines = warnings.lines();
-        if (layout.kind() != TableKind.FUNDING
-                && layout.kind() != TableKind.MARKS
-                && instruments.stream()
-                        .anyMatch(each ->
-                                FileNames.countsContracts(file, layout.hints().exchange(), each.symbol()))) {
-            lines.add(file.name()
-                    + ": this market counts contracts, but its quantities are read as amounts of the base asset. Unless they have been"
-                    + " converted, multiply them by the contract size");
+        if (quantityWarning != null) {
+            lines.add(file.name() + ": " + quantityWarning);
         }
         return lines;
     }

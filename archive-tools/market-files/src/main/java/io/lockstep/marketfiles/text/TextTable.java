@@ -2,49 +2,70 @@ package io.lockstep.marketfiles.text;
 
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.EventText;
-import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.events.SourceListing;
 import io.lockstep.marketfiles.order.OrderedSource;
 import java.io.IOException;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A text file with a table that is understood. */
 public final class TextTable implements MarketFile {
-    private static final int NOWHERE = -1;
 
     private final TextFile file;
     private final TextOptions options;
     private final Layout layout;
     private final List<SourceInstrument> instruments;
 
-    /** Negative where all rows are of one instrument. */
-    private final int symbolPlace;
+    private final TableInstruments stated;
 
     private final @Nullable String ownSymbol;
     /** Empty if {@link FeatherCandles} cannot read the file in these units. */
     private final Map<SourceInstrument, Optional<FeatherBatches>> batches = new ConcurrentHashMap<>();
 
-    private TextTable(
-            TextFile file,
-            TextOptions options,
-            Layout layout,
-            List<String> symbols,
-            int symbolPlace,
-            @Nullable String ownSymbol) {
+    private TextTable(TextFile file, Layout layout, TextOptions options) throws IOException {
         this.file = file;
         this.options = options;
         this.layout = layout;
-        this.symbolPlace = symbolPlace;
-        this.ownSymbol = ownSymbol;
-        this.instruments = symbols.stream().map(this::instrument).toList();
+        stated = new TableInstruments(file, layout, options);
+        final List<SourceInstrument> all = stated.all();
+        ownSymbol = all.size() == 1 && stated.areNamed() ? all.getFirst().symbol() : null;
+        instruments = options.symbol() == null ? all : select(options.symbol(), all, file);
+    }
+
+    /** The option names a table's only instrument, and selects among several. */
+    private static List<SourceInstrument> select(String symbol, List<SourceInstrument> all, TextFile file)
+            throws MarketFileException {
+        final StatedName name = StatedName.of(symbol);
+        final SourceInstrument first = all.getFirst();
+        final SourceInstrument wanted = new SourceInstrument(
+                name.symbol(),
+                name.market(),
+                first.priceExponent(),
+                first.quantityExponent(),
+                new SourceListing(name.exchange(), name.quoteAsset(), 0, 0));
+        if (all.size() == 1) {
+            return List.of(first.symbol().equals(wanted.symbol()) ? first.with(wanted) : wanted.with(first));
+        }
+        final List<SourceInstrument> selected =
+                all.stream().filter(wanted::isSame).toList();
+        if (selected.isEmpty()) {
+            throw noData(
+                    symbol,
+                    all.stream()
+                            .map(each -> each.exchange().isEmpty()
+                                    ? each.symbol()
+                                    : each.name().qualified())
+                            .toList(),
+                    file);
+        }
+        return selected;
     }
 
     /**
@@ -54,9 +75,13 @@ public final class TextTable implements MarketFile {
      */
     public static List<TextTable> find(TextFile file, TextOptions options) throws IOException {
         final List<Layout> layouts = new LayoutFinder(file, options).find();
+        final ZoneOffset zone = StatedUnits.zone(layouts.getFirst().columns());
+        if (options.zone().equals(ZoneOffset.UTC) && !zone.equals(ZoneOffset.UTC)) {
+            return find(file, options.withZone(zone));
+        }
         final List<TextTable> tables = new ArrayList<>();
         for (final Layout layout : layouts) {
-            tables.add(of(file, layout, options));
+            tables.add(new TextTable(file, layout, options));
         }
         if (tables.size() > 1 && options.symbol() != null) {
             final List<String> tickers = tables.stream()
@@ -89,27 +114,14 @@ public final class TextTable implements MarketFile {
     private static int indexOf(String symbol, List<String> symbols, TextFile file) throws MarketFileException {
         final int index = symbols.indexOf(FileNames.joined(symbol));
         if (index < 0) {
-            throw new MarketFileException(
-                    file, "no data for " + symbol + ": set --symbol to one of " + String.join(", ", symbols));
+            throw noData(symbol, symbols, file);
         }
         return index;
     }
 
-    private static TextTable of(TextFile file, Layout layout, TextOptions options) throws IOException {
-        final String ticker = layout.hints().ticker();
-        final Set<String> inRows = ticker == null ? symbols(file, layout) : Set.of(FileNames.joined(ticker));
-        if (inRows.size() <= 1) {
-            final String own = inRows.isEmpty()
-                    ? FileNames.pair(file.name())
-                    : inRows.iterator().next();
-            final String only = own == null ? FileNames.symbol(file.name()) : own;
-            final String symbol = options.symbol() == null ? only : FileNames.joined(options.symbol());
-            return new TextTable(file, options, layout, List.of(symbol), NOWHERE, own);
-        }
-        final List<String> all = List.copyOf(inRows);
-        final List<String> symbols =
-                options.symbol() == null ? all : List.of(all.get(indexOf(options.symbol(), all, file)));
-        return new TextTable(file, options, layout, symbols, layout.columns().place(Column.SYMBOL), null);
+    private static MarketFileException noData(String symbol, List<String> symbols, TextFile file) {
+        return new MarketFileException(
+                file, "no data for " + symbol + ": set --symbol to one of " + String.join(", ", symbols));
     }
 
     /** As instruments are called here, however people write it: btc-usdt is BTCUSDT. */
@@ -120,57 +132,6 @@ public final class TextTable implements MarketFile {
     /** The only one that its rows or its name tell, whatever it is taken for; null where they tell none, or several. */
     public @Nullable String ownSymbol() {
         return ownSymbol;
-    }
-
-    private static Set<String> symbols(TextFile file, Layout layout) throws IOException {
-        final Set<String> symbols = new LinkedHashSet<>();
-        final int place = layout.columns().place(Column.SYMBOL);
-        if (place < 0) {
-            return symbols;
-        }
-        final int time = layout.columns().place(layout.columns().ofTime());
-        final SymbolColumn column = new SymbolColumn(place, symbol -> symbols.add(symbol) ? 1 : 0);
-        try (Rows rows = new Rows(file, layout.separator())) {
-            while (rows.next()) {
-                if (rows.line() >= layout.firstLine()
-                        && place < rows.count()
-                        && !rows.isEmpty()
-                        && hasDigit(rows, time)) {
-                    column.number(rows);
-                }
-            }
-        }
-        symbols.remove("");
-        return symbols;
-    }
-
-    /** A repeated header or a total has no digit in its time column, and no symbol. */
-    private static boolean hasDigit(Rows rows, int place) {
-        if (place >= rows.count()) {
-            return false;
-        }
-        for (int at = rows.begin(place); at < rows.end(place); at++) {
-            if (Character.isDigit(rows.bytes()[at])) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Market market(String symbol) {
-        if (options.market() != null) {
-            return options.market();
-        }
-        final Market named = FileNames.market(file, symbol, layout.kind());
-        return named == Market.UNKNOWN ? FileNames.marketOfTardis(layout.hints().exchange()) : named;
-    }
-
-    private SourceInstrument instrument(String symbol) {
-        return new SourceInstrument(
-                symbol,
-                market(symbol),
-                layout.exponents().ofPrices(),
-                layout.exponents().ofQuantities());
     }
 
     @Override
@@ -222,8 +183,13 @@ public final class TextTable implements MarketFile {
         if (regular.isPresent()) {
             return new FeatherCandles(regular.get(), layout.intervalNs(), all, numbers.getFirst());
         }
-        final SymbolColumn symbols = new SymbolColumn(symbolPlace, symbol -> number(symbol, numbers));
-        final TextSource source = new TextSource(file, layout, options, all, symbols);
+        final TextSource source = new TextSource(
+                file,
+                layout,
+                options,
+                all,
+                stated.column(instruments, numbers),
+                StatedUnits.quantityWarning(layout, stated.countsContracts(), instruments.getFirst()));
         return new OrderedSource(source, source::place, options.isSorted());
     }
 
@@ -235,16 +201,6 @@ public final class TextTable implements MarketFile {
         return mayBeRegular
                 ? batches.computeIfAbsent(terms, _ -> FeatherBatches.read(file.path(), terms))
                 : Optional.empty();
-    }
-
-    /** Negative for a symbol that nobody asked for. */
-    private int number(String symbol, List<Integer> numbers) {
-        for (int i = 0; i < numbers.size(); i++) {
-            if (symbolPlace < 0 || instruments.get(i).symbol().equals(symbol)) {
-                return numbers.get(i);
-            }
-        }
-        return NOWHERE;
     }
 
     @Override
