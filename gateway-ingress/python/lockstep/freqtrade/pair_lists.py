@@ -19,7 +19,10 @@ _MAX_BARS = 1000
 _DIFFERENCES = {
     "FullTradesFilter": "no effect: all selected pairs are analysed",
     "PerformanceFilter": "no effect: past trades neither order nor remove pairs",
-    "DelistFilter": "the engine always blocks entries once the exchange announces a delisting",
+    "DelistFilter": (
+        "pairs with an announced delisting get no entries, however far away it is."
+        " No protection on Bybit spot, or on Binance spot before go-live"
+    ),
     "PrecisionFilter": "removes the pairs whose tick size is above 1% of their price",
     "ShuffleFilter": "shuffles at each refresh, in an order that follows from the seed and the time",
     "SpreadFilter": "not applied in a backtest, because candles have no bid and ask",

@@ -33,7 +33,7 @@ public interface HistoryProvider {
 
     @FunctionalInterface
     interface Tickers {
-        /** The spot pairs or the linear perpetuals that are trading now. */
+        /** The spot pairs or the linear perpetuals that are trading now, have no announced delisting, and need no separate agreement. */
         List<Ticker> of(boolean isSpot) throws IOException;
     }
 

@@ -39,7 +39,7 @@ final class ModulesTest {
         gateway-ingress: codecs commands process state-machine
         archive-tools: codecs events state-machine strategies
         archive-tools/market-files: codecs gateway-ingress
-        archive-tools/history: codecs market-files process
+        archive-tools/history: codecs gateway-ingress market-files process
         gateway-egress/venue-simulator: codecs gateway-ingress process
         gateway-egress: codecs gateway-ingress process state-machine
         gateway-egress/observer: archive-tools codecs events process state-machine strategies

@@ -87,7 +87,7 @@ final class CellCommands {
 
         private volatile @Nullable Path deploymentFile;
 
-        private HistorySource history() {
+        private HistorySource history(@Nullable Path deployment) {
             final Optional<HistorySource.Provider> provider =
                     ServiceLoader.load(HistorySource.Provider.class).findFirst();
             if (provider.isEmpty() && (download || cache != null || historyConfig != null)) {
@@ -97,6 +97,7 @@ final class CellCommands {
             return provider.map(each -> each.open(
                             cache,
                             historyConfig,
+                            deployment,
                             download,
                             text -> spec.commandLine().getErr().println("lockstep command: warning: " + text)))
                     .orElse(HistorySource.NONE);
@@ -134,7 +135,8 @@ final class CellCommands {
                 }
                 listed = ListedStrategies.in(parent.cellFile(call.cell()));
                 download |= listed != null && listed.downloadsHistory();
-                history = listed == null ? history() : listed.history(history(), call.out()::println);
+                final HistorySource cached = history(call.cell().deploymentFile());
+                history = listed == null ? cached : listed.history(cached, call.out()::println);
             } catch (IOException | RuntimeException e) {
                 return call.fail(2, e);
             }

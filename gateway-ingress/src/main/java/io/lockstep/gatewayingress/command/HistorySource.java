@@ -21,7 +21,12 @@ public interface HistorySource {
          * @param config the settings that differ from history.conf; null if none do
          * @throws IllegalArgumentException if a setting is invalid
          */
-        HistorySource open(@Nullable Path cache, @Nullable Path config, boolean mayDownload, Consumer<String> warnings);
+        HistorySource open(
+                @Nullable Path cache,
+                @Nullable Path config,
+                @Nullable Path deployment,
+                boolean mayDownload,
+                Consumer<String> warnings);
     }
 
     /** @param volume in the base asset */

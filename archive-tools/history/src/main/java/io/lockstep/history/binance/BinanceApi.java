@@ -15,6 +15,7 @@ import io.lockstep.history.download.UnavailableException;
 import io.lockstep.history.pairs.Ticker;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The public REST endpoints of spot or USD-M. All of them page forward in time. */
 final class BinanceApi implements RestSource.Api {
+    private static final long YEAR_2100_MS =
+            Instant.parse("2100-01-01T00:00:00Z").toEpochMilli();
     private static final int PAGE = 1_000;
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Set<Integer> UNKNOWN_SYMBOL = Set.of(-1100, -1121, -1122);
@@ -157,9 +160,7 @@ final class BinanceApi implements RestSource.Api {
         for (final JsonNode each : Json.array(symbols)) {
             final JsonNode day = days.get(each.path("symbol").asText());
             final JsonNode quote = quotes.getOrDefault(each.path("symbol").asText(), MissingNode.getInstance());
-            if (day != null
-                    && each.path("status").asText().equals("TRADING")
-                    && (isSpot || each.path("contractType").asText().equals("PERPETUAL"))) {
+            if (day != null && each.path("status").asText().equals("TRADING") && (isSpot || isLastingPerpetual(each))) {
                 tickers.add(new Ticker(
                         each.path("baseAsset").asText(),
                         each.path("quoteAsset").asText(),
@@ -172,6 +173,13 @@ final class BinanceApi implements RestSource.Api {
             }
         }
         return tickers;
+    }
+
+    /** A perpetual's delivery date is in the year 2100 until its delisting is announced. */
+    private static boolean isLastingPerpetual(JsonNode symbol) {
+        final long deliveryMs = symbol.path("deliveryDate").asLong();
+        return symbol.path("contractType").asText().equals("PERPETUAL")
+                && (deliveryMs == 0 || deliveryMs >= YEAR_2100_MS);
     }
 
     private JsonNode body(String path, int weight) throws IOException {

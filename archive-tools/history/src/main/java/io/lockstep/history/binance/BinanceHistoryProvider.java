@@ -1,5 +1,7 @@
 package io.lockstep.history.binance;
 
+import io.lockstep.gatewayingress.feed.binance.DelistSchedule;
+import io.lockstep.gatewayingress.feed.live.KeyedEndpoint;
 import io.lockstep.history.HistoryProvider;
 import io.lockstep.history.cache.Interval;
 import io.lockstep.history.cache.TimeRange;
@@ -7,7 +9,12 @@ import io.lockstep.history.download.DownloadSource;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.history.download.Http;
 import io.lockstep.history.download.RestSource;
+import io.lockstep.history.pairs.Ticker;
+import io.lockstep.process.secrets.Secrets;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Prefers the archive, which has checksums and no rate limit. The REST API supplies recent data and days that the archive lacks. */
@@ -53,6 +60,39 @@ public final class BinanceHistoryProvider implements HistoryProvider {
                 case FUNDING -> List.of(monthly, api);
             };
         };
-        return new Session(sources, isSpot -> (isSpot ? spotApi : usdmApi).tickers(isSpot));
+        return new Session(
+                sources,
+                isSpot -> isSpot ? withoutDelistings(spotApi.tickers(true), settings, http) : usdmApi.tickers(false));
+    }
+
+    /** A failure does not stop the selection: the feed reads the schedule too, and the engine then blocks the entries. */
+    private static List<Ticker> withoutDelistings(List<Ticker> tickers, HistorySettings settings, Http http) {
+        final KeyedEndpoint endpoint = KeyedEndpoint.of(
+                        settings.config().getConfig("live"), "binance.spot-delistings", Secrets.of(settings.config()))
+                .orElse(null);
+        if (endpoint == null) {
+            return tickers;
+        }
+        try {
+            final Http.Response response = http.withHeaders(endpoint.header(DelistSchedule.KEY_HEADER))
+                    .get(
+                            endpoint.rest()
+                                    .resolve(DelistSchedule.path(http.clock().nowMs()))
+                                    .toString(),
+                            () -> {});
+            if (!response.isOk()) {
+                throw new IOException(response.describe());
+            }
+            final Map<String, Long> delistings =
+                    DelistSchedule.parse(response.body().getBytes(StandardCharsets.UTF_8));
+            return tickers.stream()
+                    .filter(each -> !delistings.containsKey(each.base() + each.quote()))
+                    .toList();
+        } catch (IOException e) {
+            http.listener()
+                    .onWarning(
+                            "cannot read Binance's spot delistings, so the list may include them: " + e.getMessage());
+            return tickers;
+        }
     }
 }

@@ -19,12 +19,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The public endpoints for candles and funding rates. They return the newest rows of a period first. */
 final class BybitApi implements RestSource.Api {
+    /** The other types are stocks, commodities and currencies, which an account may have to sign an agreement for. */
+    private static final Set<String> CRYPTO_TYPES = Set.of("", "innovation", "adventure");
+
     private static final int RATE_LIMITED = 10006;
     private static final int RETRIES = 5;
 
@@ -122,7 +126,9 @@ final class BybitApi implements RestSource.Api {
             // Dated contracts have other symbols.
             if (day != null
                     && each.path("symbol").asText().equals(base + quote)
-                    && each.path("status").asText().equals("Trading")) {
+                    && each.path("status").asText().equals("Trading")
+                    && each.path("deliveryTime").asLong() == 0
+                    && CRYPTO_TYPES.contains(each.path("symbolType").asText(""))) {
                 tickers.add(new Ticker(
                         base,
                         quote,

@@ -14,6 +14,7 @@ import io.lockstep.history.download.Downloader;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.marketfiles.command.ReadArguments;
 import io.lockstep.marketfiles.events.Market;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.options.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -129,8 +130,8 @@ final class DownloadCommand extends CacheCommand {
             overrides.add("cache=" + cacheOption.folder());
         }
         final ProgressPrinter progress = new ProgressPrinter(err, clock);
-        final Downloader downloader =
-                new Downloader(HistorySettings.load(config, overrides), provider, clock, progress);
+        final Downloader downloader = new Downloader(
+                HistorySettings.load(config, SettingsFile.defaultFile(), overrides), provider, clock, progress);
         int exitCode = 0;
         for (int i = 0; i < all.size(); i++) {
             progress.begin("[" + (i + 1) + "/" + all.size() + "] " + all.get(i), downloader::progress);

@@ -19,7 +19,7 @@ final class Connector {
     private @Nullable Trust trust;
 
     Connector(HistorySettings settings) {
-        proxy = Proxy.parse(settings.config().getString("live.proxy"));
+        proxy = Proxy.parse(settings.proxy());
         certificates = settings.config().getString("live.certificates");
     }
 

@@ -69,12 +69,31 @@ public final class Http {
     private final AddressBans bans;
     private final Clock clock;
     private final DownloadListener listener;
+    private final Map<String, String> requestHeaders;
 
     Http(HistorySettings settings, Clock clock, DownloadListener listener) {
+        this.requestHeaders = Map.of();
         this.connector = new Connector(settings);
         this.bans = new AddressBans(Path.of(settings.config().getString("live.bans")));
         this.clock = clock;
         this.listener = listener;
+    }
+
+    private Http(Http other, Map<String, String> requestHeaders) {
+        this.requestHeaders = requestHeaders;
+        connector = other.connector;
+        bans = other.bans;
+        clock = other.clock;
+        listener = other.listener;
+    }
+
+    /** A copy that sends these headers with every request. */
+    public Http withHeaders(Map<String, String> headers) {
+        return new Http(this, headers);
+    }
+
+    public DownloadListener listener() {
+        return listener;
     }
 
     public Clock clock() {
@@ -174,6 +193,9 @@ public final class Http {
             awaitBan(uri);
             permit.acquire();
             final HttpURLConnection connection = connector.open(uri);
+            requestHeaders.forEach(connection::setRequestProperty);
+            // A redirect could take an API key to another host.
+            connection.setInstanceFollowRedirects(requestHeaders.isEmpty());
             final Response response;
             try {
                 response = exchange.run(connection);
@@ -198,8 +220,9 @@ public final class Http {
     private boolean isFinal(Response response) throws IOException {
         final int status = response.status();
         if (status == HttpURLConnection.HTTP_FORBIDDEN || status == BLOCKED_REGION) {
-            throw new UnavailableException(response.uri().getHost() + " refuses this region or network (HTTP " + status
-                    + "): use a machine in a supported region, or another venue");
+            throw new UnavailableException(
+                    response.uri().getHost() + " refuses this region or network (HTTP " + status
+                            + "): use a machine in a supported region, or another venue. Regional sites and market data hosts: ops/config/network.conf");
         }
         if (status == TOO_MANY_REQUESTS || status == BANNED) {
             final long seconds = response.number("Retry-After");

@@ -22,12 +22,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The public history endpoints. They return the newest rows first, and {@code after} asks for older ones. */
 final class OkxApi implements RestSource.Api {
+    /** Stocks, commodities, currencies and bonds need a disclaimer, which each sub-account accepts separately. */
+    private static final Set<String> CRYPTO_CATEGORIES = Set.of("", "1");
+
     /** Trades and funding rates are kept for three months, the shortest of which have 89 days. */
     private static final Duration RETENTION = Duration.ofDays(89);
 
@@ -153,6 +157,8 @@ final class OkxApi implements RestSource.Api {
             if (day != null
                     && assets.length > 1
                     && each.path("state").asText().equals("live")
+                    && each.path("expTime").asLong() == 0
+                    && CRYPTO_CATEGORIES.contains(each.path("instCategory").asText(""))
                     && (isSpot || each.path("ctType").asText().equals("linear"))) {
                 final double price = Json.positive(day.path("last"));
                 tickers.add(new Ticker(

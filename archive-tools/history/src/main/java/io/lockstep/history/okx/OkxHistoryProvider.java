@@ -1,5 +1,6 @@
 package io.lockstep.history.okx;
 
+import io.lockstep.gatewayingress.feed.okx.Dialect;
 import io.lockstep.history.HistoryProvider;
 import io.lockstep.history.cache.Interval;
 import io.lockstep.history.download.DownloadSource;
@@ -25,7 +26,9 @@ public final class OkxHistoryProvider implements HistoryProvider {
 
     @Override
     public Session open(HistorySettings settings, Http http) {
-        final OkxApi api = new OkxApi(http, settings.url("live.okx.rest"));
+        final OkxApi api = new OkxApi(
+                settings.config().getBoolean("live.okx.demo") ? http.withHeaders(Dialect.DEMO_HEADERS) : http,
+                settings.url("live.okx.rest"));
         final DownloadSource source = new RestSource(api);
         return new Session(_ -> List.of(source), api::tickers);
     }

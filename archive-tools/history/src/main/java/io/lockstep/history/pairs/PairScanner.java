@@ -15,6 +15,9 @@ import io.lockstep.history.download.HistorySettings;
 import io.lockstep.marketfiles.events.Market;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Applies a rule to an exchange's current market. It downloads candles only for the pairs that reach a line which needs them. */
 public final class PairScanner {
@@ -33,11 +36,23 @@ public final class PairScanner {
 
     /** @throws IOException if any data is missing, because a selection from a part of the market would drop good pairs */
     public PairRule.Selection select(PairRule rule) throws IOException {
+        return select(rule, _ -> true);
+    }
+
+    /** As {@link #select(PairRule)}, among the pairs that another system trades too. */
+    public PairRule.Selection selectListedAt(PairScanner other, PairRule rule) throws IOException {
+        final Set<String> listed = other.downloader.tickers(!rule.isPerpetual()).stream()
+                .map(Ticker::name)
+                .collect(Collectors.toSet());
+        return select(rule, ticker -> listed.contains(ticker.name()));
+    }
+
+    private PairRule.Selection select(PairRule rule, Predicate<Ticker> isEligible) throws IOException {
         final long nowMs = clock.nowMs();
         final Market market = rule.isPerpetual() ? Market.LINEAR : Market.SPOT;
         final PairRule.Selection selection = rule.select(
                 downloader.tickers(!rule.isPerpetual()).stream()
-                        .filter(ticker -> ticker.price() > 0)
+                        .filter(ticker -> ticker.price() > 0 && isEligible.test(ticker))
                         .map(ticker -> new Listed(ticker, new Symbol(ticker.base() + ticker.quote(), market), nowMs))
                         .toList(),
                 nowMs);

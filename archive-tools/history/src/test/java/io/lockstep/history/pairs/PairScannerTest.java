@@ -7,10 +7,13 @@ import io.lockstep.history.VenueStandIn;
 import io.lockstep.history.download.HistorySettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The responses have the documented fields of each exchange. */
 final class PairScannerTest {
@@ -102,5 +105,74 @@ final class PairScannerTest {
              'prevPrice24h':'10','turnover24h':'600'}]}}""");
 
         assertThat(select("bybit", "perpetual USDT")).containsExactly(ETH);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        bybit   | 'symbolType':'innovation','deliveryTime':'0' | 2
+        bybit   | 'symbolType':'commodity'                     | 1
+        bybit   | 'symbolType':'stock'                         | 1
+        bybit   | 'deliveryTime':'1739300000000'               | 1
+        okx     | 'instCategory':'1','expTime':''              | 2
+        okx     | 'instCategory':'3'                           | 1
+        okx     | 'expTime':'1739300000000'                    | 1
+        binance | 'deliveryDate':4133404800000                 | 2
+        binance | 'deliveryDate':1739300000000                 | 1
+        """)
+    void shouldLeaveOutContractsThatCannotBeEntered(String exchange, String fields, int selected) throws IOException {
+        respondAs(exchange, fields);
+
+        assertThat(select(exchange, "perpetual USDT"))
+                .hasSize(selected)
+                .map(Ticker::base)
+                .contains("ETH");
+    }
+
+    /** Lists ETH, and XAU with further fields. Each row serves as both instrument and ticker. */
+    private void respondAs(String exchange, String fields) {
+        final String row = switch (exchange) {
+            case "okx" -> "'instId':'#-USDT-SWAP','state':'live','ctType':'linear','last':'1'";
+            case "bybit" -> "'symbol':'#USDT','baseCoin':'#','quoteCoin':'USDT','status':'Trading','lastPrice':'1'";
+            default ->
+                "'symbol':'#USDT','baseAsset':'#','quoteAsset':'USDT','status':'TRADING','contractType':'PERPETUAL','lastPrice':'1'";
+        };
+        final String rows = "[{" + row.replace("#", "ETH") + "},{" + row.replace("#", "XAU") + "," + fields + "}]";
+        if (exchange.equals("binance")) {
+            respond("exchangeInfo", "{'symbols':" + rows + "}");
+            List.of("24hr", "bookTicker").forEach(path -> respond(path, rows));
+        } else {
+            final String body = exchange.equals("okx")
+                    ? "{'code':'0','data':" + rows + "}"
+                    : "{'retCode':0,'result':{'list':" + rows + "}}";
+            List.of("instruments", "tickers").forEach(path -> respond(path, body));
+        }
+    }
+
+    @Test
+    void shouldSelectOnlyWhatTheTestnetTradesToo() throws IOException {
+        final PairScanner scanner =
+                new PairScanner(HistorySettings.load(null, venue.settings(folder)), "okx", venue, _ -> {});
+        respondAs("okx", "'state':'suspend'");
+        respondAs("okx", "'state':'live'");
+
+        assertThat(scanner.selectListedAt(scanner, PairRule.parse("perpetual USDT"))
+                        .pairs())
+                .map(Ticker::base)
+                .containsExactly("ETH");
+    }
+
+    @Test
+    void shouldLeaveOutScheduledSpotDelistings() throws IOException {
+        final List<String> settings = new ArrayList<>(venue.settings(folder));
+        settings.add("live.binance.spot-delistings.rest="
+                + HistorySettings.load(null, settings).url("live.binance.spot-rest"));
+        settings.add("live.binance.spot-delistings.api-key=key");
+        respondAsBinance();
+        respond("delist-schedule", "[{'delistTime':1739300000000,'symbols':['BTCUSDT']}]");
+
+        assertThat(new PairScanner(HistorySettings.load(null, settings), "binance", venue, _ -> {})
+                        .select(PairRule.parse("spot USDT"))
+                        .pairs())
+                .containsExactly(ETH);
     }
 }

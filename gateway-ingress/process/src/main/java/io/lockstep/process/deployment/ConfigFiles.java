@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,9 @@ public final class ConfigFiles {
         if (file == null || !parsed.isDeployment() || name.equals(Deployment.SECTION)) {
             return underived;
         }
-        final Config derived = new DerivedSettings(
-                        Deployment.load(file), underived, path -> isSet(explicit, name + "." + path))
-                .of(name, kind);
+        final Predicate<String> isExplicit = path -> isSet(explicit, name + "." + path);
+        final Config derived = ExchangeNetwork.derive(name, parsed, underived, isExplicit)
+                .withFallback(new DerivedSettings(Deployment.load(file), underived, isExplicit).of(name, kind));
         return explicit.withFallback(derived.atKey(name))
                 .withFallback(defaults)
                 .resolve()
@@ -67,10 +68,32 @@ public final class ConfigFiles {
 
     /** Another process's section without derived values. It can refer to environment variables that only that process has. */
     public static Config loadPartly(String name, Path file) {
-        return SettingsFile.read(file)
-                .forSection(name)
+        return loadPartly(name, SettingsFile.read(file));
+    }
+
+    static Config loadPartly(String name, SettingsFile file) {
+        return file.forSection(name)
                 .withFallback(defaults(name))
                 .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
+                .getConfig(name);
+    }
+
+    /** A section of a deployment file, in which only the connections to exchanges are derived. The file may have several cells. */
+    public static Config loadConnections(String name, Path file, List<String> settings) {
+        final SettingsFile parsed = SettingsFile.read(file);
+        final Config explicit = explicit(name, parsed, settings);
+        final Config derived = ExchangeNetwork.derive(
+                name, parsed, loadUnderived(name, parsed), path -> isSet(explicit, name + "." + path));
+        return explicit.withFallback(derived.atKey(name))
+                .withFallback(defaults(name))
+                .resolve()
+                .getConfig(name);
+    }
+
+    static Config loadUnderived(String name, SettingsFile file) {
+        return explicit(name, file, List.of())
+                .withFallback(defaults(name))
+                .resolve()
                 .getConfig(name);
     }
 
@@ -108,7 +131,7 @@ public final class ConfigFiles {
         return name.matches("[a-z]+") && ConfigFiles.class.getClassLoader().getResource(resource(name)) != null;
     }
 
-    private static Config defaults(String name) {
+    static Config defaults(String name) {
         return ConfigFactory.parseResources(
                 ConfigFiles.class.getClassLoader(),
                 resource(name),
@@ -120,7 +143,7 @@ public final class ConfigFiles {
     }
 
     /** The paths that substitutions refer to, with their parents. Such helper keys are in use, so they are no typing errors. */
-    private static List<String> referenced(Config config) {
+    static List<String> referenced(Config config) {
         final List<String> paths = new ArrayList<>();
         SUBSTITUTION
                 .matcher(config.root().render(ConfigRenderOptions.concise()))

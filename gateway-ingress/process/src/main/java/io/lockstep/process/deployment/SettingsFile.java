@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -98,8 +99,19 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
     public List<String> sections() {
         return content.root().keySet().stream()
                 .filter(ConfigFiles::isSection)
+                .filter(name -> !isHelperKey(name))
                 .sorted()
                 .toList();
+    }
+
+    /** A file from before the section {@code network} can use that name for values of its own, to which substitutions refer. */
+    private boolean isHelperKey(String name) {
+        if (!name.equals(ExchangeNetwork.SECTION)) {
+            return false;
+        }
+        final Set<String> settings = ConfigFiles.defaults(name).getObject(name).keySet();
+        return ConfigFiles.referenced(content).contains(name)
+                && !(content.root().get(name) instanceof ConfigObject own && settings.containsAll(own.keySet()));
     }
 
     /** Drops the sections of other processes, which may refer to environment variables that only those have. */
@@ -107,7 +119,11 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
         Config own = cells().isEmpty() ? content : content.withoutPath(FirmFile.CELLS);
         if (isDeployment()) {
             for (final String section : sections()) {
-                own = section.equals(name) || section.equals(Deployment.SECTION) ? own : own.withoutPath(section);
+                final boolean isKept = section.equals(name)
+                        || section.equals(Deployment.SECTION)
+                        || (section.equals(ExchangeNetwork.SECTION)
+                                && ConfigFiles.referenced(content).contains(section));
+                own = isKept ? own : own.withoutPath(section);
             }
         }
         return own;

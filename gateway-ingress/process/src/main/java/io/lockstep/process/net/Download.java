@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.URI;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -67,16 +68,19 @@ public final class Download {
 
     private static final int OK = 200;
 
+    private final Map<String, String> headers;
     private final Consumer<Answer> taker;
     private final AtomicBoolean isOver = new AtomicBoolean();
 
-    private Download(Consumer<Answer> taker) {
+    private Download(Map<String, String> headers, Consumer<Answer> taker) {
+        this.headers = headers;
         this.taker = taker;
     }
 
     /** @param taker is told once, on a thread of the group */
-    public static void start(EventLoopGroup group, Route route, URI uri, Consumer<Answer> taker) {
-        new Download(taker).start(group, route, uri);
+    public static void start(
+            EventLoopGroup group, Route route, URI uri, Map<String, String> headers, Consumer<Answer> taker) {
+        new Download(headers, taker).start(group, route, uri);
     }
 
     private void start(EventLoopGroup group, Route route, URI uri) {
@@ -101,7 +105,7 @@ public final class Download {
                         end(Answer.none(new Failure(0, -1, "the server closed the connection without a response"))));
     }
 
-    private static DefaultFullHttpRequest request(URI uri) {
+    private DefaultFullHttpRequest request(URI uri) {
         final String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
         final DefaultFullHttpRequest request =
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, uri.getRawPath() + query);
@@ -110,6 +114,7 @@ public final class Download {
                 .set(HttpHeaderNames.USER_AGENT, "lockstep")
                 .set(HttpHeaderNames.ACCEPT_ENCODING, HttpHeaderValues.GZIP)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        headers.forEach(request.headers()::set);
         return request;
     }
 

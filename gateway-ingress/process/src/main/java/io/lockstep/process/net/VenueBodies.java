@@ -5,6 +5,7 @@ import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,11 +41,22 @@ public final class VenueBodies {
     private final EventLoopGroup group;
     private final Route route;
     private final AddressBans bans;
+    private final Map<String, String> headers;
 
     public VenueBodies(EventLoopGroup group, Route route, AddressBans bans) {
+        this(group, route, bans, Map.of());
+    }
+
+    private VenueBodies(EventLoopGroup group, Route route, AddressBans bans, Map<String, String> headers) {
+        this.headers = headers;
         this.group = group;
         this.route = route;
         this.bans = bans;
+    }
+
+    /** A copy that sends these headers with every request. */
+    public VenueBodies withHeaders(Map<String, String> added) {
+        return new VenueBodies(group, route, bans, added);
     }
 
     /**
@@ -82,7 +94,7 @@ public final class VenueBodies {
             taker.accept(new Download.Answer(new byte[0], failure, -1));
             return;
         }
-        Download.start(group, route, url.resolve(path), answer -> {
+        Download.start(group, route, url.resolve(path), headers, answer -> {
             noteBan(url, answer.failure());
             taker.accept(answer);
         });

@@ -5,6 +5,7 @@ import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveListener;
+import io.lockstep.gatewayingress.feed.live.KeyedEndpoint;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
 import io.lockstep.gatewayingress.feed.protocol.UnknownFields;
@@ -42,6 +43,7 @@ public final class BinanceRules {
     private final LiveSettings settings;
     private final List<InstrumentKey> keys;
     private final LiveListener listener;
+    private final DelistSchedule delistings = new DelistSchedule();
     private final Map<Venue, Integer> weights = new ConcurrentHashMap<>();
     private final Set<InstrumentKey> unlisted = ConcurrentHashMap.newKeySet();
 
@@ -66,12 +68,17 @@ public final class BinanceRules {
         final List<String> spot = symbols(Venue.BINANCE_SPOT);
         if (!spot.isEmpty()) {
             found.addAll(parse(Venue.BINANCE_SPOT, spotBody(spot), unknown));
+            final KeyedEndpoint schedule = settings.delistings().get(Venue.BINANCE_SPOT);
+            if (schedule != null) {
+                delistings.refresh(venues, schedule);
+            }
         }
         if (!symbols(Venue.BINANCE_USDM).isEmpty()) {
             final URI rest = settings.hosts(Venue.BINANCE_USDM).rest();
             final List<FeedInstrument> usdm = parse(Venue.BINANCE_USDM, venues.get(rest, USDM), unknown);
             found.addAll(FundingInfo.apply(venues.get(rest, FUNDING), usdm, unknown));
         }
+        found.replaceAll(each -> delistings.apply(each, System.currentTimeMillis()));
         return found;
     }
 
@@ -93,6 +100,7 @@ public final class BinanceRules {
                 LOG.debug("{} does not list all of {}: {}", venue, group, e.getMessage());
             }
         }
+        found.replaceAll(each -> delistings.apply(each, System.currentTimeMillis()));
         return found;
     }
 

@@ -5,6 +5,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedAdapter;
+import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.process.net.AddressBans;
 import io.lockstep.process.net.Proxy;
 import io.lockstep.process.net.Route;
@@ -25,15 +26,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param proxy null for direct connections
  * @param certificates null for the host's trust store
+ * @param delistings for the markets that announce delistings apart from their trading rules
  */
 public record LiveSettings(
         Map<Venue, Hosts> hosts,
         @Nullable Proxy proxy,
         @Nullable Path certificates,
         long rulesRefreshNs,
-        Path bans) {
-    /** One market's endpoints. */
-    public record Hosts(URI rest, URI streams) {
+        Path bans,
+        Map<Venue, KeyedEndpoint> delistings) {
+    /** One market's endpoints, and the headers of its REST requests. */
+    public record Hosts(URI rest, URI streams, Map<String, String> headers) {
+        public Hosts(URI rest, URI streams) {
+            this(rest, streams, Map.of());
+        }
+
         /** Both endpoints at one address: http://HOST:PORT or https://HOST:PORT. */
         public static Hosts at(String url) {
             return new Hosts(URI.create(url), URI.create(url.replaceFirst("^http", "ws")));
@@ -44,7 +51,7 @@ public record LiveSettings(
             return new Hosts(uri(live, restPath), uri(live, streamsPath));
         }
 
-        private static URI uri(Config live, String path) {
+        static URI uri(Config live, String path) {
             final URI uri = URI.create(live.getString(path));
             if (uri.getHost() == null) {
                 throw new IllegalArgumentException(
@@ -65,13 +72,22 @@ public record LiveSettings(
             final FeedAdapter adapter = FeedAdapter.of(exchange);
             exchange.venues().forEach(venue -> hosts.put(venue, adapter.hosts(venue, config)));
         }
+        final Map<Venue, KeyedEndpoint> delistings = new EnumMap<>(Venue.class);
+        for (final Venue venue : hosts.keySet()) {
+            KeyedEndpoint.of(
+                            config,
+                            VenueRegistry.exchange(venue).name() + "." + Symbols.market(venue) + "-delistings",
+                            secrets)
+                    .ifPresent(endpoint -> delistings.put(venue, endpoint));
+        }
         final String certificates = config.getString("certificates");
         return new LiveSettings(
                 hosts,
                 Proxy.parse(Secrets.readOnce(secrets.value(config.getString("proxy")))),
                 certificates.isEmpty() ? null : Path.of(certificates),
                 config.getDuration("rules-refresh").toNanos(),
-                Path.of(config.getString("bans")));
+                Path.of(config.getString("bans")),
+                delistings);
     }
 
     public Hosts hosts(Venue venue) {
@@ -82,7 +98,7 @@ public record LiveSettings(
     public LiveSettings at(String url) {
         final Map<Venue, Hosts> replaced = new EnumMap<>(hosts);
         replaced.replaceAll((_, _) -> Hosts.at(url));
-        return new LiveSettings(replaced, proxy, certificates, rulesRefreshNs, bans);
+        return new LiveSettings(replaced, proxy, certificates, rulesRefreshNs, bans, delistings);
     }
 
     /** @throws IOException if the certificates are needed and cannot be read */

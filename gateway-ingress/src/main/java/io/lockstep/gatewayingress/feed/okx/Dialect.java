@@ -2,12 +2,16 @@ package io.lockstep.gatewayingress.feed.okx;
 
 import io.lockstep.codecs.log.Venue;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What OKX calls its kinds of instruments; to us each is a venue. */
 public final class Dialect {
     /** Those that we know. */
     public static final List<Venue> VENUES = List.of(Venue.OKX_SPOT, Venue.OKX_SWAP, Venue.OKX_FUTURES);
+
+    /** Demo trading shares the live REST host, and has its own instruments. */
+    public static final Map<String, String> DEMO_HEADERS = Map.of("x-simulated-trading", "1");
 
     private static final String PREFIX = "OKX_";
     private static final Pattern DATED = Pattern.compile(".*-\\d{6}");

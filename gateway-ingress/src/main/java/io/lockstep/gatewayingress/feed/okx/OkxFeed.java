@@ -11,7 +11,6 @@ import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.net.VenueBodies;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,10 +28,12 @@ final class OkxFeed implements SubscribedFeed.Api {
             throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
         for (final FeedInstrument instrument : probe(venues, settings, keys)) {
-            final URI url = settings.hosts(instrument.venue()).rest();
+
             found.add(
                     instrument.venue() == Venue.OKX_SWAP
-                            ? FundingInfo.apply(venues.get(url, FUNDING + instrument.symbol()), instrument)
+                            ? FundingInfo.apply(
+                                    get(venues, settings.hosts(Venue.OKX_SWAP), FUNDING + instrument.symbol()),
+                                    instrument)
                             : instrument);
         }
         return found;
@@ -44,12 +45,16 @@ final class OkxFeed implements SubscribedFeed.Api {
         final List<FeedInstrument> found = new ArrayList<>();
         for (final Venue venue : Dialect.VENUES) {
             if (keys.stream().anyMatch(key -> key.venue() == venue)) {
-                final URI url = settings.hosts(venue).rest();
-                final byte[] body = venues.get(url, INSTRUMENTS + Dialect.instType(venue));
+
+                final byte[] body = get(venues, settings.hosts(venue), INSTRUMENTS + Dialect.instType(venue));
                 found.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
             }
         }
         return found;
+    }
+
+    private static byte[] get(VenueBodies venues, LiveSettings.Hosts hosts, String path) throws IOException {
+        return venues.withHeaders(hosts.headers()).get(hosts.rest(), path);
     }
 
     @Override

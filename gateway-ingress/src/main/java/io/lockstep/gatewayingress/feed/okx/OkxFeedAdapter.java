@@ -25,7 +25,10 @@ public final class OkxFeedAdapter implements FeedAdapter {
 
     @Override
     public LiveSettings.Hosts hosts(Venue venue, Config live) {
-        return LiveSettings.Hosts.of(live, "okx.rest", "okx.streams");
+        final LiveSettings.Hosts hosts = LiveSettings.Hosts.of(live, "okx.rest", "okx.streams");
+        final boolean isDemo =
+                live.getBoolean("okx.demo") || origin(hosts.streams().getHost()) == MarketOrigin.TESTNET;
+        return isDemo ? new LiveSettings.Hosts(hosts.rest(), hosts.streams(), Dialect.DEMO_HEADERS) : hosts;
     }
 
     @Override

@@ -21,9 +21,13 @@ public record CachedWarmUp(RecentCandles candles, Consumer<String> warnings) imp
     public static final class Cache implements HistorySource.Provider {
         @Override
         public HistorySource open(
-                @Nullable Path cache, @Nullable Path config, boolean mayDownload, Consumer<String> warnings) {
-            final HistorySettings settings =
-                    HistorySettings.load(config, cache == null ? List.of() : List.of("cache=" + cache));
+                @Nullable Path cache,
+                @Nullable Path config,
+                @Nullable Path deployment,
+                boolean mayDownload,
+                Consumer<String> warnings) {
+            final HistorySettings settings = HistorySettings.forWarmUp(
+                    config, deployment, cache == null ? List.of() : List.of("cache=" + cache));
             return new CachedWarmUp(
                     new RecentCandles(settings, !mayDownload, Clock.SYSTEM, warnings::accept), warnings);
         }

@@ -88,8 +88,8 @@ final class DeployCommand implements Callable<Integer> {
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        final HistorySource history =
-                new CachedWarmUp.Cache().open(cache.folder(), historyConfig, !isOffline, this::warn);
+        final HistorySource history = new CachedWarmUp.Cache()
+                .open(cache.folder(), historyConfig, SettingsFile.orDefault(config), !isOffline, this::warn);
         StrategyJar.admit(jar, this::warn);
         if (Files.size(jar) > MemberFiles.MAX_BYTES) {
             throw new IOException(jar + " is larger than " + (MemberFiles.MAX_BYTES >> 20)

@@ -128,7 +128,8 @@ public final class ShadowMain extends EdgeCommand {
         final ObservedLog log = log(deployment);
         final ShadowPublisher publisher =
                 new ShadowPublisher(edge, deployment == null ? null : FirmFile.cellOf(deployment), this::print);
-        final HistorySource history = new CachedWarmUp.Cache().open(cache.folder(), null, !isOffline, this::warn);
+        final HistorySource history =
+                new CachedWarmUp.Cache().open(cache.folder(), null, deployment, !isOffline, this::warn);
         try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> ends.add(Optional.empty()));
                 ShadowCode code = new ShadowCode(file, parameters, timeframe, options, this::warn);
                 RuntimeDirectory runtime = new RuntimeDirectory("shadow");

@@ -162,8 +162,10 @@ public final class RunCommand implements Callable<Integer> {
                     values.operatorSettings().isEmpty() ? "" : ". The bot's parameters are " + BotSettings.names(spec);
             throw new IllegalArgumentException(e.getMessage() + hint, e);
         }
-        final HistorySettings history = HistorySettings.load(
-                        historyConfig, cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()))
+        final HistorySettings history = HistorySettings.forWarmUp(
+                        historyConfig,
+                        settingsFile,
+                        cache.folder() == null ? List.of() : List.of("cache=" + cache.folder()))
                 .at(historyServer);
         return new BotSession.Options(
                 OperatorConfig.load(settingsFile, values.operatorSettings()).forBot(bot),

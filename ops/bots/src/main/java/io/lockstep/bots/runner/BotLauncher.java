@@ -1,14 +1,18 @@
 package io.lockstep.bots.runner;
 
+import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.edge.bots.Assignments;
 import io.lockstep.edge.bots.BotPackage;
 import io.lockstep.edge.model.Json;
+import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,9 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts {@code lockstep bot run} for an assignment. Each bot has a folder with its package, unpacked code, log and process ID. */
 final class BotLauncher {
+    private static final Logger LOG = LoggerFactory.getLogger(BotLauncher.class);
     private static final String PID = "pid";
 
     private final RunnerConfig config;
@@ -95,6 +102,20 @@ final class BotLauncher {
         return builder;
     }
 
+    /** A private file, because the proxy can have a password. Without it the bot still starts, since it may have positions to manage. */
+    private Path writeHistorySettings(Path file) throws IOException {
+        try {
+            final String text =
+                    HistorySettings.forWarmUp(null, config.file(), List.of()).connectionsFile();
+            DurableFiles.replacePrivate(file, text.getBytes(StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException | ConfigException e) {
+            LOG.warn(
+                    "cannot read the network settings, so the warm-up uses the previous ones or only the cache: {}",
+                    e.getMessage());
+        }
+        return file;
+    }
+
     /** A bot has another working directory than its runner. */
     private static String absolute(String path) {
         return Path.of(path).toAbsolutePath().toString();
@@ -125,8 +146,9 @@ final class BotLauncher {
         final List<String> command = new ArrayList<>(jvm.command());
         command.addAll(List.of("run", "./" + manifest.entry(), "--name=" + bot.name(), "--keep-stopped"));
         manifest.params().forEach((name, value) -> command.add("--param=" + name + "=" + value));
-        if (config.exchange().contains(":")) {
-            command.add("--history-server=" + config.exchange());
+        if (!config.isOffline() && !config.isSynthetic()) {
+            final Path history = writeHistorySettings(folder(bot.name()).resolve("history.conf"));
+            command.add(Files.exists(history) ? "--history-config=" + history : "--offline");
         }
         if (config.isOffline()) {
             command.add("--offline");

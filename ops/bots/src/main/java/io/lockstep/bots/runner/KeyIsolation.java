@@ -23,6 +23,8 @@ final class KeyIsolation {
             "TMPDIR",
             "VIRTUAL_ENV",
             "SSL_CERT_FILE",
+            "NO_PROXY",
+            "no_proxy",
             "LOCKSTEP_PYTHON",
             "LOCKSTEP_HISTORY");
 

@@ -14,6 +14,7 @@ import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ExchangeNetwork;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
@@ -145,8 +146,17 @@ public final class PairSelector {
 
     private void select(AppliedPairList list, PairRule rule) throws IOException {
         final String exchange = exchange(deployment);
-        final HistorySettings settings = settings(deployment).at(exchange);
-        final PairRule.Selection selection = new PairScanner(settings, exchange, Clock.SYSTEM, LOG::warn).select(rule);
+        final HistorySettings ofFeed = settings(deployment);
+        final boolean isTestnet = ExchangeNetwork.followsTestnet(deployment.file());
+        // A testnet has little history and no meaningful volume, so it only limits the choice.
+        final HistorySettings settings = (isTestnet
+                        ? ofFeed.withHostsOf(HistorySettings.load(null, deployment.file(), List.of()))
+                        : ofFeed)
+                .at(exchange);
+        final PairScanner scanner = new PairScanner(settings, exchange, Clock.SYSTEM, LOG::warn);
+        final PairRule.Selection selection = isTestnet
+                ? scanner.selectListedAt(new PairScanner(ofFeed, exchange, Clock.SYSTEM, LOG::warn), rule)
+                : scanner.select(rule);
         final boolean isOffline =
                 ConfigFiles.loadPartly("runner", deployment.file()).getBoolean("offline");
         final CachedWarmUp history =
@@ -165,8 +175,7 @@ public final class PairSelector {
             overrides.add("cache=" + deployment.dataDir().resolve("history"));
         }
         return HistorySettings.load(null, overrides)
-                .with(ConfigFiles.load("feed", deployment.file(), List.of("source-id=" + feedId))
-                        .getConfig("live"));
+                .connectingAs(ConfigFiles.load("feed", deployment.file(), List.of("source-id=" + feedId)));
     }
 
     @FunctionalInterface
