@@ -29,8 +29,12 @@ public final class VenueRegistry {
                     "okx",
                     "OKX",
                     List.of(
-                            new VenueMarket(Venue.OKX_SPOT, SPOT, "okx").withQuoteChoice(),
-                            new VenueMarket(Venue.OKX_SWAP, PERPETUAL, "okx").inContracts(),
+                            new VenueMarket(Venue.OKX_SPOT, SPOT, "okx")
+                                    .withQuoteChoice()
+                                    .withSymbols("%s-%s"),
+                            new VenueMarket(Venue.OKX_SWAP, PERPETUAL, "okx")
+                                    .inContracts()
+                                    .withSymbols("%s-%s-SWAP"),
                             new VenueMarket(Venue.OKX_FUTURES, FUTURES, "okx").inContracts())),
             new Exchange(
                     "bybit",

@@ -6,6 +6,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +46,8 @@ final class Arguments {
             names = {"--symbol", "--symbols"},
             split = ",",
             paramLabel = "SYMBOL",
-            description = "The instruments to trade: BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm (default: all of --source).")
+            description =
+                    "The instruments to trade: BTCUSDT, BTCUSDT.spot, BTCUSDT.usdm, or with the exchange, EXCHANGE:BTC/USDT:USDT (default: all of --source).")
     List<String> symbols = new ArrayList<>();
 
     @Option(
@@ -96,9 +101,9 @@ final class Arguments {
             names = "--capital",
             paramLabel = "AMOUNT",
             description =
-                    "Starting balance of each account: 10000, or \"10000 USDT, 0.5 BTC\" (default: 10000; for a cell's data directory, the capital of its accounts).")
-    @Nullable
-    String capital;
+                    "Starting balance of each account: 10000, or \"10000 USDT, 0.5 BTC\" (default: 10000; for a cell's data directory, the capital of its accounts)."
+                            + ExchangeOption.HELP)
+    List<String> capital = new ArrayList<>();
 
     @Mixin
     final FillArguments fills = new FillArguments();
@@ -122,4 +127,11 @@ final class Arguments {
             description = "Write report.html, result.json and CSV files to this folder.")
     @Nullable
     Path report;
+
+    /** The exchanges for which an option has a value of its own. */
+    Set<String> configuredExchanges() {
+        return Stream.of(fills.exchanges(), margin.exchanges(), ExchangeOption.exchanges("--capital", capital))
+                .flatMap(each -> each)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 }

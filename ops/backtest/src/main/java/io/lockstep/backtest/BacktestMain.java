@@ -3,7 +3,6 @@ package io.lockstep.backtest;
 import io.lockstep.archivetools.ArchiveMain;
 import io.lockstep.archivetools.grid.Cores;
 import io.lockstep.archivetools.grid.Grid;
-import io.lockstep.backtest.cell.AccountTerms;
 import io.lockstep.backtest.cell.BacktestWorkers;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.page.ReportFolder;
@@ -141,11 +140,12 @@ public final class BacktestMain implements Callable<Integer> {
         final Backtest.Span span = Setup.span(arguments);
         arguments.lastDay.print(span.fromNs(), span.toNs(), ChronoUnit.NANOS);
         final PairRule pairList = Setup.pairList(arguments);
-        final AccountTerms terms = arguments.margin.terms(arguments.bot.freqtrade());
         final PastMarket data =
                 arguments.bot.open(arguments, () -> cached.open(arguments, span, reading.options(), this::warn));
+        ExchangeOption.unused(arguments.configuredExchanges(), data.instruments())
+                .forEach(this::warn);
         final Plan plan = Setup.plan(arguments, grid.fixed(), data, this::warn)
-                .with(terms)
+                .with(arguments.margin.terms(arguments.bot.freqtrade(), data.instruments()))
                 .selectingBy(pairList);
         final PastMarket market = data.forBars(() -> TrialCell.barLengthsNs(data.instruments(), plan));
         if (arguments.worker == null) {

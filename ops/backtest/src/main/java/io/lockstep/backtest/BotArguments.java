@@ -81,7 +81,8 @@ final class BotArguments {
         }
         final BotBacktest bot = backtest();
         if (bot != null) {
-            options.capital = orDeclared(options.capital, bot.spec().capital());
+            options.capital = ExchangeOption.orDeclared(
+                    "--capital", options.capital, bot.spec().capital());
             options.fills.defaultFees(bot.spec().fees());
         } else if (freqtradeConfig != null) {
             throw new IllegalArgumentException(FreqtradeConfig.OPTION + " needs --bot");
@@ -118,10 +119,6 @@ final class BotArguments {
                 .map(each -> each.symbol() + (isSpot(each) ? ".spot" : ".usdm"))
                 .toList();
         return opener.open();
-    }
-
-    private static @Nullable String orDeclared(@Nullable String option, String declared) {
-        return option != null || declared.isEmpty() ? option : declared;
     }
 
     /** Throws an error that lists all instruments of the files, if they lack one of the bot's symbols. */

@@ -1,9 +1,11 @@
 package io.lockstep.backtest;
 
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options of simulated fills, shared by backtests, drift reports and shadows. */
@@ -13,29 +15,28 @@ public final class FillArguments {
     @Option(
             names = "--fees",
             paramLabel = "MAKER,TAKER",
-            description = "Fee rates: 0.02%%,0.05%% or 2bp,5bp (default: 10bp on spot, 2bp,5bp on USD-M).")
-    @Nullable
-    String fees;
+            description = "Fee rates: 0.02%%,0.05%% or 2bp,5bp (default: 10bp on spot, 2bp,5bp on perpetuals)."
+                    + ExchangeOption.HELP)
+    List<String> fees = new ArrayList<>();
 
     @Option(
             names = "--slippage",
             paramLabel = "RATE",
             description =
-                    "Fill market orders, exits and other takers this much worse than the quote: 0.05%% or 5bp (default: 0).")
-    @Nullable
-    String slippage;
+                    "Fill market orders, exits and other takers this much worse than the quote: 0.05%% or 5bp (default: 0)."
+                            + ExchangeOption.HELP)
+    List<String> slippage = new ArrayList<>();
 
     @Option(
             names = "--latency",
-            defaultValue = "3ms",
             paramLabel = "ORDER,RESPONSE",
-            description =
-                    "One-way latency of an order to the venue, and of its response (default: ${DEFAULT-VALUE} each).")
-    String latency = "";
+            description = "One-way latency of an order to the venue, and of its response (default: 3ms each)."
+                    + ExchangeOption.HELP)
+    List<String> latency = new ArrayList<>();
 
     /** Uses the fees that a bot's class declares, unless the option is given. */
     public void defaultFees(String declared) {
-        fees = fees != null || declared.isEmpty() ? fees : declared;
+        fees = ExchangeOption.orDeclared("--fees", fees, declared);
     }
 
     /** Throws an IllegalArgumentException for an invalid value, before long work begins. */
@@ -44,21 +45,38 @@ public final class FillArguments {
         fees();
     }
 
-    public Latency.Bounds latency() {
-        final List<Long> durationsNs = OptionText.durations(latency);
+    /** The exchanges that an option names. */
+    Stream<String> exchanges() {
+        return Stream.concat(fees().own().keySet().stream(), latency().own().keySet().stream());
+    }
+
+    public PerExchange<Latency.Bounds> latency() {
+        return ExchangeOption.parse("--latency", latency, PerExchange.all(bounds("3ms")), FillArguments::bounds);
+    }
+
+    private static Latency.Bounds bounds(String text) {
+        final List<Long> durationsNs = OptionText.durations(text);
         return new Latency.Bounds(durationsNs.get(0), 0, durationsNs.get(1), 0);
     }
 
-    public Fees fees() {
-        if (fees == null) {
-            return DEFAULT_FEES.withSlippage(slippagePpm(slippage));
-        }
-        final List<Long> ppm = OptionText.parts(fees);
-        return new Fees(ppm.get(0), ppm.get(1), ppm.get(0), ppm.get(1)).withSlippage(slippagePpm(slippage));
+    public PerExchange<Fees> fees() {
+        return feesOr(DEFAULT_FEES);
     }
 
-    private static long slippagePpm(@Nullable String text) {
-        if (text == null || text.equals("0")) {
+    PerExchange<Fees> feesOr(Fees defaults) {
+        return ExchangeOption.parse("--fees", fees, PerExchange.all(defaults), FillArguments::rates)
+                .combine(
+                        ExchangeOption.parse("--slippage", slippage, PerExchange.all(0L), FillArguments::slippagePpm),
+                        Fees::withSlippage);
+    }
+
+    private static Fees rates(String text) {
+        final List<Long> ppm = OptionText.parts(text);
+        return new Fees(ppm.get(0), ppm.get(1), ppm.get(0), ppm.get(1));
+    }
+
+    private static long slippagePpm(String text) {
+        if (text.equals("0")) {
             return 0;
         }
         final long ppm =

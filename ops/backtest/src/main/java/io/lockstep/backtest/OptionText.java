@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 /** Parses option values. An invalid value throws an IllegalArgumentException that names the accepted forms. */
 final class OptionText {
     private static final int UNITS = -8;
+    private static final long MAX_FUNDING_PPB = 100_000_000;
     private static final Pattern PART = Pattern.compile("([-+]?[0-9.]+) ?(%|bp|bps|ppm)");
     private static final Pattern DURATION = Pattern.compile("([0-9.]+) ?(ns|us|ms|s|m|min|h|d)");
     private static final Pattern AMOUNT = Pattern.compile("([0-9.]+) ?([A-Za-z][A-Za-z0-9]*)?");
@@ -59,6 +60,18 @@ final class OptionText {
             parts.add(ppm);
         }
         return parts;
+    }
+
+    /** A funding rate in parts per billion. */
+    static long fundingPpb(String text) {
+        final Matcher part = PART.matcher(text.strip());
+        final long ppb =
+                part.matches() ? signed(part.group(1), PPM.getOrDefault(part.group(2), 0) - 3) : Decimals.INVALID;
+        if (ppb == Decimals.INVALID || Math.abs(ppb) > MAX_FUNDING_PPB) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid funding rate: use 0.01% or 1bp, up to 10%, negative if shorts pay");
+        }
+        return ppb;
     }
 
     private static long signed(String text, int exponent) {

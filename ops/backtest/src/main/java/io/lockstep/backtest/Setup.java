@@ -1,6 +1,7 @@
 package io.lockstep.backtest;
 
 import io.lockstep.backtest.bot.BotBacktest;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.data.LoggedCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
@@ -90,13 +91,14 @@ final class Setup {
                 capital(options, logged, market));
     }
 
-    private static Map<String, Long> capital(Arguments options, @Nullable LoggedCell logged, PastMarket market) {
-        if (options.capital == null && logged != null && !logged.capitalUnits().isEmpty()) {
-            return logged.capitalUnits();
-        }
-        return OptionText.amounts(
-                options.capital == null ? DEFAULT_CAPITAL : options.capital,
-                market.instruments().getFirst().terms().settleAsset());
+    private static PerExchange<Map<String, Long>> capital(
+            Arguments options, @Nullable LoggedCell logged, PastMarket market) {
+        final String asset = market.instruments().getFirst().terms().settleAsset();
+        final PerExchange<Map<String, Long>> defaults =
+                logged == null || logged.capitalUnits().common().isEmpty()
+                        ? PerExchange.all(OptionText.amounts(DEFAULT_CAPITAL, asset))
+                        : logged.capitalUnits();
+        return ExchangeOption.parse("--capital", options.capital, defaults, text -> OptionText.amounts(text, asset));
     }
 
     private static CellConfig cell(

@@ -4,6 +4,7 @@ import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
 import io.lockstep.backtest.cell.EventSink;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.result.Measurements;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
@@ -41,7 +42,7 @@ final class MeasuredLog implements io.lockstep.backtest.cell.Cell, Watcher {
                 .map(StrategySlot::context)
                 .toList();
         final Measurements measurements =
-                new Measurements(log, strategies, Map.of("USDT", 1_000_000_000_000L), _ -> {});
+                new Measurements(log, strategies, PerExchange.all(Map.of("USDT", 1_000_000_000_000L)), _ -> {});
         measurements.beginBenchmark();
         measurements.begin(playhead.timeNs());
         playhead.moveTo(history.end());

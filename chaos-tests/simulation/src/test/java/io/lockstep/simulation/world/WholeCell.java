@@ -110,9 +110,9 @@ final class WholeCell implements Cell, ClusterObserver, AutoCloseable {
         return PaperVenue.unwritten(
                 time.nowNs(),
                 new Listings(settings.instruments()),
-                settings.fees(),
-                settings.latency(),
-                settings.startUnits());
+                settings.fees().common(),
+                settings.latency().common(),
+                settings.startUnits().common());
     }
 
     /** Until the gateway trades with all accounts. */

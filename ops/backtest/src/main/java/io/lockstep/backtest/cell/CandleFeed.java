@@ -4,11 +4,10 @@ import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.EngineCandle;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
-import io.lockstep.venue.exchange.BacktestControls;
-import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Plays candles through the venue and the engine. In a candle's last nanosecond the price follows its {@link PricePath}; that is
@@ -17,8 +16,7 @@ import java.util.function.BiConsumer;
  */
 final class CandleFeed {
     private final VirtualLog log;
-    private final BacktestControls venue;
-    private final Latency latency;
+    private final Consumer<Boolean> suspendLatency;
     private final DeferredOrders deferred;
     private final CandleInputs engine;
     private final QuietCandles quiet;
@@ -31,14 +29,12 @@ final class CandleFeed {
     /** @param settle delivers all pending requests and reports */
     CandleFeed(
             VirtualLog log,
-            BacktestControls venue,
-            Latency latency,
+            Consumer<Boolean> suspendLatency,
             Slots<SimulatedInstrument> instruments,
             DeferredOrders deferred,
             Runnable settle) {
         this.log = log;
-        this.venue = venue;
-        this.latency = latency;
+        this.suspendLatency = suspendLatency;
         this.deferred = deferred;
         this.instruments = instruments;
         engine = log.engine().candles();
@@ -47,7 +43,7 @@ final class CandleFeed {
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
             if (instrument != null) {
-                paths.put(id, new PricePath(instrument, log, venue, settle));
+                paths.put(id, new PricePath(instrument, log, settle));
             }
         }
     }
@@ -101,24 +97,30 @@ final class CandleFeed {
 
     /** All instruments take each part of the path together, so an account with cross margin meets their extremes at once. */
     private void walk(List<TickCandle> candles) {
-        latency.suspend(true);
+        suspendLatency.accept(true);
         deferred.beginCandle();
         final long outputs = log.outputCount();
         each(
                 candles,
-                (path, _) -> venue.matchExistingOrdersOnly(path.instrument().venueBook()));
+                (path, _) -> path.instrument()
+                        .venue()
+                        .matchExistingOrdersOnly(path.instrument().venueBook()));
         each(candles, PricePath::open);
 
         each(candles, PricePath::toFirstExtreme);
         each(candles, PricePath::toSecondExtreme);
         each(candles, PricePath::toClose);
-        each(candles, (path, _) -> venue.matchAllOrders(path.instrument().venueBook()));
+        each(
+                candles,
+                (path, _) -> path.instrument()
+                        .venue()
+                        .matchAllOrders(path.instrument().venueBook()));
         if (log.outputCount() != outputs) {
             each(candles, PricePath::matchAtClose);
             each(candles, (path, _) -> ambiguousCandles += path.isAmbiguous() ? 1 : 0);
         }
         deferred.endCandle();
-        latency.suspend(false);
+        suspendLatency.accept(false);
     }
 
     private void each(List<TickCandle> candles, BiConsumer<PricePath, TickCandle> action) {
@@ -137,7 +139,9 @@ final class CandleFeed {
     /** The bid is the close, and the ask is one price step above it. */
     private void quoteClose(SimulatedInstrument instrument, TickCandle candle) {
         final long askTicks = candle.close() + instrument.priceStepTicks();
-        venue.quote(instrument.venueBook(), candle.sequence(), candle.close(), askTicks, candle.quoteLots());
+        instrument
+                .venue()
+                .quote(instrument.venueBook(), candle.sequence(), candle.close(), askTicks, candle.quoteLots());
         instrument.margin().onClose(candle.closeNs(), candle.close());
         engine.setPrice(
                 instrument.engineBook(),

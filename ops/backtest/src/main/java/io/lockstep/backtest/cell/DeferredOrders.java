@@ -11,7 +11,6 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
-import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.order.OrderSide;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,16 +28,14 @@ final class DeferredOrders {
 
     private final EngineState engine;
     private final Slots<SimulatedInstrument> instruments;
-    private final BacktestControls venue;
     private final List<Deferred> deferred = new ArrayList<>();
 
     /** The first order id that is assigned during the current candle. */
     private long firstOrderId = NO_CANDLE;
 
-    DeferredOrders(EngineState engine, Slots<SimulatedInstrument> instruments, BacktestControls venue) {
+    DeferredOrders(EngineState engine, Slots<SimulatedInstrument> instruments) {
         this.engine = engine;
         this.instruments = instruments;
-        this.venue = venue;
     }
 
     void beginCandle() {
@@ -118,7 +115,9 @@ final class DeferredOrders {
         return request.type() == OrderType.LIMIT
                 && request.timeInForce() != TimeInForce.IOC
                 && request.timeInForce() != TimeInForce.FOK
-                && !venue.isMarketable(instrument.venueBook(), side, instrument.toVenue(request.priceTicks(), -1));
+                && !instrument
+                        .venue()
+                        .isMarketable(instrument.venueBook(), side, instrument.toVenue(request.priceTicks(), -1));
     }
 
     /** Stop losses, exits of brackets, and triggers from before the candle execute where the path reaches them. */

@@ -60,6 +60,7 @@ final class DirectOrders {
         if (isEnabled
                 && isImmediate
                 && !request.postOnly()
+                && !gateway.session().mayReject()
                 && shard.positionSide() == io.lockstep.statemachine.engine.ledger.PositionSide.NET) {
             orders.onArrival(gateway.session().requests(), () -> execute(request, shard, gateway));
         } else {
@@ -113,8 +114,10 @@ final class DirectOrders {
         log.beginDirectInput();
         final Side side = isBuy(request) ? Side.BUY : Side.SELL;
         final long venueId = executed.orderId();
-        apply(new DirectReport(request.id(), request.epoch(), ExecutionKind.ACCEPTED, side, venueId, 0, 0, 0, 0));
+        apply(new DirectReport(request.id(), request.epoch(), ExecutionKind.ACCEPTED, side, venueId, 0, 0, 0, 0, 0));
         final List<PaperTrade> trades = executed.trades();
+        final boolean isOrderedByTime =
+                instrument.engineBook().instrument().venue().hasTextIds();
         long filledLots = 0;
         for (int i = 0; i < trades.size(); i++) {
             final PaperTrade trade = trades.get(i);
@@ -128,10 +131,11 @@ final class DirectOrders {
                     trade.tradeId(),
                     instrument.toEngine(trade.priceTicks()),
                     trade.quantityLots(),
-                    trade.feeUnits()));
+                    trade.feeUnits(),
+                    isOrderedByTime ? trade.timeNs() : 0));
         }
         if (filledLots < request.quantityLots()) {
-            apply(new DirectReport(request.id(), request.epoch(), ExecutionKind.EXPIRED, side, venueId, 0, 0, 0, 0));
+            apply(new DirectReport(request.id(), request.epoch(), ExecutionKind.EXPIRED, side, venueId, 0, 0, 0, 0, 0));
         }
         log.endDirectInput();
     }

@@ -17,7 +17,8 @@ record DirectReport(
         long tradeId,
         long priceTicks,
         long quantityLots,
-        long feeUnits)
+        long feeUnits,
+        long venueTimeNs)
         implements ExecutionReport {
     @Override
     public int shardId() {
@@ -52,12 +53,6 @@ record DirectReport(
     @Override
     public FillOrigin fillOrigin() {
         return FillOrigin.ORDER;
-    }
-
-    /** Only samples of holdings need it, and a backtest takes none. */
-    @Override
-    public long venueTimeNs() {
-        return 0;
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.codecs.log.FeedState;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.ClosePosition;
+import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
@@ -14,25 +18,24 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategyTrace;
-import io.lockstep.venue.exchange.BacktestControls;
-import io.lockstep.venue.exchange.PaperVenue;
-import io.lockstep.venue.exchange.account.Execution;
 import io.lockstep.venue.exchange.account.PaperAccount;
-import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The engine, the order gateway's core and the paper venue in one thread, with nothing between them but the venue's latency. */
+/** The engine, the order gateway's core and a paper venue for each exchange in one thread, with only the venues' latency between them. */
 public final class PaperCell implements Cell {
     /**
      * What the cell is like.
@@ -46,10 +49,10 @@ public final class PaperCell implements Cell {
     public record Settings(
             List<FeedInstrument> instruments,
             CellConfig cell,
-            Fees fees,
-            Latency latency,
-            Map<String, Long> startUnits,
-            AccountTerms terms,
+            PerExchange<Fees> fees,
+            PerExchange<Latency> latency,
+            PerExchange<Map<String, Long>> startUnits,
+            PerExchange<AccountTerms> terms,
             List<List<TickCandle>> longerCandles) {
         public Settings(
                 List<FeedInstrument> instruments,
@@ -57,7 +60,14 @@ public final class PaperCell implements Cell {
                 Fees fees,
                 Latency latency,
                 Map<String, Long> startUnits) {
-            this(instruments, cell, fees, latency, startUnits, AccountTerms.DEFAULT, List.of());
+            this(
+                    instruments,
+                    cell,
+                    PerExchange.all(fees),
+                    PerExchange.all(latency),
+                    PerExchange.all(startUnits),
+                    PerExchange.all(AccountTerms.DEFAULT),
+                    List.of());
         }
     }
 
@@ -70,28 +80,17 @@ public final class PaperCell implements Cell {
     /** What has no answer by then never gets one: the log answers at once. */
     private static final long ANSWERED_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The venue keeps at least this many ended orders and trades, for the gateway's queries. */
-    private static final int HISTORY = 1_024;
-
     private final VirtualLog log;
-    private final PaperVenue venue;
+    private final SimulatedExchange[] exchanges;
     private final VirtualFeed feed;
-    private final Latency latency;
     private final VirtualDesk desk;
     private final Commands commands;
     private final List<PaperGateway> gateways = new ArrayList<>();
     private final Slots<SimulatedInstrument> instruments = new Slots<>();
-    private final BacktestControls venueDesk;
-    private final MarginMonitor margins;
-    private final AccountTerms terms;
-    private final Leverages leverages;
     private final LongerBars longerBars;
     private final DeferredOrders deferred;
     private final CandleFeed candles;
     private final ClosePublisher closes;
-    private final Map<Listing, Long> liquidatedNs = new HashMap<>();
-    private long trimmedAtOrders;
-    private long liquidations;
 
     /** @throws IOException where the cell's settings are refused, with the reason */
     public PaperCell(long startNs, Settings settings, StrategyFactory strategies) throws IOException {
@@ -104,80 +103,75 @@ public final class PaperCell implements Cell {
         final Makers makers = new Makers(strategies);
         log = new VirtualLog(
                 startNs, makers, strategies instanceof BacktestWorkers.Strategies served ? served.workers() : null);
-        venue = PaperVenue.unwritten(
-                startNs, new Listings(settings.instruments), settings.fees, settings.latency, settings.startUnits);
-        latency = settings.latency;
-        venueDesk = venue.backtestControls();
-        margins = new MarginMonitor(venueDesk);
-        feed = new VirtualFeed(log, venue.marketData(), instruments);
+        final Map<Exchange, SimulatedExchange> opened = new LinkedHashMap<>();
+        final Function<Venue, SimulatedExchange> exchangeOf = venue -> opened.computeIfAbsent(
+                VenueRegistry.exchange(venue), each -> new SimulatedExchange(each, settings, log, instruments));
+        feed = new VirtualFeed(log, instruments);
         if (opening != null) {
             settings.instruments.forEach(feed::keepUnits);
         }
-        venue.listings().all().forEach(listing -> define(listing, settings));
-        deferred = new DeferredOrders(log.state(), instruments, venueDesk);
-        candles = new CandleFeed(log, venueDesk, settings.latency, instruments, deferred, () -> runUntil(log.nowNs()));
-        terms = settings.terms;
-        leverages = new Leverages(terms, log.state(), instruments);
+        settings.instruments.forEach(each -> define(CellSetup.withFee(each, settings), exchangeOf.apply(each.venue())));
+        exchanges = opened.values().toArray(SimulatedExchange[]::new);
+        deferred = new DeferredOrders(log.state(), instruments);
+        candles = new CandleFeed(log, this::suspendLatency, instruments, deferred, () -> runUntil(log.nowNs()));
         longerBars = new LongerBars(settings.longerCandles, log.state(), instruments);
         closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);
         try {
-            CellSetup.apply(settings.cell, desk, log.state(), ANSWERED_NS);
+            CellSetup.apply(settings, desk, log.state(), ANSWERED_NS);
         } catch (IOException e) {
             throw makers.explain(e);
         }
         commands = new Commands(desk, ANSWERED_NS);
-        final DirectOrders direct =
-                new DirectOrders(log, venue, settings.fees, settings.latency, instruments, margins, leverages);
-        CellSetup.accounts(settings).forEach((id, market) -> {
-            gateways.add(new PaperGateway(id, market, log, venue, deferred, direct, margins));
-            if (!terms.hasCapital(market)) {
-                CellSetup.withdraw(gateways.getLast().session().account(), market, settings.startUnits);
-            }
+        CellSetup.accounts(settings).forEach((id, venue) -> {
+            final SimulatedExchange exchange = exchangeOf.apply(venue);
+            gateways.add(exchange.openAccount(id, Objects.requireNonNull(Market.of(venue)), deferred));
             if (opening != null) {
-                opening.prepare(id, gateways.getLast().session().account(), venue.listings());
+                opening.prepare(
+                        id,
+                        gateways.getLast().session().account(),
+                        exchange.venue().listings());
             }
-        });
-        venue.listen(this::onExecution);
-        venue.listenToFunding((account, income, _) -> {
-            margins.onBooking();
-            gateways.forEach(each -> each.session().onFunding(account, income));
         });
         gateways.forEach(PaperGateway::start);
         candles.start();
         closes.start();
     }
 
-    private void define(Listing listing, Settings settings) {
-
-        feed.define(CellSetup.withoutDelisting(CellSetup.withFee(listing, settings)));
-        final Book book = log.state().books().find(listing.instrumentId());
+    private void define(FeedInstrument rules, SimulatedExchange exchange) {
+        feed.define(CellSetup.withoutDelisting(rules));
+        final Book book = log.state().books().find(rules.instrumentId());
         if (book != null) {
-            instruments.put(
-                    listing.instrumentId(), new SimulatedInstrument(venue.book(listing), book, margins.add(listing)));
+            instruments.put(rules.instrumentId(), exchange.instrument(rules, book));
         }
     }
 
-    private void onExecution(Execution execution) {
-        if (execution.trade() != null) {
-            instruments.get(execution.order().listing().instrumentId()).margin().onFill(log.nowNs());
-        } else if (execution.kind() == Execution.Kind.NEW && execution.order().isForced()) {
-            // A large position is closed by several orders at once, one for each margin bracket.
-            final Long previousNs = liquidatedNs.put(execution.order().listing(), execution.timeNs());
-            liquidations += previousNs == null || previousNs != execution.timeNs() ? 1 : 0;
+    SimulatedExchange exchange(Shard shard) {
+        return instruments.get(shard.instrument().instrumentId()).exchange();
+    }
+
+    /** While it is suspended, requests and responses take no time at any exchange. */
+    public void suspendLatency(boolean isSuspended) {
+        for (final SimulatedExchange exchange : exchanges) {
+            exchange.latency().suspend(isSuspended);
         }
-        for (int i = 0; i < gateways.size(); i++) {
-            gateways.get(i).session().onExecution(execution);
-        }
+    }
+
+    public void setFundingInterval(int instrumentId, long intervalNs) {
+        feed.setFundingInterval(instrumentId, intervalNs);
+    }
+
+    /** Makes the venues reject the orders for which the test is true. It is called once for each order. */
+    public void reject(Predicate<PlaceRequest> orders) {
+        gateways.forEach(each -> each.session().reject(orders));
     }
 
     @Override
     public void advance(long nowNs) {
         deferred.release();
         runUntil(nowNs);
-        if (venue.orders().receivedCount() - trimmedAtOrders >= HISTORY) {
-            trimmedAtOrders = venue.orders().receivedCount();
-            venueDesk.trimHistory(HISTORY);
+        for (final SimulatedExchange exchange : exchanges) {
+            exchange.trimHistory();
         }
     }
 
@@ -222,7 +216,7 @@ public final class PaperCell implements Cell {
         final long ticks = instruments.get(id).toVenue(shard.book().bidTicks(), -1);
         final long nowNs = log.nowNs();
         final long lots = shard.instrument().maxQuantityLots();
-        latency.suspend(true);
+        suspendLatency(true);
         feed.feedState(id, FeedState.SYNCED);
         feed.bestQuote(nowNs, id, Long.MAX_VALUE, ticks, lots, ticks + 1, lots);
         advance(nowNs); // the strategy's own sale may be waiting for this price
@@ -232,7 +226,7 @@ public final class PaperCell implements Cell {
             // Nothing is left, or too little to trade. The result notes a position that stays open.
         }
         advance(nowNs);
-        latency.suspend(false);
+        suspendLatency(false);
         feed.feedState(id, FeedState.STALE);
     }
 
@@ -248,17 +242,17 @@ public final class PaperCell implements Cell {
 
     @Override
     public double leverage(Shard shard) {
-        return Math.max(1, leverages.of(shard));
+        return Math.max(1, exchange(shard).leverages().of(shard));
     }
 
     @Override
     public boolean hasCapital(Shard shard) {
-        return terms.hasCapital(shard.instrument().kind().isSpot() ? Market.SPOT : Market.USDM);
+        return exchange(shard).terms().hasCapital(shard.instrument().kind().isSpot() ? Market.SPOT : Market.USDM);
     }
 
     @Override
     public long liquidations() {
-        return liquidations;
+        return Stream.of(exchanges).mapToLong(SimulatedExchange::liquidations).sum();
     }
 
     /** Processes all requests, reports and timers that are due by a time, in the order of their times. */
@@ -267,12 +261,17 @@ public final class PaperCell implements Cell {
             for (int i = 0; i < gateways.size(); i++) {
                 gateways.get(i).workIfNeeded();
             }
-            final long venueNs = venue.nextDeadlineNs();
+            long venueNs = Long.MAX_VALUE;
+            for (final SimulatedExchange exchange : exchanges) {
+                venueNs = Math.min(venueNs, exchange.venue().nextDeadlineNs());
+            }
             final long engineNs = log.nextDeadlineNs();
             final long nextNs = Math.max(log.nowNs(), Math.min(venueNs, engineNs));
             final long stepNs = Math.min(nextNs, nowNs);
             log.at(stepNs);
-            venue.advance(stepNs, stepNs);
+            for (final SimulatedExchange exchange : exchanges) {
+                exchange.venue().advance(stepNs, stepNs);
+            }
             if (nextNs > nowNs) {
                 return;
             }
@@ -338,8 +337,14 @@ public final class PaperCell implements Cell {
         return desk;
     }
 
-    public PaperVenue venue() {
-        return venue;
+    /** A shard's account at its exchange. */
+    public PaperAccount account(Shard shard) {
+        return gateways.stream()
+                .filter(each -> each.accountId() == shard.account().accountId())
+                .findFirst()
+                .orElseThrow()
+                .session()
+                .account();
     }
 
     @Override

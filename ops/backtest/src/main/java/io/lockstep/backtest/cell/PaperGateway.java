@@ -112,6 +112,10 @@ final class PaperGateway {
         return gate.lastShortfall();
     }
 
+    int accountId() {
+        return accountId;
+    }
+
     PaperSession session() {
         return session;
     }

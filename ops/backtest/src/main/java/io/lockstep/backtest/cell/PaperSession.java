@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,8 @@ final class PaperSession implements VenueSession {
     private static final OrderParameters PARAMETERS = OrderParameters.load();
     private static final int MANY = 1_000;
     private static final int UNKNOWN_ORDER = -2013;
+    private static final int NO_BALANCE = -2010;
+    private static final int NO_MARGIN = -2019;
 
     /** The gateway reads a booking five seconds after it is announced. */
     private static final long BOOKING_READ_NS = TimeUnit.SECONDS.toNanos(6);
@@ -70,6 +73,7 @@ final class PaperSession implements VenueSession {
     private final Queue<Runnable> inbox = new ArrayDeque<>();
     private @Nullable PaperAccount paperAccount;
     private boolean hasDirectFills;
+    private @Nullable Predicate<PlaceRequest> rejects;
 
     PaperSession(PaperVenue venue, Market market, int cell, String account) {
         this.venue = venue;
@@ -82,6 +86,15 @@ final class PaperSession implements VenueSession {
     VenueSession open(Listener newListener) {
         listener = newListener;
         return this;
+    }
+
+    /** The venue rejects these orders, as if the account lacked the funds. */
+    void reject(Predicate<PlaceRequest> orders) {
+        rejects = orders;
+    }
+
+    boolean mayReject() {
+        return rejects != null;
     }
 
     Lane requests() {
@@ -200,6 +213,15 @@ final class PaperSession implements VenueSession {
     }
 
     @Override
+    public long contractUnits(VenueShard shard) {
+        return listing(shard).rules().terms().contractUnits();
+    }
+
+    private Listing listing(VenueShard shard) {
+        return Objects.requireNonNull(venue.listings().find(market, shard.symbol()));
+    }
+
+    @Override
     public boolean isHeldUp() {
         return false;
     }
@@ -215,6 +237,12 @@ final class PaperSession implements VenueSession {
 
     @Override
     public void place(long nowNs, PlaceRequest request, VenueShard shard, Consumer<VenueAnswer<VenueOrder>> then) {
+        if (rejects != null && rejects.test(request)) {
+            final VenueAnswer<VenueOrder> refusal =
+                    new VenueAnswer.Refused<>(market == Market.SPOT ? NO_BALANCE : NO_MARGIN, "rejected by the test");
+            venue.immediateOrders().onArrival(requests, () -> deliver(() -> then.accept(refusal)));
+            return;
+        }
         venue.orderRequests().place(caller(), parameters(PARAMETERS.place(cell, request, shard)), answer(then));
     }
 
@@ -328,14 +356,12 @@ final class PaperSession implements VenueSession {
 
     @Override
     public void margin(long nowNs, VenueShard shard, Consumer<VenueAnswer<VenueMargin>> then) {
-        final Listing listing = Objects.requireNonNull(venue.listings().find(market, shard.symbol()));
-        then.accept(margins.read(account(), listing));
+        then.accept(margins.read(account(), listing(shard)));
     }
 
     @Override
     public void setMargin(long nowNs, VenueShard shard, MarginChange change, Consumer<VenueAnswer<Boolean>> then) {
-        then.accept(
-                margins.set(account(), Objects.requireNonNull(venue.listings().find(market, shard.symbol())), change));
+        then.accept(margins.set(account(), listing(shard), change));
     }
 
     private List<VenuePosition> positions() {

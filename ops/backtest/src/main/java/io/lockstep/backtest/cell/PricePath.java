@@ -35,10 +35,10 @@ final class PricePath {
     private ExitRange exitRange = ExitRange.NONE;
 
     /** @param settle delivers all pending requests and reports */
-    PricePath(SimulatedInstrument instrument, VirtualLog log, BacktestControls venue, Runnable settle) {
+    PricePath(SimulatedInstrument instrument, VirtualLog log, Runnable settle) {
         this.instrument = instrument;
         this.log = log;
-        this.venue = venue;
+        venue = instrument.venue();
         this.settle = settle;
         engine = log.engine().candles();
         levels = new OrderLevels(log.state().orders(), instrument);

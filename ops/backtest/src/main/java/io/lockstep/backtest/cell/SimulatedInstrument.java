@@ -1,10 +1,12 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.book.PaperBook;
 
 /** One instrument in a paper cell: its books at the venue and in the engine, and the conversion between their ticks. */
 final class SimulatedInstrument {
+    private final SimulatedExchange exchange;
     private final PaperBook venueBook;
     private final Book engineBook;
     private final MarginMonitor.Contract margin;
@@ -13,7 +15,9 @@ final class SimulatedInstrument {
     private final long priceStepTicks;
     private long candleLengthNs;
 
-    SimulatedInstrument(PaperBook venueBook, Book engineBook, MarginMonitor.Contract margin) {
+    SimulatedInstrument(
+            SimulatedExchange exchange, PaperBook venueBook, Book engineBook, MarginMonitor.Contract margin) {
+        this.exchange = exchange;
         this.venueBook = venueBook;
         this.engineBook = engineBook;
         this.margin = margin;
@@ -28,6 +32,14 @@ final class SimulatedInstrument {
     /** In the venue's ticks. */
     long priceStepTicks() {
         return priceStepTicks;
+    }
+
+    SimulatedExchange exchange() {
+        return exchange;
+    }
+
+    BacktestControls venue() {
+        return exchange.controls();
     }
 
     PaperBook venueBook() {

@@ -10,6 +10,9 @@ import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.statemachine.engine.MarketInputs;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Book;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes market data to the venue, which matches resting orders, and then to the engine. Quotes and trades are applied to the
@@ -18,20 +21,26 @@ import io.lockstep.statemachine.engine.Slots;
 final class VirtualFeed implements MarketData {
     private static final int SOURCE = 1;
     private static final int WINDOW = 1 << 20;
+    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
+
+    /** A mark announces the next funding time within this long after a payment. */
+    private static final long ANNOUNCED_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final VirtualLog log;
-    private final MarketData venue;
+    private final Slots<FeedInstrument> definitions = new Slots<>();
     private final LogWriter writer = new LogWriter(SOURCE, 1, WINDOW);
     private final SettledMarket engine = new SettledMarket(new MarketDataWriter(writer));
     private final MarketInputs direct;
     private final Slots<SimulatedInstrument> instruments;
     private final LogWriter.Ingress ingress;
 
-    VirtualFeed(VirtualLog log, MarketData venue, Slots<SimulatedInstrument> instruments) {
+    /** The venue whose depth update is in progress. */
+    private @Nullable MarketData updating;
+
+    VirtualFeed(VirtualLog log, Slots<SimulatedInstrument> instruments) {
         this.instruments = instruments;
         direct = log.engine().market();
         this.log = log;
-        this.venue = venue;
         ingress = log.open("FEED:feed", (buffer, offset, length) -> writer.onMessage(log.nowNs(), buffer, offset));
         writer.onSessionOpened(log.nowNs());
         send();
@@ -43,6 +52,7 @@ final class VirtualFeed implements MarketData {
     }
 
     void define(FeedInstrument instrument) {
+        definitions.put(instrument.instrumentId(), instrument);
         engine.define(instrument);
         send();
     }
@@ -62,11 +72,11 @@ final class VirtualFeed implements MarketData {
             long bidLots,
             long askTicks,
             long askLots) {
-        venue.bestQuote(receiveTimeNs, instrumentId, venueSequence, bidTicks, bidLots, askTicks, askLots);
         final SimulatedInstrument instrument = instruments.find(instrumentId);
         if (instrument == null) {
             return;
         }
+        venue(instrument).bestQuote(receiveTimeNs, instrumentId, venueSequence, bidTicks, bidLots, askTicks, askLots);
         instrument.candleLengthNs(0);
         instrument.margin().onTick(log.nowNs(), bidTicks > 0 && askTicks > 0 ? (bidTicks + askTicks) / 2 : 0);
         log.beginDirectInput();
@@ -85,11 +95,11 @@ final class VirtualFeed implements MarketData {
     @Override
     public void trade(
             long receiveTimeNs, int instrumentId, Side aggressor, long tradeId, long priceTicks, long quantityLots) {
-        venue.trade(receiveTimeNs, instrumentId, aggressor, tradeId, priceTicks, quantityLots);
         final SimulatedInstrument instrument = instruments.find(instrumentId);
         if (instrument == null || (aggressor != Side.BUY && aggressor != Side.SELL)) {
             return;
         }
+        venue(instrument).trade(receiveTimeNs, instrumentId, aggressor, tradeId, priceTicks, quantityLots);
         instrument.margin().onTick(log.nowNs(), priceTicks);
         log.beginDirectInput();
         direct.onTrade(
@@ -107,19 +117,27 @@ final class VirtualFeed implements MarketData {
 
     @Override
     public void depthBegin(long receiveTimeNs, int instrumentId, long venueSequence, boolean isSnapshot) {
-        venue.depthBegin(receiveTimeNs, instrumentId, venueSequence, isSnapshot);
+        final SimulatedInstrument instrument = instruments.find(instrumentId);
+        updating = instrument == null ? null : venue(instrument);
+        if (updating != null) {
+            updating.depthBegin(receiveTimeNs, instrumentId, venueSequence, isSnapshot);
+        }
         engine.depthBegin(receiveTimeNs, instrumentId, venueSequence, isSnapshot);
     }
 
     @Override
     public void depthLevel(Side side, long priceTicks, long quantityLots) {
-        venue.depthLevel(side, priceTicks, quantityLots);
+        if (updating != null) {
+            updating.depthLevel(side, priceTicks, quantityLots);
+        }
         engine.depthLevel(side, priceTicks, quantityLots);
     }
 
     @Override
     public void depthEnd() {
-        venue.depthEnd();
+        if (updating != null) {
+            updating.depthEnd();
+        }
         engine.depthEnd();
         send();
     }
@@ -132,19 +150,45 @@ final class VirtualFeed implements MarketData {
             long indexTicks,
             long fundingRatePpb,
             long nextFundingNs) {
-        venue.mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
         final SimulatedInstrument instrument = instruments.find(instrumentId);
         if (instrument != null) {
+            venue(instrument).mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
             instrument.margin().onMark(log.nowNs(), markTicks);
+            followFundingInterval(instrument.engineBook(), nextFundingNs);
         }
         engine.mark(receiveTimeNs, instrumentId, markTicks, indexTicks, fundingRatePpb, nextFundingNs);
         send();
     }
 
+    /** Exchanges change a contract's interval between 1 and 8 hours, and a live feed then defines the instrument again. */
+    private void followFundingInterval(Book book, long nextFundingNs) {
+        if (Math.abs(log.nowNs() - book.nextFundingNs()) > ANNOUNCED_NS) {
+            return;
+        }
+        final long stepNs = nextFundingNs - book.nextFundingNs();
+        final long intervalNs = Math.clamp((stepNs + HOUR_NS / 2) / HOUR_NS, 1, 8) * HOUR_NS;
+        if (Math.abs(stepNs - intervalNs) <= ANNOUNCED_NS
+                && intervalNs != book.instrument().fundingIntervalNs()) {
+            setFundingInterval(book.instrument().instrumentId(), intervalNs);
+        }
+    }
+
+    void setFundingInterval(int instrumentId, long intervalNs) {
+        final FeedInstrument rules = definitions.get(instrumentId);
+        define(rules.withTerms(rules.terms().withFundingInterval(intervalNs)));
+    }
+
     @Override
     public void feedState(int instrumentId, FeedState state) {
-        venue.feedState(instrumentId, state);
+        final SimulatedInstrument instrument = instruments.find(instrumentId);
+        if (instrument != null) {
+            venue(instrument).feedState(instrumentId, state);
+        }
         engine.feedState(instrumentId, state);
         send();
+    }
+
+    private static MarketData venue(SimulatedInstrument instrument) {
+        return instrument.exchange().venue().marketData();
     }
 }

@@ -1,8 +1,11 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -16,12 +19,17 @@ import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cell as a log knows it.
@@ -29,9 +37,9 @@ import java.util.stream.Stream;
  * @param config as its file would have it: instruments, the limits that every shard has, and strategies with all their parameters. Those
  *     run that ran; where none did, all
  * @param strategies makes them
- * @param capitalUnits by asset, the most that an account was given of it, in 10^-8
+ * @param capitalUnits by exchange and asset, the most that an account was given, in 10^-8
  */
-public record LoggedCell(CellConfig config, StrategyFactory strategies, Map<String, Long> capitalUnits) {
+public record LoggedCell(CellConfig config, StrategyFactory strategies, PerExchange<Map<String, Long>> capitalUnits) {
     /** What a shard must have; without them nothing may be traded on it. */
     public static final List<RiskLimit> NEEDED = List.of(RiskLimit.values())
             .subList(RiskLimit.MAX_ORDER_LOTS.ordinal(), RiskLimit.PLACE_WITHIN_NS.ordinal() + 1);
@@ -41,11 +49,26 @@ public record LoggedCell(CellConfig config, StrategyFactory strategies, Map<Stri
                 new CellConfig(instruments(state), shards(state), strategies(state)), strategies, capital(state));
     }
 
-    private static Map<String, Long> capital(EngineState state) {
+    private static PerExchange<Map<String, Long>> capital(EngineState state) {
+        final Map<String, Set<Integer>> accounts = new TreeMap<>();
+        for (final CellConfig.Shard shard : shards(state)) {
+            final Instrument instrument = state.shards().get(shard.id()).instrument();
+            accounts.computeIfAbsent(VenueRegistry.exchange(instrument.venue()).name(), _ -> new HashSet<>())
+                    .add(shard.accountId());
+        }
+        final Map<String, Map<String, Long>> own = new TreeMap<>();
+        accounts.forEach((exchange, ids) -> own.put(exchange, capital(state, ids::contains)));
+        own.values().removeIf(Map::isEmpty);
+        return new PerExchange<>(capital(state, _ -> true), own);
+    }
+
+    private static Map<String, Long> capital(EngineState state, IntPredicate accountIds) {
         final Map<String, Long> units = new TreeMap<>();
         for (int i = 0; i < state.ledger().size(); i++) {
             final LedgerAccount account = state.ledger().get(i);
-            if (account.kind() == LedgerKind.CAPITAL && account.balanceUnits() < 0) { // a credit
+            if (account.kind() == LedgerKind.CAPITAL
+                    && accountIds.test(account.ownerId())
+                    && account.balanceUnits() < 0) { // a credit
                 units.merge(state.assets().name(account.assetId()), -account.balanceUnits(), Math::max);
             }
         }
@@ -71,10 +94,24 @@ public record LoggedCell(CellConfig config, StrategyFactory strategies, Map<Stri
             final Shard shard = state.shards().find(id);
             if (shard != null && isTradable(shard)) {
                 shards.add(new CellConfig.Shard(
-                        id, shard.account().accountId(), shard.instrument().instrumentId(), limits(shard)));
+                        id,
+                        shard.account().accountId(),
+                        shard.instrument().instrumentId(),
+                        limits(shard),
+                        PositionSide.NET,
+                        leverage(shard)));
             }
         }
         return shards;
+    }
+
+    /** The margin settings that the cell has set at the venue; null if it has set none. */
+    public static @Nullable SetLeverage leverage(Shard shard) {
+        final LeverageRequest request = shard.leverageRequest();
+        return request.exists() && request.isMetBy(shard)
+                ? new SetLeverage(
+                        String.valueOf(shard.shardId()), request.mode(), String.valueOf(request.leverage()), false)
+                : null;
     }
 
     /** Whether a backtest can simulate the shard: it has its mandatory limits, and is not in hedge mode. */

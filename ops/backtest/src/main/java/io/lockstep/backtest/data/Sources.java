@@ -1,6 +1,8 @@
 package io.lockstep.backtest.data;
 
 import io.lockstep.archivetools.log.MemberDirectories;
+import io.lockstep.codecs.venue.InstrumentName;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.text.TextOptions;
@@ -88,5 +90,9 @@ public final class Sources {
 
     private static String normalised(String symbol) {
         return symbol.toUpperCase(Locale.ROOT).replace("-", "").replace("/", "").replace("_", "");
+    }
+
+    public static InstrumentName name(FeedInstrument instrument) {
+        return InstrumentName.of(instrument.venue(), instrument.symbol());
     }
 }

@@ -46,7 +46,8 @@ final class Activity {
     private final StrategyAccount account;
     private final Incidents incidents = new Incidents();
     private final Latest<AttemptSent> unanswered = new Latest<>();
-    private final LongArrayList roundTripsNs = new LongArrayList();
+    private final Map<Integer, LongArrayList> roundTripsNs = new HashMap<>();
+    private int roundTrips;
 
     /** The send time of each order, by shard and signed limit price. */
     private final Map<OrderKey, LongArrayList> sentNs = new HashMap<>();
@@ -119,8 +120,11 @@ final class Activity {
                     OUTAGES.contains(cause) ? Cause.DOWNTIME : Cause.REJECTIONS,
                     "not sent: " + cause.meaning(),
                     sent.timeNs());
-        } else if (roundTripsNs.size() < MAX_ROUND_TRIPS) {
-            roundTripsNs.addLong(update.timeNs() - sent.timeNs());
+        } else if (roundTrips < MAX_ROUND_TRIPS) {
+            roundTrips++;
+            roundTripsNs
+                    .computeIfAbsent(sent.shard().id(), _ -> new LongArrayList())
+                    .addLong(update.timeNs() - sent.timeNs());
         }
     }
 
@@ -148,7 +152,9 @@ final class Activity {
     }
 
     /** The times from sending an order to its first response. */
-    LongStream roundTripsNs() {
-        return roundTripsNs.longStream();
+    LongStream roundTripsNs(Set<Integer> shardIds) {
+        return roundTripsNs.entrySet().stream()
+                .filter(each -> shardIds.contains(each.getKey()))
+                .flatMapToLong(each -> each.getValue().longStream());
     }
 }

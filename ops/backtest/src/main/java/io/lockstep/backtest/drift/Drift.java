@@ -7,6 +7,7 @@ import io.lockstep.archivetools.log.EntryListener;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.range.LogRange;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.fork.ForkedCell;
 import io.lockstep.backtest.fork.LiveStrategy;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
@@ -42,7 +43,8 @@ public final class Drift {
     }
 
     /** Runs the backtest. Several threads may call it at once. */
-    public Simulation backtest(StrategyFactory code, Fees fees, Latency.Bounds latency, Runnable checkStopped)
+    public Simulation backtest(
+            StrategyFactory code, PerExchange<Fees> fees, PerExchange<Latency.Bounds> latency, Runnable checkStopped)
             throws IOException {
         final ForkedCell cell = new ForkedCell(
                 start, new ForkedCell.Version(start.slot().kind(), start.shardIds(), code, Map.of()), fees, latency);
@@ -69,9 +71,9 @@ public final class Drift {
     public final class Simulation {
         private final Activity activity = new Activity(start.slot().name());
         private final ForkedCell cell;
-        private final Fees fees;
+        private final PerExchange<Fees> fees;
 
-        private Simulation(ForkedCell cell, Fees fees) {
+        private Simulation(ForkedCell cell, PerExchange<Fees> fees) {
             this.cell = cell;
             this.fees = fees;
         }

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.drift;
 
 import io.lockstep.archivetools.figures.Words;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.fork.LiveStrategy;
 import io.lockstep.backtest.fork.OutageMonitor;
 import io.lockstep.backtest.fork.StrategyAccount;
@@ -77,7 +78,12 @@ public record DriftReport(
             @Nullable Long order) {}
 
     static DriftReport of(
-            LiveStrategy strategy, long fromNs, Activity live, Activity simulated, Fees fees, List<String> notes) {
+            LiveStrategy strategy,
+            long fromNs,
+            Activity live,
+            Activity simulated,
+            PerExchange<Fees> fees,
+            List<String> notes) {
         final Attribution attribution = new Attribution(live, simulated);
         final Map<Cause, BigDecimal> parts = new EnumMap<>(Cause.class);
         Stream.of(Cause.values()).forEach(cause -> parts.put(cause, money(attribution.units(cause))));

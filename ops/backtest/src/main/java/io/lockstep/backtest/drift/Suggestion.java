@@ -2,10 +2,18 @@ package io.lockstep.backtest.drift;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.fork.Execution;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.venue.exchange.order.Fees;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,22 +27,54 @@ public record Suggestion(
         @Nullable String slippage,
         @Nullable String fees,
         int pairedFills) {
-    static Suggestion of(Activity live, Attribution attribution, Fees used) {
+    /** With several exchanges, each value lists them: {@code EXCHANGE=VALUE;EXCHANGE=VALUE}. */
+    static Suggestion of(Activity live, Attribution attribution, PerExchange<Fees> used) {
+        final Map<String, Set<Integer>> shardIds = new TreeMap<>();
+        live.account()
+                .holdings()
+                .forEach((id, holding) -> shardIds.computeIfAbsent(
+                                VenueRegistry.exchange(holding.instrument().venue())
+                                        .name(),
+                                _ -> new HashSet<>())
+                        .add(id));
+        final Map<String, Suggestion> parts = new TreeMap<>();
+        shardIds.forEach((exchange, ids) -> parts.put(exchange, ofShards(ids, live, attribution, used.at(exchange))));
+        return new Suggestion(
+                join(parts, Suggestion::latency),
+                join(parts, Suggestion::slippage),
+                join(parts, Suggestion::fees),
+                parts.values().stream().mapToInt(Suggestion::pairedFills).sum());
+    }
+
+    private static @Nullable String join(Map<String, Suggestion> parts, Function<Suggestion, @Nullable String> value) {
+        final String text = parts.entrySet().stream()
+                .filter(each -> value.apply(each.getValue()) != null)
+                .map(each -> (parts.size() > 1 ? each.getKey() + "=" : "") + value.apply(each.getValue()))
+                .collect(Collectors.joining(";"));
+        return text.isEmpty() ? null : text;
+    }
+
+    private static Suggestion ofShards(Set<Integer> shardIds, Activity live, Attribution attribution, Fees used) {
         final List<Pairing.Pair> pairs = attribution.items().stream()
                 .filter(item -> item.cause() == Cause.SLIPPAGE)
                 .map(Attribution.Item::pair)
                 .filter(Pairing.Pair::isSimultaneous)
+                .filter(pair -> shardIds.contains(pair.live().shardId()))
                 .toList();
         final List<Pairing.Pair> takers = pairs.stream()
                 .filter(pair -> pair.live().kind() == Execution.Kind.TAKER
                         && pair.simulated().kind() == Execution.Kind.TAKER)
                 .toList();
-        return new Suggestion(latency(live, takers), slippage(takers, used), fees(live.executions()), takers.size());
+        final List<Execution> executions = live.executions().stream()
+                .filter(each -> shardIds.contains(each.shardId()))
+                .toList();
+        return new Suggestion(
+                latency(live.roundTripsNs(shardIds), takers), slippage(takers, used), fees(executions), takers.size());
     }
 
     /** The order's latency includes the time that a bot takes to decide, which passes in no backtest. */
-    private static @Nullable String latency(Activity live, List<Pairing.Pair> takers) {
-        final long oneWayNs = median(live.roundTripsNs()) / 2;
+    private static @Nullable String latency(LongStream roundTripsNs, List<Pairing.Pair> takers) {
+        final long oneWayNs = median(roundTripsNs) / 2;
         final long decisionNs = Math.max(
                 0,
                 median(takers.stream()
@@ -94,6 +134,7 @@ public record Suggestion(
     }
 
     private static String option(String name, @Nullable String value) {
-        return value == null ? "" : " --" + name + "=" + value;
+        final String prefix = " --" + name + "=";
+        return value == null ? "" : prefix + value.replace(";", prefix);
     }
 }

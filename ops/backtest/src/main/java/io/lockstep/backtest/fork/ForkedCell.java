@@ -1,8 +1,10 @@
 package io.lockstep.backtest.fork;
 
+import io.lockstep.backtest.cell.AccountTerms;
 import io.lockstep.backtest.cell.EventTap;
 import io.lockstep.backtest.cell.Faults;
 import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.data.LoggedCell;
 import io.lockstep.backtest.data.LoggedFeed;
 import io.lockstep.backtest.run.PlainCell;
@@ -14,6 +16,7 @@ import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.ledger.PositionSide;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -61,7 +64,8 @@ public final class ForkedCell {
     private long nowNs;
 
     /** Reads the live state only during the call. Its risk limits are wide, as in a backtest. */
-    public ForkedCell(LiveStrategy live, Version version, Fees fees, Latency.Bounds bounds) throws IOException {
+    public ForkedCell(LiveStrategy live, Version version, PerExchange<Fees> fees, PerExchange<Latency.Bounds> bounds)
+            throws IOException {
         final List<Shard> shards =
                 version.shardIds.stream().map(live.state().shards()::get).toList();
         shards.forEach(shard -> requireSimulated(live, shard));
@@ -80,13 +84,19 @@ public final class ForkedCell {
                         0, live.slot().name(), version.kind, version.shardIds, false, Map.of())));
         nowNs = live.state().clock().nowNs();
         final OpeningPositions opening = new OpeningPositions(live, shards, fees);
-        final Latency latency = new Latency(bounds, 1);
-        cell = new PaperCell(
-                nowNs, new PaperCell.Settings(rules, config, fees, latency, Map.of()), version.strategies, opening);
+        final PaperCell.Settings settings = new PaperCell.Settings(
+                rules,
+                config,
+                fees,
+                bounds.map(each -> new Latency(each, 1)),
+                PerExchange.all(Map.of()),
+                PerExchange.all(AccountTerms.DEFAULT),
+                List.of());
+        cell = new PaperCell(nowNs, settings, version.strategies, opening);
         simulated = LiveStrategy.require(cell.engine(), live.slot().name());
-        latency.suspend(true);
+        cell.suspendLatency(true);
         opening.trade(cell, live.slot().name());
-        latency.suspend(false);
+        cell.suspendLatency(false);
         feed = new LoggedFeed(live.state(), instrumentIds, 0, cell.market());
         shards.forEach(this::copyMarket);
         live.parameters().values().stream()
@@ -115,7 +125,9 @@ public final class ForkedCell {
                 live.shardId(),
                 live.account().accountId(),
                 rules.instrumentId(),
-                PlainCell.limits(rules, live.limit(RiskLimit.STALE_AFTER_NS) / 3 + 1));
+                PlainCell.limits(rules, live.limit(RiskLimit.STALE_AFTER_NS) / 3 + 1),
+                PositionSide.NET,
+                LoggedCell.leverage(live));
     }
 
     private void copyMarket(Shard live) {

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.fork;
 
 import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.commands.AssignPosition;
 import io.lockstep.commands.PlaceOrder;
@@ -30,9 +31,9 @@ final class OpeningPositions implements PaperCell.Opening {
     private record Entry(Shard shard, long lots, long priceTicks) {}
 
     private final List<Entry> entries;
-    private final Fees fees;
+    private final PerExchange<Fees> fees;
 
-    OpeningPositions(LiveStrategy live, List<Shard> shards, Fees fees) {
+    OpeningPositions(LiveStrategy live, List<Shard> shards, PerExchange<Fees> fees) {
         this.fees = fees;
         entries = shards.stream().map(shard -> entry(live, shard)).toList();
     }
@@ -77,7 +78,10 @@ final class OpeningPositions implements PaperCell.Opening {
                         Objects.requireNonNull(listings.find(market, instrument.symbol())),
                         entry.shard.leverage());
             }
-            balances.merge(instrument.settleAsset(), fees.feeUnits(market, false, Math.abs(valueUnits)), Long::sum);
+            balances.merge(
+                    instrument.settleAsset(),
+                    fees.at(instrument.venue()).feeUnits(market, false, Math.abs(valueUnits)),
+                    Long::sum);
         }
         for (final Map.Entry<String, Long> balance : balances.entrySet()) {
             account.book(new Fact.Transferred(

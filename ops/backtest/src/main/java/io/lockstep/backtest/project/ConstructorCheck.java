@@ -3,6 +3,7 @@ package io.lockstep.backtest.project;
 import io.lockstep.backtest.cell.Faults;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.statemachine.engine.strategy.WrongAssetException;
 import io.lockstep.strategies.StrategyJarException;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,14 @@ final class ConstructorCheck {
         }
         next.add(List.of("BTC/USDT"));
         next.add(List.of("BTC/USDT.usdm"));
+        if (kind.isPortfolio()) {
+            for (final String market : List.of(":USDT", "")) {
+                next.add(VenueRegistry.names().stream()
+                        .flatMap(
+                                exchange -> Stream.of(exchange + ":BTC/USDT" + market, exchange + ":ETH/USDT" + market))
+                        .toList());
+            }
+        }
         final Set<List<String>> tried = new HashSet<>();
         RuntimeException first = null;
         while (!next.isEmpty() && tried.size() < MAX_ATTEMPTS) {

@@ -9,6 +9,7 @@ import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.Trades;
 import io.lockstep.backtest.cell.Cell;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Measurements {
     private final Cell cell;
     private final EngineState engine;
-    private final Map<String, Long> capitalUnits;
+    private final PerExchange<Map<String, Long>> capitalUnits;
     private final List<Integer> shardIds;
     private final Valuation valuation;
     private final Equity equity;
@@ -45,7 +46,10 @@ public final class Measurements {
      * @throws IOException if the shards' settlement assets cannot be converted to one asset
      */
     public Measurements(
-            Cell cell, List<StrategyContext> strategies, Map<String, Long> capitalUnits, Consumer<Trade> trades)
+            Cell cell,
+            List<StrategyContext> strategies,
+            PerExchange<Map<String, Long>> capitalUnits,
+            Consumer<Trade> trades)
             throws IOException {
         this.cell = cell;
         engine = cell.engine();
@@ -69,7 +73,8 @@ public final class Measurements {
     /** The part of the starting capital of all accounts that is held in the reporting asset. */
     public long cashUnits() {
         return valuation.capitalUnits(
-                Map.of(valuation.asset(), capitalUnits.getOrDefault(valuation.asset(), 0L)), cell::hasCapital);
+                capitalUnits.map(units -> Map.of(valuation.asset(), units.getOrDefault(valuation.asset(), 0L))),
+                cell::hasCapital);
     }
 
     /** Trading begins. What the strategies proposed before, during the warm-up, is not counted. */

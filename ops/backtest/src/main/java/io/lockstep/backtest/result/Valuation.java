@@ -2,6 +2,7 @@ package io.lockstep.backtest.result;
 
 import io.lockstep.archivetools.metrics.Marks;
 import io.lockstep.archivetools.metrics.Performance;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -119,27 +120,29 @@ final class Valuation implements Marks {
      *
      * @param perAccount the starting balances of each account, by asset
      */
-    long capitalUnits(Map<String, Long> perAccount, Predicate<Shard> hasCapital) {
+    long capitalUnits(PerExchange<Map<String, Long>> perAccount, Predicate<Shard> hasCapital) {
         final Set<Integer> accounts = new HashSet<>();
-        final Set<Integer> spotAccounts = new HashSet<>();
+        long units = 0;
         for (final Part part : parts) {
-            if (!hasCapital.test(part.shard)) {
-                continue;
-            }
-            final int accountId = part.shard.account().accountId();
-            accounts.add(accountId);
-            if (part.shard.instrument().kind().isSpot()) {
-                spotAccounts.add(accountId);
+            if (hasCapital.test(part.shard) && accounts.add(part.shard.account().accountId())) {
+                final Instrument instrument = part.shard.instrument();
+                final Map<String, Long> balances = perAccount.at(instrument.venue());
+                units += balances.getOrDefault(asset, 0L)
+                        + (instrument.kind().isSpot() ? otherAssetsUnits(balances) : 0);
             }
         }
+        return units;
+    }
+
+    private long otherAssetsUnits(Map<String, Long> balances) {
         long others = 0;
-        for (final Map.Entry<String, Long> each : perAccount.entrySet()) {
+        for (final Map.Entry<String, Long> each : balances.entrySet()) {
             final Book price = find(each.getKey(), asset);
             if (price != null && midTicks(price) > 0) {
                 others += price.instrument().valueUnits(midTicks(price), each.getValue());
             }
         }
-        return accounts.size() * perAccount.getOrDefault(asset, 0L) + spotAccounts.size() * others;
+        return others;
     }
 
     private static long midTicks(Book book) {

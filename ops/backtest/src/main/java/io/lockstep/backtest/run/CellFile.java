@@ -53,7 +53,8 @@ public final class CellFile {
                 throw new IOException("shard " + shard.id() + " has position-side = " + shard.positionSide()
                         + ", but backtests do not simulate hedge mode. Use one shard without position-side");
             } else if (number != null) {
-                shards.add(new CellConfig.Shard(shard.id(), shard.accountId(), number, shard.limits()));
+                shards.add(new CellConfig.Shard(
+                        shard.id(), shard.accountId(), number, shard.limits(), PositionSide.NET, shard.leverage()));
                 ids.add(shard.id());
             }
         }

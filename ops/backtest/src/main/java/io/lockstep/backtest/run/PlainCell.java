@@ -1,5 +1,7 @@
 package io.lockstep.backtest.run;
 
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.venue.exchange.listing.Market;
@@ -50,10 +52,15 @@ public final class PlainCell {
 
         final List<CellConfig.Shard> shards = new ArrayList<>();
         final List<CellConfig.Strategy> strategies = new ArrayList<>();
+        final List<Exchange> exchanges = instruments.stream()
+                .map(each -> VenueRegistry.exchange(each.venue()))
+                .distinct()
+                .toList();
         for (final FeedInstrument each : instruments) {
             final int id = each.instrumentId();
-            shards.add(new CellConfig.Shard(
-                    id, Market.of(each.venue()) == Market.SPOT ? 0 : 1, id, limits(each, pauseNs)));
+            final int accountId = 2 * exchanges.indexOf(VenueRegistry.exchange(each.venue()))
+                    + (VenueRegistry.isSpot(each.venue()) ? 0 : 1);
+            shards.add(new CellConfig.Shard(id, accountId, id, limits(each, pauseNs)));
             if (legs == 1) {
                 strategies.add(new CellConfig.Strategy(
                         id, instruments.size() == 1 ? name : name + "-" + id, kind, id, NO_SHARD, true, Map.of()));

@@ -2,6 +2,7 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.backtest.cell.AccountTerms;
 import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.SampleListener;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -26,11 +27,11 @@ public record Plan(
         CellConfig cell,
         Map<String, String> parameters,
         StrategyFactory strategies,
-        Fees fees,
-        Latency.Bounds latency,
-        Map<String, Long> capitalUnits,
+        PerExchange<Fees> fees,
+        PerExchange<Latency.Bounds> latency,
+        PerExchange<Map<String, Long>> capitalUnits,
         @Nullable SampleListener samples,
-        AccountTerms terms,
+        PerExchange<AccountTerms> terms,
         @Nullable PairRule pairList) {
     public Plan(
             CellConfig cell,
@@ -39,7 +40,32 @@ public record Plan(
             Fees fees,
             Latency.Bounds latency,
             Map<String, Long> capitalUnits) {
-        this(cell, parameters, strategies, fees, latency, capitalUnits, null, AccountTerms.DEFAULT, null);
+        this(
+                cell,
+                parameters,
+                strategies,
+                PerExchange.all(fees),
+                PerExchange.all(latency),
+                PerExchange.all(capitalUnits));
+    }
+
+    public Plan(
+            CellConfig cell,
+            Map<String, String> parameters,
+            StrategyFactory strategies,
+            PerExchange<Fees> fees,
+            PerExchange<Latency.Bounds> latency,
+            PerExchange<Map<String, Long>> capitalUnits) {
+        this(
+                cell,
+                parameters,
+                strategies,
+                fees,
+                latency,
+                capitalUnits,
+                null,
+                PerExchange.all(AccountTerms.DEFAULT),
+                null);
     }
 
     /** The same with other parameters beside, or instead. */
@@ -57,7 +83,7 @@ public record Plan(
         return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener, terms, pairList);
     }
 
-    public Plan with(AccountTerms otherTerms) {
+    public Plan with(PerExchange<AccountTerms> otherTerms) {
         return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, otherTerms, pairList);
     }
 
@@ -71,7 +97,7 @@ public record Plan(
                 market.instruments(),
                 Run.stopped(cell),
                 fees,
-                new Latency(latency, 1),
+                latency.map(bounds -> new Latency(bounds, 1)),
                 capitalUnits,
                 terms,
                 market.longerCandles());

@@ -2,6 +2,9 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.backtest.cell.PaperCell;
 import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -13,7 +16,6 @@ import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -34,31 +36,35 @@ public final class TrialCell {
     private static final long CAPITAL_UNITS = 100_000 * 100_000_000L;
     private static final long LATENCY_NS = TimeUnit.MILLISECONDS.toNanos(3);
     private static final long QUOTE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final Pattern SYMBOL = Pattern.compile(
-            "(?:([A-Z0-9]+)/([A-Z0-9]+)|([A-Z0-9]+?)(FDUSD|USDT|USDC|BTC|ETH|BNB|EUR|USD))(\\.SPOT|\\.USDM)?");
+    /** A symbol without a separator ends with one of these, so that DOTUSD is not DO in TUSD. */
+    private static final Pattern QUOTE_ASSET = Pattern.compile(".+?(FDUSD|USDT|USDC|BTC|ETH|BNB|EUR|USD)");
 
     private TrialCell() {}
 
     /**
      * An instrument with a tick size of 0.01, a lot size of 0.00001 and a minimum notional of 5.
      *
-     * @param symbol {@code BTCUSDT} or {@code BTC/USDT} for spot, {@code BTCUSDT.usdm} for the perpetual
+     * @param symbol {@code BTCUSDT} or {@code BTC/USDT} for spot, {@code BTCUSDT.usdm} for the perpetual; also with an exchange, as {@code okx:BTC/USDT:USDT}
      */
     public static FeedInstrument instrument(int id, String symbol) {
-        final Matcher parts = SYMBOL.matcher(symbol.toUpperCase(Locale.ROOT));
-        if (!parts.matches()) {
+        final InstrumentName name = InstrumentName.tryParse(symbol);
+        final String quote = name == null ? "" : quoteAsset(name);
+        if (name == null
+                || quote.isEmpty()
+                || !List.of("", quote).contains(name.settlementAsset())
+                || !name.symbol().endsWith(quote)) {
             throw new IllegalArgumentException(
-                    "'" + symbol + "' is not a valid symbol: use the form BTCUSDT, BTC/USDT or BTCUSDT.usdm");
+                    "'" + symbol
+                            + "' is not a valid symbol: use the form BTCUSDT, BTC/USDT or BTCUSDT.usdm, or with an exchange okx:BTC/USDT:USDT");
         }
-        final int first = parts.group(1) == null ? 3 : 1;
-        final String base = parts.group(first);
-        final String quote = parts.group(first + 1);
-        final boolean isSpot = !".USDM".equals(parts.group(5));
+        final String base = name.symbol().substring(0, name.symbol().length() - quote.length());
+        final boolean isSpot = !name.isDerivative();
+        final Venue venue = isSpot ? exchange(name).spot() : exchange(name).perpetual();
         return new FeedInstrument(
                 id,
-                isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual(),
+                venue,
                 isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
-                base + quote,
+                VenueRegistry.market(venue).symbol(base, quote),
                 base,
                 quote,
                 PRICE_EXPONENT,
@@ -71,18 +77,28 @@ public final class TrialCell {
                 isSpot ? FeedTerms.spot(quote) : FeedTerms.perpetual(quote));
     }
 
+    private static String quoteAsset(InstrumentName name) {
+        final Matcher usual = QUOTE_ASSET.matcher(name.symbol());
+        return name.statesAssets() ? name.quoteAsset() : usual.matches() ? usual.group(1) : "";
+    }
+
+    /** Without a prefix, it is the exchange whose instruments have the name's suffix in a cell. */
+    private static Exchange exchange(InstrumentName name) {
+        return !name.exchange().isEmpty()
+                ? VenueRegistry.named(name.exchange())
+                : VenueRegistry.EXCHANGES.stream()
+                        .filter(each -> each.markets().stream()
+                                .anyMatch(market -> market.suffix().equals(name.suffix())))
+                        .findFirst()
+                        .orElse(VenueRegistry.DEFAULT);
+    }
+
     /**
-     * Opens a cell with running strategies. Each account has 100,000 of the first instrument's settlement asset.
+     * Opens a cell, and only runs the constructors of its strategies.
      *
      * @param legs 1 for a strategy on each instrument, 2 for one strategy on the first two
      * @throws IOException if a constructor throws
      */
-    public static PaperCell open(List<FeedInstrument> instruments, int legs, StrategyFactory strategies)
-            throws IOException {
-        return open(instruments, PlainCell.of(instruments, STRATEGY, STRATEGY, legs, QUOTE_INTERVAL_NS), strategies);
-    }
-
-    /** Like {@link #open}, but only runs the constructors. */
     public static PaperCell construct(List<FeedInstrument> instruments, int legs, StrategyFactory strategies)
             throws IOException {
         final CellConfig cell = PlainCell.of(instruments, STRATEGY, STRATEGY, legs, QUOTE_INTERVAL_NS);

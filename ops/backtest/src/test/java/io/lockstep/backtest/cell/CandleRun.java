@@ -76,7 +76,7 @@ final class CandleRun {
         };
         trades.clear();
         final Result result = Backtest.play(
-                        market, opener, List.of(plan.with(terms)), span, trades::add, (_, _, _) -> {})
+                        market, opener, List.of(plan.with(PerExchange.all(terms))), span, trades::add, (_, _, _) -> {})
                 .getFirst();
         if (result.funnel().thrown() != null) {
             throw new AssertionError("the strategy threw", result.funnel().thrown());

@@ -74,7 +74,9 @@ final class DirectOrdersTest {
 
         run.play(context -> new Taker(context, new ArrayList<>(), 1));
 
-        final PaperVenue venue = ((PaperCell) run.cell()).venue();
+        final PaperVenue venue = ((PaperCell) run.cell())
+                .exchange(run.cell().engine().shards().get(0))
+                .venue();
         final Holding holding =
                 venue.account("account-1").holdingOf(venue.listings().all().getFirst());
         assertThat(venue.orders().tradeCount()).isGreaterThan(2_500);

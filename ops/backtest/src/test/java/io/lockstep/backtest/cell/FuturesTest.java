@@ -29,7 +29,7 @@ final class FuturesTest {
 
     private CandleRun isolated(String candle) throws IOException {
         final CandleRun run = new CandleRun(folder).hourly("XYZUSDT", FLAT, candle, FLAT, FLAT);
-        run.terms = new AccountTerms(10, true, null);
+        run.terms = new AccountTerms(10, true, null, true);
         return run;
     }
 
@@ -85,7 +85,7 @@ final class FuturesTest {
     @CsvSource({"50, 4000, 1", "50, 5100, 0", "2, 210, 0"})
     void shouldAllowPositionsUpToTheLeverage(int leverage, int coins, int fills) throws IOException {
         final CandleRun run = isolated(FLAT);
-        run.terms = new AccountTerms(leverage, false, null);
+        run.terms = new AccountTerms(leverage, false, null, true);
 
         assertThat(hold(run, Side.BUY, coins).dealing().fills()).isEqualTo(fills);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.backtest.cell.EventTap;
 import io.lockstep.backtest.cell.PaperCell;
+import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.backtest.fork.ForkedCell;
 import io.lockstep.backtest.fork.LiveStrategy;
 import io.lockstep.backtest.fork.OutageMonitor;
@@ -101,7 +102,11 @@ final class DriftTest {
     }
 
     private void fork(Fees fees) throws IOException {
-        fork = new ForkedCell(strategy(), new ForkedCell.Version("s", List.of(0), code, Map.of()), fees, FAST);
+        fork = new ForkedCell(
+                strategy(),
+                new ForkedCell.Version("s", List.of(0), code, Map.of()),
+                PerExchange.all(fees),
+                PerExchange.all(FAST));
         fork.start(nowNs, simulated.listener());
         cell.publishTo(new EventTap(live.listener(), StreamStart.BEGINNING));
         outages = new OutageMonitor(nowNs, live.incidents()::add);
@@ -143,7 +148,8 @@ final class DriftTest {
     }
 
     private DriftReport report() {
-        final DriftReport report = DriftReport.of(strategy(), TrialCell.START_NS, live, simulated, FREE, List.of());
+        final DriftReport report =
+                DriftReport.of(strategy(), TrialCell.START_NS, live, simulated, PerExchange.all(FREE), List.of());
         assertThat(report.parts().values().stream().reduce(BigDecimal.ZERO, BigDecimal::add))
                 .isEqualByComparingTo(
                         report.live().pnl().subtract(report.backtest().pnl()));

@@ -98,8 +98,8 @@ public final class BacktestTest {
                 PlainCell.of(spot.instruments(), "momentum", "momentum", false, spot.pauseNs()),
                 plan.parameters(),
                 plan.strategies(),
-                plan.fees(),
-                plan.latency(),
+                plan.fees().common(),
+                plan.latency().common(),
                 Map.of("USDT", 10_000 * UNIT, "BTC", UNIT / 2, "XYZ", UNIT));
 
         final Result result = Backtest.play(spot, List.of(rich), Backtest.Span.ALL, _ -> {}, (_, _, _) -> {})

@@ -3,6 +3,7 @@ package io.lockstep.venue.exchange.listing;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.VenueLimits;
@@ -32,12 +33,17 @@ public final class Listing {
     private final int roomDigits;
     private final Market market;
 
+    /** A quantity of 1 is {@code contractFactor * 10^contractExponent} of the base asset. */
+    private final long contractFactor;
+
+    private final int contractExponent;
+
     public Listing(FeedInstrument rules) {
-        this(rules, 0);
+        this(rules, 0, FeedTerms.AMOUNTS);
     }
 
     /** @param maxRoomDigits its lots have up to this many more decimals than the source's, so that the step can become finer */
-    Listing(FeedInstrument rules, int maxRoomDigits) {
+    Listing(FeedInstrument rules, int maxRoomDigits, long contractUnits) {
         final Market of = Market.of(rules.venue());
         if (of == null) {
             throw new IllegalArgumentException(
@@ -58,6 +64,10 @@ public final class Listing {
         }
         source = rules;
         market = of;
+        final BigDecimal contractSize =
+                BigDecimal.valueOf(contractUnits, -Decimals.MONEY_EXPONENT).stripTrailingZeros();
+        contractFactor = contractSize.unscaledValue().longValueExact();
+        contractExponent = -contractSize.scale();
         roomDigits = Math.min(maxRoomDigits, rules.quantityExponent() + EXPONENT_MAX);
         this.rules = count(rules, new Units(rules.priceExponent(), rules.quantityExponent() - roomDigits));
         quantityDecimals = of == Market.SPOT ? SPOT_DECIMALS : Math.max(0, -rules.quantityExponent());
@@ -126,19 +136,22 @@ public final class Listing {
 
     /** What a lot cost on the average, in ticks, rounded toward zero. */
     public long averageTicks(long notionalUnits, long quantityLots) {
-        final int exponent = Decimals.MONEY_EXPONENT - rules.priceExponent() - rules.quantityExponent();
+        final int exponent = -notionalExponent();
         return exponent >= 0
-                ? Decimals.product(notionalUnits, 1, exponent) / quantityLots
-                : notionalUnits / Decimals.product(quantityLots, 1, -exponent);
+                ? Decimals.product(notionalUnits, 1, exponent) / quantityLots / contractFactor
+                : notionalUnits / Decimals.product(quantityLots, contractFactor, -exponent);
+    }
+
+    private int notionalExponent() {
+        return rules.priceExponent() + rules.quantityExponent() + contractExponent - Decimals.MONEY_EXPONENT;
     }
 
     /** Price times quantity, in 10^-8 of the quote asset, rounded toward zero. */
     public long notionalUnits(long priceTicks, long quantityLots) {
-        return Decimals.product(
-                priceTicks, quantityLots, rules.priceExponent() + rules.quantityExponent() - Decimals.MONEY_EXPONENT);
+        return Decimals.product(priceTicks * contractFactor, quantityLots, notionalExponent());
     }
 
-    /** A quantity, in 10^-8 of the base asset. */
+    /** A quantity, in 10^-8 of the base asset, or of a contract if it is {@linkplain Listings#inContracts listed in them}. */
     public long baseUnits(long quantityLots) {
         return Decimals.product(quantityLots, 1, rules.quantityExponent() - Decimals.MONEY_EXPONENT);
     }
@@ -213,7 +226,8 @@ public final class Listing {
             return BigDecimal.ZERO.setScale(decimals).toPlainString();
         }
         final BigDecimal notional = BigDecimal.valueOf(notionalUnits, -Decimals.MONEY_EXPONENT);
-        final BigDecimal quantity = BigDecimal.valueOf(quantityLots, -rules.quantityExponent());
+        final BigDecimal quantity = BigDecimal.valueOf(quantityLots, -rules.quantityExponent())
+                .multiply(BigDecimal.valueOf(contractFactor, -contractExponent));
         return notional.divide(quantity, decimals, RoundingMode.HALF_UP).toPlainString();
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.venue.exchange.listing;
 
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.common.VenueError;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that can be traded at the venue. */
@@ -16,20 +18,26 @@ public final class Listings {
     private final Map<Market, Map<String, Listing>> bySymbol = new EnumMap<>(Market.class);
 
     public Listings(List<FeedInstrument> instruments) {
-        this(instruments, 0);
+        this(instruments, Listing::new);
     }
 
     /** Listings whose quantity steps can get two more decimals. */
     public static Listings withRoom(List<FeedInstrument> instruments) {
-        return new Listings(instruments, 2);
+        return new Listings(instruments, each -> new Listing(each, 2, FeedTerms.AMOUNTS));
     }
 
-    private Listings(List<FeedInstrument> instruments, int roomDigits) {
+    /** Listings whose quantities are contracts of each instrument's own size, as in a cell. */
+    public static Listings inContracts(List<FeedInstrument> instruments) {
+        return new Listings(
+                instruments, each -> new Listing(each, 0, each.terms().contractUnits()));
+    }
+
+    private Listings(List<FeedInstrument> instruments, Function<FeedInstrument, Listing> toListing) {
         for (final Market market : Market.values()) {
             bySymbol.put(market, new HashMap<>());
         }
         for (final FeedInstrument instrument : instruments) {
-            final Listing listing = new Listing(instrument, roomDigits);
+            final Listing listing = toListing.apply(instrument);
             if (all.stream().anyMatch(other -> other.instrumentId() == listing.instrumentId())) {
                 throw new IllegalArgumentException("two instruments have the id " + listing.instrumentId());
             }
