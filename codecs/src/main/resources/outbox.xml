@@ -126,6 +126,8 @@
             <validValue name="RETIRED">90</validValue>
             <validValue name="IN_USE">91</validValue>
             <validValue name="TRADE_ENDED">92</validValue>
+            <validValue name="HEDGE_BLOCKED">93</validValue>
+            <validValue name="HEDGED_LEG">94</validValue>
         </enum>
         <enum name="StateCause" encodingType="uint8" description="Why a trading state changed.">
             <validValue name="COMMAND">1</validValue>

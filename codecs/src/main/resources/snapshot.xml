@@ -26,6 +26,7 @@
             <validValue name="BACKSTOP_REVIEW">6</validValue>
             <validValue name="CHANGE_EXPIRY">7</validValue>
             <validValue name="HALT_END">8</validValue>
+            <validValue name="HEDGE_REVIEW">9</validValue>
         </enum>
         <enum name="Rate" encodingType="uint8" description="What is counted in a window.">
             <validValue name="ORDERS">1</validValue>
@@ -534,7 +535,7 @@
         <field name="orderId" id="1" type="OrderId"/>
         <field name="extraLots" id="2" type="Lots" description="The part of an exit beyond the position."/>
         <field name="ownerId" id="3" type="StrategyId"/>
-        <field name="hasPosition" id="4" type="uint8"/>
+        <field name="hasPosition" id="4" type="uint8" description="Bit 0. Bit 1 marks a forced close, and bits 2 and 3 hold the role in a hedged position."/>
         <field name="failures" id="5" type="uint8"/>
     </sbe:message>
 
@@ -593,5 +594,14 @@
         <field name="venueCode" id="7" type="VenueCode"/>
         <field name="prepaidUntilNs" id="8" type="TimeNs"/>
         <field name="lastFillNs" id="9" type="TimeNs" description="The venue's time; 0 without a fill since the account's first comparison."/>
+    </sbe:message>
+
+    <sbe:message name="HedgeRow" id="170" description="A hedged position, from behaviour level 10.">
+        <field name="ownerId" id="1" type="StrategyId"/>
+        <field name="firstShardId" id="2" type="ShardId"/>
+        <field name="secondShardId" id="3" type="ShardId"/>
+        <group name="values" id="4" description="Target, progress, statistics and settings, in the order of HedgeValues.">
+            <field name="value" id="5" type="int64"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

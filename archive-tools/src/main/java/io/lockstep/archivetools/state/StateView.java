@@ -201,7 +201,7 @@ public final class StateView {
             case ORDER_EXPIRY, ORDER_SLICE -> "order " + subject;
             case BACKSTOP_REVIEW -> names.shard((int) subject);
             case CHANGE_EXPIRY -> "change " + subject;
-            case RISK_REVIEW, HALT_END -> null;
+            case RISK_REVIEW, HALT_END, HEDGE_REVIEW -> null;
         };
     }
 }

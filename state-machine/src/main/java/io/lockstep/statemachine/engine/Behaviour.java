@@ -306,7 +306,11 @@ public enum Behaviour {
     OWNED_MONEY(
             10,
             "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",
-            "Dropping a pair shifted the loss limit, and a bracket lost its stop after a sale of the holder's coins.");
+            "Dropping a pair shifted the loss limit, and a bracket lost its stop after a sale of the holder's coins."),
+    HEDGED_POSITIONS(
+            10,
+            "The engine stores and executes hedged positions, and the included pairs only set their targets.",
+            "A pair could stay one-sided without an alert, or buy and resell one leg without end.");
 
     private final int level;
     private final String what;

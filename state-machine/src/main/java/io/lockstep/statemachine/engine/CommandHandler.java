@@ -1,8 +1,10 @@
 package io.lockstep.statemachine.engine;
 
+import io.lockstep.statemachine.engine.hedge.HedgeDesk;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
+import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
 import io.lockstep.statemachine.engine.order.ListKind;
@@ -48,40 +50,44 @@ final class CommandHandler implements CommandInputs {
     private final LossReview losses;
 
     private final TradeCommands trades;
+    private final HedgeDesk hedges;
 
     CommandHandler(
-            EngineState state,
+            ExitParts parts,
             Proposals proposals,
-            OrderDesk desk,
             Flattening flattening,
             LossReview losses,
-            Outputs out,
-            StrategyRuntime strategies,
             ChangeDesk changes,
+            HedgeDesk hedges,
             ExitPolicies policies) {
-        this.state = state;
+        state = parts.state();
+        this.hedges = hedges;
         books = state.books();
         shards = state.shards();
         assets = state.assets();
         valuation = state.valuation();
         scopes = state.scopes();
         orders = state.orders();
-        this.strategies = strategies;
+        strategies = parts.strategies();
         this.changes = changes;
         recovery = state.recovery();
         levels = state.levels();
         this.proposals = proposals;
-        this.desk = desk;
+        desk = parts.desk();
         this.flattening = flattening;
         this.losses = losses;
-        this.out = out;
+        out = parts.out();
         trades = new TradeCommands(shards, policies, levels);
     }
 
     @Override
     public RejectReason onStrategyCommand(int strategyId, StrategyAction action) {
-        final RejectReason reason = strategies.command(strategyId, action);
         final StrategySlot slot = strategies.find(strategyId);
+        final boolean endsPause = slot != null && hedges.onCommand(slot, action);
+        final RejectReason reason = strategies.command(strategyId, action);
+        if (endsPause && reason == RejectReason.WRONG_STATE && strategies.mayPropose(strategyId)) {
+            return RejectReason.NONE;
+        }
         if (reason == RejectReason.NONE
                 && slot != null
                 && slot.exitsWithoutCode(action)
@@ -237,6 +243,7 @@ final class CommandHandler implements CommandInputs {
 
     private RejectReason raiseLevel(int level) {
         final int before = levels.current();
+        final boolean hadHedges = levels.has(Behaviour.HEDGED_POSITIONS);
         final ExitPolicy policy = desk.policy();
         final RejectReason reason = levels.raise(level);
         changes.scheduleExpiries();
@@ -248,6 +255,9 @@ final class CommandHandler implements CommandInputs {
         }
         if (levels.current() != before && levels.has(Behaviour.OWNED_MONEY)) {
             desk.policy().commands().reviewAll();
+        }
+        if (!hadHedges && levels.has(Behaviour.HEDGED_POSITIONS)) {
+            hedges.adoptPairs();
         }
         return reason;
     }

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.budget.BudgetDesk;
 import io.lockstep.statemachine.engine.calculation.CalculationDesk;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.deployment.Deployments;
+import io.lockstep.statemachine.engine.hedge.HedgeDesk;
 import io.lockstep.statemachine.engine.hook.HookDesk;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.ledger.Bookkeeper;
@@ -110,6 +111,7 @@ public final class Engine implements Inputs {
     private final BudgetDesk budgets;
     private final VenueDesk venues;
     private final Retirements retirements;
+    private final HedgeDesk hedges;
 
     public Engine(Outputs out, StrategyFactory strategyFactory, ExitParts.Factory legacy, ExitParts.Factory today) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
@@ -153,14 +155,15 @@ public final class Engine implements Inputs {
         retirements = new Retirements(state(), leases, strategies);
         configuration =
                 new ConfigurationHandler(state(), validator, leases, retirements, strategies, changes, policies);
-        commands = new CommandHandler(
-                state(), proposals, desk, flattening, lossReview, out, strategies, changes, policies);
+
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out, changes);
         bots = new BotDesk(strategies, sessions, out);
         budgets = new BudgetDesk(state(), configuration, out);
         final var parts =
                 new ExitParts(state(), strategies, desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);
         policies.install(legacy.create(parts), today.create(parts));
+        hedges = new HedgeDesk(parts, margins);
+        commands = new CommandHandler(parts, proposals, flattening, lossReview, changes, hedges, policies);
         venues = new VenueDesk(parts, leases, supervision, corrections, changes, policies);
     }
 
@@ -237,6 +240,7 @@ public final class Engine implements Inputs {
                 case ORDER_SLICE -> desk.onSliceTimer(subject);
                 case BACKSTOP_REVIEW -> backstops.onTimer(shards.get((int) subject));
                 case CHANGE_EXPIRY -> changes.onExpiry(subject);
+                case HEDGE_REVIEW -> hedges.onTimer(subject);
                 case HALT_END -> supervision.onHaltEnd(subject);
                 case RISK_REVIEW -> {
                     lossReview.onTimer();
@@ -347,12 +351,13 @@ public final class Engine implements Inputs {
         settle();
     }
 
-    /** Repeats until nothing changes. That ends, because each of the three loops drops the work that exceeds its {@link PassLimit}. */
+    /** Repeats until nothing changes. That ends, because each loop drops the work that exceeds its {@link PassLimit}. */
     private RejectReason settle() {
         final ExitPolicy.Attempts exits = policies.current().attempts();
         exits.reconcile(); // a due stop goes before the orders that strategies propose on the same price
+        hedges.work();
         final RejectReason reason = proposalDesk.carryOutAll();
-        for (int pass = 0; rebalancer.work(pass) || exits.reconcile() || backstops.work(); pass++) {
+        for (int pass = 0; rebalancer.work(pass) || exits.reconcile() || hedges.work() || backstops.work(); pass++) {
             proposalDesk.carryOutAll();
         }
         return reason;

@@ -10,7 +10,8 @@ public final class PassLimit {
     public enum Loop {
         REBALANCER,
         EXITS,
-        BACKSTOPS
+        BACKSTOPS,
+        HEDGES
     }
 
     /** How many timers of one input may be due as soon as they are set. Those that time has overtaken do not count. */

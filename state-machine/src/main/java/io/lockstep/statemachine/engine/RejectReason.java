@@ -179,7 +179,11 @@ public enum RejectReason {
     IN_USE(
             "a position, an order or a backstop remains, or a strategy still uses it",
             "Close the position and cancel the orders. Stop a strategy, or remove a shard from its strategies."),
-    TRADE_ENDED("the entry was cancelled, because its owner's position was closed");
+    TRADE_ENDED("the entry was cancelled, because its owner's position was closed"),
+    HEDGE_BLOCKED("a fill of this order could not be hedged now", "lockstep status names the leg and the cause."),
+    HEDGED_LEG(
+            "the instrument is a leg of the strategy's hedged position",
+            "Set the hedged target to 0, and wait until both legs are flat.");
 
     private final String meaning;
     private final String remedy;

@@ -63,6 +63,7 @@ public final class Retirements {
             final Shard shard = state.shards().find(id);
             if (shard != null && shard.owners().includes(slot.strategyId())) {
                 shard.owners().get(slot.strategyId()).setLeverage(MarginMode.CROSS, 0);
+                strategies.hedges().release(slot.strategyId(), shard);
             }
         }
         strategies.retire(slot);

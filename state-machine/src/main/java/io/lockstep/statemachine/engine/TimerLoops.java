@@ -36,7 +36,8 @@ final class TimerLoops {
         timers.restore(id, state.clock().nowNs() + PAUSE_NS, kind, subject);
         switch (kind) {
             case STRATEGY -> haltStrategy(StrategyTimer.strategyId(subject));
-            case BACKSTOP_REVIEW -> halt(state.shards().get((int) subject).scope());
+            case BACKSTOP_REVIEW, HEDGE_REVIEW ->
+                halt(state.shards().get((int) subject).scope());
             case ORDER_EXPIRY, ORDER_SLICE -> {
                 final SyntheticOrder order = state.orders().findOpen(subject);
                 halt(order == null ? state.scopes().total() : order.shard().scope());

@@ -2,6 +2,8 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgeValues;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
@@ -18,6 +20,10 @@ final class MarketDigest {
     private static final int LEVELS = 4;
 
     private final StateHash digest = new StateHash();
+    private final HedgeValues.Visitor addValue = value -> {
+        digest.add(value);
+        return value;
+    };
 
     long of(EngineState state) {
         return of(state, 0, 0, Math.max(state.books().end(), state.shards().end()));
@@ -68,6 +74,10 @@ final class MarketDigest {
             if (owner.position().units() != 0) {
                 digest.add(owner.id());
                 digest.add(owner.position().units());
+            }
+            final HedgedPosition hedge = owner.hedge();
+            if (hedge != null) {
+                HedgeValues.visit(hedge, addValue);
             }
         }
     }

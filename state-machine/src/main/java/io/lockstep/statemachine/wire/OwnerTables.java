@@ -12,6 +12,7 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.Purpose;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -24,6 +25,7 @@ final class OwnerTables {
     // The bits of an order's hasPosition.
     private static final int HAS_POSITION = 1;
     private static final int CLOSED_BY_FORCE = 2;
+    private static final int HEDGE_ROLE_SHIFT = 2;
 
     private OwnerTables() {}
 
@@ -59,13 +61,15 @@ final class OwnerTables {
                 || purpose.extraLots() != 0
                 || purpose.hasPosition()
                 || purpose.isClosedByForce()
+                || order.hedgeRole() != HedgeRole.NONE
                 || purpose.failures() != 0) {
             rows.done(rows.begin(new OrderPurposeRowEncoder())
                     .orderId(order.orderId())
                     .extraLots(purpose.extraLots())
                     .ownerId(order.ownerId())
                     .hasPosition((short) ((purpose.hasPosition() ? HAS_POSITION : 0)
-                            | (purpose.isClosedByForce() ? CLOSED_BY_FORCE : 0)))
+                            | (purpose.isClosedByForce() ? CLOSED_BY_FORCE : 0)
+                            | (order.hedgeRole().ordinal() << HEDGE_ROLE_SHIFT)))
                     .failures((short) purpose.failures()));
         }
     }
@@ -115,6 +119,7 @@ final class OwnerTables {
         purpose.set(purpose.role(), row.ownerId(), row.extraLots());
         purpose.setHasPosition((row.hasPosition() & HAS_POSITION) != 0);
         purpose.setClosedByForce((row.hasPosition() & CLOSED_BY_FORCE) != 0);
+        purpose.setHedgeRole(HedgeRole.values()[row.hasPosition() >> HEDGE_ROLE_SHIFT]);
         purpose.setFailures(row.failures());
         return row.encodedLength();
     }

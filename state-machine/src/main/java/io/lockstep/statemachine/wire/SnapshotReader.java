@@ -20,6 +20,7 @@ import io.lockstep.codecs.snapshot.DiskRowDecoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
+import io.lockstep.codecs.snapshot.HedgeRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.KillFileRowDecoder;
 import io.lockstep.codecs.snapshot.LedgerChangeRowDecoder;
@@ -254,6 +255,7 @@ public final class SnapshotReader {
                 OrderTables.readBackstops(wrap(new BackstopRowDecoder(), buffer, at), state);
             case LostStopRowDecoder.TEMPLATE_ID ->
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
+            case HedgeRowDecoder.TEMPLATE_ID -> HedgeTable.read(wrap(new HedgeRowDecoder(), buffer, at), state);
             case OwnerRowDecoder.TEMPLATE_ID -> OwnerTables.read(wrap(new OwnerRowDecoder(), buffer, at), state);
             case OwnerTagsRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OwnerTagsRowDecoder(), buffer, at), state);

@@ -74,6 +74,7 @@ public final class SnapshotWriter {
         OwnerTables.writeAccounts(writer.rows, state.accounts());
         LostStopTable.write(writer.rows, state.shards());
         VenueTables.write(writer.rows, state);
+        HedgeTable.write(writer.rows, state.shards());
         writer.rows.end();
     }
 

@@ -179,6 +179,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
                 || terms.purpose().role() != OrderRole.ENTRY
                 || reason == RejectReason.INVALID_VALUE
                 || reason == RejectReason.EXPIRY_PASSED
+                || reason == RejectReason.HEDGE_BLOCKED
                 || (senderId == Owner.OPERATOR && !terms.isReduceOnly())) {
             return false;
         }

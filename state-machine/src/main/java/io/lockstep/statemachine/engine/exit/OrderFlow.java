@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.order.Attempt;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderEdits;
@@ -121,6 +122,9 @@ final class OrderFlow implements ExitPolicy.Attempts {
 
     @Override
     public long prepare(SyntheticOrder order, long lots) {
+        if (order.hedgeRole() != HedgeRole.NONE) {
+            room.cancelCrossing(order);
+        }
         if (!order.role().reduces()) {
             return lots;
         }

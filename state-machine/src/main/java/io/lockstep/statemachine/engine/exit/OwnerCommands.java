@@ -175,7 +175,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
         final int ownerId = slot.strategyId();
         for (int i = 0; i < slot.shards().end(); i++) {
             final Shard shard = slot.shards().get(i);
-            if (!wasRequested && !TradeEnds.isClosing(shard, ownerId)) {
+            if (wasRequested ? shard.owners().isLeftAsHedge(ownerId) : !TradeEnds.isClosing(shard, ownerId)) {
                 continue;
             }
             if (OrderSizes.isTradable(shard, -OwnerStops.lotsOf(shard, ownerId))) {
@@ -210,6 +210,9 @@ final class OwnerCommands implements ExitPolicy.Commands {
         RejectReason reason = RejectReason.NONE;
         for (int i = 0; i < slot.shards().end(); i++) {
             final Shard shard = slot.shards().get(i);
+            if (shard.owners().isLeftAsHedge(slot.strategyId())) {
+                continue;
+            }
             if (isForced || !rules.areSuspended(shard, Owner.OPERATOR)) {
                 ends.close(shard, slot.strategyId(), isForced);
             } else if (!Holdings.isFlat(shard, slot.strategyId())) {

@@ -23,7 +23,9 @@ final class PortfolioExits extends ExitOrders {
         if (!leg.target().isManual()) {
             leg.target().drop(); // one that waited behind a triggered exit would open a position
             // A recovered fill or an assignment can give the strategy a new position.
-            if (leg.side() != 0 && !leg.target().isClosingOut()) {
+            if (leg.side() != 0
+                    && !leg.target().isClosingOut()
+                    && !leg.shard().owners().isLeftAsHedge(leg.strategyId())) {
                 leg.closeOut(Target.CloseOut.OPERATOR);
             }
         }

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Limits;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.Outbox;
@@ -14,6 +15,7 @@ import io.lockstep.statemachine.engine.risk.RecentOrders;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
+import io.lockstep.statemachine.engine.risk.RiskTrace;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -37,6 +39,14 @@ public final class OrderDesk {
 
     private final Levels levels;
     private final SyntheticOrder[] opened = new SyntheticOrder[MOST_LEGS];
+    private final Proposal[] previewed = new Proposal[1];
+    private HedgeGuard hedgeGuard = (_, _) -> RejectReason.NONE;
+
+    /** Checks an order on a leg of its sender's hedged position. */
+    @FunctionalInterface
+    public interface HedgeGuard {
+        RejectReason check(HedgedPosition position, Proposal proposal);
+    }
 
     public OrderDesk(
             EngineClock clock,
@@ -86,17 +96,7 @@ public final class OrderDesk {
 
     /** @param isFirstHeld whether the first order waits for {@link #release} */
     RejectReason open(ListKind kind, Proposal[] legs, int count, boolean isFirstHeld) {
-        if (!orders.hasRoom(count) || !timers.hasRoom(count * TIMERS_PER_ORDER)) {
-            return RejectReason.CAPACITY;
-        }
-        final ExitPolicy.Admission admission = policy().admission();
-        RejectReason reason =
-                IdleShards.isDormant(legs[0].shard()) ? RejectReason.RETIRED : checks.checkList(kind, legs, count);
-        reason = reason == RejectReason.NONE ? admission.admit(kind, legs, count, isFirstHeld) : reason;
-        for (int leg = 0; reason == RejectReason.NONE && leg < count; leg++) {
-            reason = checks.check(legs[leg], isFirstHeld || isHeld(kind, leg));
-        }
-        reason = reason == RejectReason.NONE ? admission.checkRoom(kind, legs) : reason;
+        final RejectReason reason = check(kind, legs, count, isFirstHeld);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -108,12 +108,47 @@ public final class OrderDesk {
             remember(opened[leg]);
         }
         link(kind, count);
-        admission.onAccepted(opened, legs, count);
+        policy().admission().onAccepted(opened, legs, count);
         for (int leg = 0; leg < count; leg++) {
 
             worker.begin(opened[leg], isFirstHeld || isHeld(kind, leg));
         }
         return RejectReason.NONE;
+    }
+
+    private RejectReason check(ListKind kind, Proposal[] legs, int count, boolean isFirstHeld) {
+        if (!orders.hasRoom(count) || !timers.hasRoom(count * TIMERS_PER_ORDER)) {
+            return RejectReason.CAPACITY;
+        }
+        final ExitPolicy.Admission admission = policy().admission();
+        RejectReason reason =
+                IdleShards.isDormant(legs[0].shard()) ? RejectReason.RETIRED : checks.checkList(kind, legs, count);
+        reason = reason == RejectReason.NONE ? admission.admit(kind, legs, count, isFirstHeld) : reason;
+        for (int leg = 0; reason == RejectReason.NONE && leg < count; leg++) {
+            reason = checks.check(legs[leg], isFirstHeld || isHeld(kind, leg));
+            final HedgedPosition hedge = legs[leg].shard().owners().hedge(legs[leg].strategyId());
+            reason = reason == RejectReason.NONE && hedge != null ? hedgeGuard.check(hedge, legs[leg]) : reason;
+        }
+        return reason == RejectReason.NONE ? admission.checkRoom(kind, legs) : reason;
+    }
+
+    /** Checks a market order without opening or tracing it. A reduce-only one is checked as the close that displaces resting orders. */
+    public RejectReason preview(Proposal proposal) {
+        final RiskTrace trace = risk.attach(null);
+        final RejectReason reason;
+        if (proposal.terms().isReduceOnly()) {
+            proposal.terms().purpose().set(OrderRole.CLOSE, proposal.strategyId(), 0);
+            reason = checks.check(proposal, false);
+        } else {
+            previewed[0] = proposal;
+            reason = check(ListKind.SINGLE, previewed, 1, false);
+        }
+        risk.attach(trace);
+        return reason;
+    }
+
+    public void attach(HedgeGuard guard) {
+        hedgeGuard = guard;
     }
 
     private void remember(SyntheticOrder order) {

@@ -48,6 +48,7 @@ public final class OrderTerms {
         retryWindowNs = 0;
         continuedExit = null;
         purpose.set(OrderRole.UNSPECIFIED, Purpose.SENDER, 0);
+        purpose.setHedgeRole(HedgeRole.NONE);
         return this;
     }
 

@@ -11,6 +11,7 @@ public final class Purpose {
     private boolean hasPosition;
     private boolean isClosedByForce;
     private int failures;
+    private HedgeRole hedgeRole = HedgeRole.NONE;
 
     /** For a proposal. {@link OrderEdits#setRole} changes the role of an open order. */
     public void set(OrderRole newRole, int newOwnerId, long newExtraLots) {
@@ -25,6 +26,7 @@ public final class Purpose {
     void copyFrom(Purpose other) {
         set(other.role, other.ownerId, other.extraLots);
         hasPosition = other.hasPosition;
+        hedgeRole = other.hedgeRole;
     }
 
     public OrderRole role() {
@@ -73,5 +75,13 @@ public final class Purpose {
 
     public void setFailures(int count) {
         failures = count;
+    }
+
+    public HedgeRole hedgeRole() {
+        return hedgeRole;
+    }
+
+    public void setHedgeRole(HedgeRole value) {
+        hedgeRole = value;
     }
 }

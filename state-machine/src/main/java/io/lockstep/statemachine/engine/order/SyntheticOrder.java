@@ -393,4 +393,9 @@ public final class SyntheticOrder {
                 ? wantedLots() - filledLots > purpose().extraLots()
                 : role() == OrderRole.UNSPECIFIED && terms.type.isStop();
     }
+
+    /** NONE unless the engine has sent it for a hedged position. */
+    public HedgeRole hedgeRole() {
+        return purpose().hedgeRole();
+    }
 }

@@ -26,7 +26,9 @@ public final class Flattening {
         final StrategyPortfolio held = slot.portfolio();
         if (held != null) {
             for (PortfolioLeg leg : held.legs()) {
-                policies.current().commands().endTrade(leg, false);
+                if (!leg.shard().owners().isLeftAsHedge(slot.strategyId())) {
+                    policies.current().commands().endTrade(leg, false);
+                }
             }
             return RejectReason.NONE;
         }

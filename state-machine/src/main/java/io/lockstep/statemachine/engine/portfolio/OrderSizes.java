@@ -66,7 +66,7 @@ public final class OrderSizes {
     }
 
     /** The lots that an amount of the settlement asset buys, with its sign. */
-    static long lotsWorth(Shard shard, long amountUnits, long priceTicks) {
+    public static long lotsWorth(Shard shard, long amountUnits, long priceTicks) {
         final Instrument instrument = shard.instrument();
         // A linear instrument's value is symmetric in price and quantity, so the same division gives either.
         final long units = amountUnits == 0 ? 0 : instrument.ticksOf(Math.abs(amountUnits), priceTicks);

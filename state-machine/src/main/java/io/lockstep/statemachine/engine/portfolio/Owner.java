@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -40,6 +41,7 @@ public final class Owner {
 
     private @Nullable PortfolioLeg leg;
     private OwnPosition position;
+    private @Nullable HedgedPosition hedge;
 
     // Derived from the orders that it has sent.
     private long buyLots;
@@ -80,7 +82,19 @@ public final class Owner {
         return leg;
     }
 
+    /** Null unless its position here is a leg of a hedged position. */
+    public @Nullable HedgedPosition hedge() {
+        return hedge;
+    }
+
+    public void setHedge(@Nullable HedgedPosition newHedge) {
+        hedge = newHedge;
+    }
+
     void setLeg(@Nullable PortfolioLeg newLeg) {
+        if (hedge != null) {
+            hedge.markChanged();
+        }
         leg = newLeg;
         position = newLeg == null ? own : newLeg.position();
     }
@@ -119,6 +133,9 @@ public final class Owner {
 
     public void book(long priceTicks, long units, long feeUnits) {
         shard.dependents().invalidate();
+        if (hedge != null) {
+            hedge.markChanged();
+        }
         if (leg != null) {
             leg.book(priceTicks, units, feeUnits);
         } else {

@@ -5,6 +5,8 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.calculation.Calculations;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -23,6 +25,7 @@ public final class PortfolioHost {
     private final PortfolioAgenda agenda;
     private final StrategyTraces traces;
     private final Outputs out;
+    private final Hedges hedges;
     private @Nullable StrategyPortfolio portfolio;
     private @Nullable Calculations calculations;
 
@@ -34,7 +37,9 @@ public final class PortfolioHost {
             SyntheticOrders orders,
             PortfolioAgenda agenda,
             StrategyTraces traces,
-            Outputs out) {
+            Outputs out,
+            Hedges hedges) {
+        this.hedges = hedges;
         this.strategyId = strategyId;
         this.shards = shards;
         this.levels = levels;
@@ -84,6 +89,15 @@ public final class PortfolioHost {
     /** For a tick strategy. */
     public void requestLeverage(Shard shard, MarginMode mode, int leverage) {
         agenda.requestLeverage(this, strategyId, shard, mode, leverage);
+    }
+
+    public Hedges hedges() {
+        return hedges;
+    }
+
+    /** See {@link Hedges#open}. */
+    public HedgedPosition openHedge(Shard first, Shard second) {
+        return hedges.open(strategyId, first, second);
     }
 
     public Outputs outputs() {

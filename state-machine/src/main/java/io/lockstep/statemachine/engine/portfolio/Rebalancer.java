@@ -380,7 +380,8 @@ public final class Rebalancer {
                     SHARD_IN_DOUBT,
                     ORDER_RATE,
                     MARGIN_UNKNOWN,
-                    LEVERAGE_PENDING -> true;
+                    LEVERAGE_PENDING,
+                    HEDGE_BLOCKED -> true;
             default -> false;
         };
     }

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,18 @@ public final class ShardOwners {
     /** False if a strategy has never traded this shard. */
     public boolean includes(int strategyId) {
         return strategies.find(strategyId) != null;
+    }
+
+    /** Null unless this is a leg of the owner's hedged position. */
+    public @Nullable HedgedPosition hedge(int ownerId) {
+        final Owner owner = strategies.find(ownerId);
+        return owner == null ? null : owner.hedge();
+    }
+
+    /** Whether the engine is closing this position together with its other leg, so that {@code exit} must not close it alone. */
+    public boolean isLeftAsHedge(int ownerId) {
+        final HedgedPosition hedge = hedge(ownerId);
+        return hedge != null && hedge.isLeaving();
     }
 
     public long suspenseUnits() {

@@ -280,7 +280,9 @@ public final class StrategyPortfolio {
     /** Closes all positions on an operator's request. The rebalancer then stops the strategy. */
     public void closeAll() {
         for (PortfolioLeg leg : legs) {
-            leg.close(false);
+            if (!leg.shard().owners().isLeftAsHedge(strategyId)) {
+                leg.close(false);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.risk;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
@@ -64,6 +65,10 @@ final class CheckedOrder {
             throw new IllegalStateException("no risk check is in progress");
         }
         return terms;
+    }
+
+    HedgeRole hedgeRole() {
+        return terms().purpose().hedgeRole();
     }
 
     Side side() {

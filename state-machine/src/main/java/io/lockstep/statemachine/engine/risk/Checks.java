@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 final class Checks {
     private @Nullable RiskTrace trace;
 
-    void attach(RiskTrace newTrace) {
+    @Nullable
+    RiskTrace attach(@Nullable RiskTrace newTrace) {
+        final RiskTrace before = trace;
         trace = newTrace;
+        return before;
     }
 
     void begin(CheckedOrder order) {

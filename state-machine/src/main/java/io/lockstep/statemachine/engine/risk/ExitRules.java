@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
@@ -154,7 +155,23 @@ public final class ExitRules {
         if (areSuspended(order.shard(), order.strategyId)) {
             return order.isOperatorClose();
         }
-        return order.isExit || (order.isLinked && closes(order) && order.lots <= confirmedLots(order));
+        return order.isExit
+                || ((order.isLinked || order.hedgeRole() != HedgeRole.NONE)
+                        && closes(order)
+                        && order.lots <= confirmedLots(order))
+                || (order.hedgeRole() == HedgeRole.HEDGE && areLossHalts(order));
+    }
+
+    /** After any other halt, the position or the venue is in question, so a hedge may only reduce. */
+    private boolean areLossHalts(CheckedOrder order) {
+        for (RiskScope scope : scopes.of(order.shard(), order.strategyId)) {
+            if (scope.state() == TradingState.HALTED
+                    && scope.cause() != StateCause.DAILY_LOSS
+                    && scope.cause() != StateCause.DRAWDOWN) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private long partLots(CheckedOrder order) {

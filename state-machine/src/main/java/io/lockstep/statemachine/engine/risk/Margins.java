@@ -185,6 +185,16 @@ public final class Margins {
         return ticks == Long.MAX_VALUE ? 0 : Math.max(0, ticks);
     }
 
+    /** The distance to {@link #liquidationTicks} in parts per million; {@link Long#MAX_VALUE} if there is none, or it is unknown. */
+    public long knownDistancePpm(Shard shard) {
+        if (shard.position().units() == 0 || !isKnown(shard)) {
+            return Long.MAX_VALUE;
+        }
+        final long costUnits = shard.position().costUnits();
+        final long ppm = distancePpm(shard, shard.position().units(), costUnits, marginUnits(shard, costUnits, true));
+        return ppm == Money.OVERFLOW ? Long.MAX_VALUE : ppm;
+    }
+
     private long distancePpm(Shard shard, long units, long costUnits, long marginUnits) {
         final long markTicks = valuation.ticks(shard.book(), false);
         final long priceTicks = liquidationTicks(shard, units, costUnits, marginUnits);

@@ -13,10 +13,12 @@ import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.time.EngineClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says whether an order may go out: the checks of {@link Check}, in their order. Every one fails closed: what is not known
@@ -57,9 +59,9 @@ public final class RiskEngine {
         scopeChecks = new ScopeChecks(clock, scopes, portfolio, margins, levels, spotFunds, exitRules, checks);
     }
 
-    /** From now on every check is shown. */
-    public void attach(RiskTrace trace) {
-        checks.attach(trace);
+    /** From now on every check is shown. Returns the previous trace. */
+    public @Nullable RiskTrace attach(@Nullable RiskTrace trace) {
+        return checks.attach(trace);
     }
 
     public SpotFunds spotFunds() {
@@ -229,7 +231,7 @@ public final class RiskEngine {
         if (reason == RejectReason.NONE && !(order.isOperatorClose() && order.valuedTicks() <= 0)) {
             reason = notional();
         }
-        if (order.isExit) {
+        if (order.isExit || order.hedgeRole() == HedgeRole.HEDGE) {
             return reason;
         }
         if (reason == RejectReason.NONE && !crossesNoOwnOrder()) {
@@ -257,7 +259,9 @@ public final class RiskEngine {
             return RejectReason.INSTRUMENT_CLOSED;
         }
         final boolean reduces = order.reduces();
-        if (!checks.flag(Check.REDUCING, state == TradingState.ACTIVE || passesReducing(reduces))) {
+        if (!checks.flag(
+                Check.REDUCING,
+                state == TradingState.ACTIVE || order.hedgeRole() == HedgeRole.HEDGE || passesReducing(reduces))) {
             return RejectReason.REDUCING;
         }
         if (shard.lacksLivePrices() && !checks.flag(Check.LIVE_PRICES, reduces)) {
@@ -361,9 +365,9 @@ public final class RiskEngine {
         return closes && !order.isOffsetExit() && !instrument.kind().isSpot() && levels.has(Behaviour.CLOSING_ORDERS);
     }
 
-    /** Whether it would take an order of ours on the other side of the book; a post-only order takes none. */
+    /** Whether it would take an order of ours on the other side of the book; a post-only order takes none, and a slice displaces it. */
     private boolean crossesNoOwnOrder() {
-        if (order.terms().isPostOnly()) {
+        if (order.terms().isPostOnly() || order.hedgeRole() == HedgeRole.SLICE) {
             return true;
         }
         final Side side = order.side();

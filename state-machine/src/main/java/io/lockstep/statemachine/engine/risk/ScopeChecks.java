@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.time.EngineClock;
@@ -76,7 +77,10 @@ final class ScopeChecks {
         final long windowNs = levels.has(Behaviour.ENFORCED_LIMITS)
                 ? RiskLimit.DUPLICATE_WINDOW_NS.tightestOf(scopes.of(order.shard(), order.strategyId))
                 : order.shard().limit(RiskLimit.DUPLICATE_WINDOW_NS);
-        if (windowNs == RiskLimit.NONE || order.reservedLots > 0 || order.isOpen) {
+        if (windowNs == RiskLimit.NONE
+                || order.reservedLots > 0
+                || order.isOpen
+                || order.hedgeRole() != HedgeRole.NONE) {
             return false;
         }
         final long print = RecentOrders.fingerprint(order.strategyId, order.terms(), order.lots);

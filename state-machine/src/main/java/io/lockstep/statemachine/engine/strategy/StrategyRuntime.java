@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.order.OrderListener;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -28,6 +29,7 @@ public final class StrategyRuntime implements OrderListener {
     private final PortfolioAgenda agenda = new PortfolioAgenda();
     private final StrategyCalls calls = new StrategyCalls();
     private final StrategyRegistry registry;
+    private final Hedges hedges;
     private final Slots<StrategySlot> strategies;
     private int newFaults;
 
@@ -42,6 +44,7 @@ public final class StrategyRuntime implements OrderListener {
             StrategyFactory factory) {
         this.clock = clock;
         this.out = out;
+        hedges = new Hedges(clock, timers, levels);
         registry = new StrategyRegistry(
                 limits,
                 levels,
@@ -51,7 +54,7 @@ public final class StrategyRuntime implements OrderListener {
                 agenda,
                 (id, shards) -> new StrategyContext(
                         id,
-                        new PortfolioHost(id, shards, levels, clock, orders, agenda, traces, out),
+                        new PortfolioHost(id, shards, levels, clock, orders, agenda, traces, out, hedges),
                         levels,
                         clock,
                         timers,
@@ -215,6 +218,7 @@ public final class StrategyRuntime implements OrderListener {
     @Override
     public void onOrder(SyntheticOrder order) {
         order.shard().lostStops().onOrder(order);
+        hedges.onOrder(order);
         final PortfolioLeg leg = order.shard().owners().find(order.strategyId());
         if (leg != null) {
             leg.markChanged();
@@ -224,6 +228,7 @@ public final class StrategyRuntime implements OrderListener {
 
     @Override
     public void onFill(SyntheticOrder order, long priceTicks, long quantityLots) {
+        hedges.onFill(order, priceTicks, quantityLots);
         final PortfolioLeg leg = order.shard().owners().find(order.ownerId());
         if (leg != null) {
             leg.trade().onFill(order);
@@ -303,6 +308,7 @@ public final class StrategyRuntime implements OrderListener {
         final Subscriptions subscriptions = registry.subscriptions(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
             final StrategySlot slot = subscriptions.strategy(i);
+            hedges.touch(slot.strategyId(), subscriptions.shard(i));
             if (!MarketEvent.CLOSING_TRADE.equals(event)) { // a candle is one event, traced with its quote
                 traces.market(slot, subscriptions.shard(i));
             }
@@ -356,6 +362,10 @@ public final class StrategyRuntime implements OrderListener {
 
     public StrategyRegistry registry() {
         return registry;
+    }
+
+    public Hedges hedges() {
+        return hedges;
     }
 
     public StrategyCalls calls() {

@@ -17,5 +17,7 @@ public enum TimerKind {
     /** Subject: change id. */
     CHANGE_EXPIRY,
     /** Subject: a scope, as Supervision packs it. */
-    HALT_END
+    HALT_END,
+    /** Subject: the owner in the high half, and the first shard in the low half. */
+    HEDGE_REVIEW
 }

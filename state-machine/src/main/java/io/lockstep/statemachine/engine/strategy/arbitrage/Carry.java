@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.strategy.arbitrage;
 
 import static io.lockstep.statemachine.engine.Money.PPM;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -42,7 +43,10 @@ final class Carry {
     }
 
     /** @param direction 1 is long the first leg, -1 short */
-    long targetUnits(long nowUnits, int direction) {
+    long targetUnits(long wantedUnits, int direction) {
+        final long maxUnits = pair.first().units(targetLots.get());
+        final long nowUnits =
+                context.has(Behaviour.HEDGED_POSITIONS) ? Math.clamp(wantedUnits, -maxUnits, maxUnits) : wantedUnits;
         final long edgePpm = edgePpm(direction);
         context.because("knownFundingRates", edgePpm == UNKNOWN ? 0 : 1, 1);
         if (edgePpm == UNKNOWN) {
@@ -50,7 +54,7 @@ final class Carry {
         }
         context.because("edgePpm", edgePpm, enterPpm.get());
         if (edgePpm >= enterPpm.get()) {
-            return direction * pair.first().units(targetLots.get());
+            return direction * maxUnits;
         }
         return edgePpm < leavePpm.get() ? 0 : nowUnits;
     }

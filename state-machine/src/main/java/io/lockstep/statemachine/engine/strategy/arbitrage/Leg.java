@@ -4,6 +4,7 @@ import static io.lockstep.statemachine.engine.Money.PPM;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.CoinMultiples;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -32,8 +33,12 @@ final class Leg {
     private final SentOrders takers;
     private final Variable retryAtNs;
 
+    /** One of the larger base asset, so that the prices of SHIB and 1000SHIB compare. */
+    private final long pricedUnits;
+
     /** @param slippagePpm how far behind the best price it takes */
-    Leg(StrategyContext context, Shard shard, Parameter slippagePpm) {
+    Leg(StrategyContext context, Shard shard, Shard other, Parameter slippagePpm) {
+        pricedUnits = ONE_UNITS * CoinMultiples.divisor(shard.instrument(), other.instrument());
         this.context = context;
         this.shard = shard;
         position = shard.ownPosition();
@@ -95,12 +100,12 @@ final class Leg {
 
     /** What one of the base asset is worth where it can be sold now. */
     long bidUnits() {
-        return shard.instrument().valueUnits(shard.book().bidTicks(), ONE_UNITS);
+        return shard.instrument().valueUnits(shard.book().bidTicks(), pricedUnits);
     }
 
     /** What one of the base asset costs where it can be bought now. */
     long askUnits() {
-        return shard.instrument().valueUnits(shard.book().askTicks(), ONE_UNITS);
+        return shard.instrument().valueUnits(shard.book().askTicks(), pricedUnits);
     }
 
     /** The part of a quantity that can be ordered here. */

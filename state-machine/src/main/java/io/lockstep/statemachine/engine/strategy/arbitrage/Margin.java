@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.strategy.arbitrage;
 
 import static io.lockstep.statemachine.engine.Money.PPM;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -11,6 +12,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyContext;
  * cost behind it: an account that holds more is safer than this says.
  */
 final class Margin {
+    private final StrategyContext context;
     private final Pair pair;
     private final PriceSource prices;
     private final Parameter marginPpm;
@@ -19,6 +21,7 @@ final class Margin {
     private final Parameter leaveAtPpm;
 
     Margin(StrategyContext context, Pair pair, PriceSource prices) {
+        this.context = context;
         this.pair = pair;
         this.prices = prices;
         marginPpm = context.parameter("marginPpm", PPM, 1, PPM);
@@ -44,7 +47,7 @@ final class Margin {
     /** How far the price may still go against the leg until it is liquidated, in parts of the price. */
     private long distancePpm(Leg leg) {
         final long valueUnits = prices.valueUnits(leg);
-        if (leg.isSpot() || valueUnits == 0) {
+        if (leg.isSpot() || valueUnits == 0 || isKnownToEngine(leg)) {
             return Long.MAX_VALUE;
         }
         final int sign = Long.signum(leg.heldUnits());
@@ -52,5 +55,10 @@ final class Margin {
         final long atLiquidationUnits =
                 Money.multiplyDivide(costUnits, PPM - sign * marginPpm.get(), PPM - sign * maintenancePpm.get());
         return Money.multiplyDivide(valueUnits - atLiquidationUnits, PPM, Math.abs(valueUnits));
+    }
+
+    /** The engine watches the real liquidation price. This estimate then applies only if it was set. */
+    private boolean isKnownToEngine(Leg leg) {
+        return context.has(Behaviour.HEDGED_POSITIONS) && leg.shard().leverage() > 0 && marginPpm.get() == PPM;
     }
 }

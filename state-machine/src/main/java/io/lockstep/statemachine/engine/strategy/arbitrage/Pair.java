@@ -12,8 +12,8 @@ final class Pair {
 
     Pair(StrategyContext context, Shard shard, Shard otherShard) {
         final Parameter slippagePpm = context.parameter("slippagePpm", 200, 0, 100_000);
-        first = new Leg(context, shard, slippagePpm);
-        second = new Leg(context, otherShard, slippagePpm);
+        first = new Leg(context, shard, otherShard, slippagePpm);
+        second = new Leg(context, otherShard, shard, slippagePpm);
     }
 
     /** Whether a quantity of one is a quantity of the other, in steps of which one fits into the other. */

@@ -1,7 +1,13 @@
 package io.lockstep.statemachine.engine.strategy.arbitrage;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.strategy.Parameter;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -9,9 +15,8 @@ import io.lockstep.statemachine.engine.strategy.Variable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trades two legs against each other. Four policies make it up: {@link Decision}, whether the pair is wanted;
- * {@link Execution}, how it gets there; {@link Margin}, when not to; {@link PriceSource}, by which prices. Whatever
- * happens leads to the same question: what is held, what is on its way, what is due.
+ * Decides the target of a {@link HedgedPosition}, by its {@link Decision} and {@link PriceSource}. Below behaviour level 10, {@link Execution}
+ * sends the orders instead of the engine.
  */
 public final class PairStrategy implements Strategy {
     public static final String SPOT_PERP = "spot-perp";
@@ -30,6 +35,10 @@ public final class PairStrategy implements Strategy {
     private final Execution execution;
     private final Decision decision;
     private final Variable mode;
+    private final HedgeSetting[] settings = HedgeSetting.values();
+
+    /** By the ordinals of their settings. */
+    private final Slots<Parameter> parameters = new Slots<>();
 
     private PairStrategy(String kind, StrategyContext context, Shard otherShard) {
         this.context = context;
@@ -39,6 +48,14 @@ public final class PairStrategy implements Strategy {
         execution = new Execution(context, pair);
         mode = context.variable(TRADING);
         decision = kind.equals(MANUAL) ? new Manual(context, pair) : carry(kind);
+        for (HedgeSetting setting : settings) {
+            final String name = setting.parameterName();
+            for (int i = 0; i < context.parameters().end(); i++) {
+                if (context.parameters().get(i).name().equals(name)) {
+                    parameters.put(setting.ordinal(), context.parameters().get(i));
+                }
+            }
+        }
     }
 
     private Decision carry(String kind) {
@@ -50,7 +67,9 @@ public final class PairStrategy implements Strategy {
     public static @Nullable Strategy create(String kind, StrategyContext context) {
         final Shard shard = context.shard();
         final Shard otherShard = context.otherShard();
-        if (otherShard == null || !Pair.isPossible(shard.instrument(), otherShard.instrument())) {
+        if (otherShard == null
+                || !(Pair.isPossible(shard.instrument(), otherShard.instrument())
+                        || (context.has(Behaviour.HEDGED_POSITIONS) && Hedges.canOffset(shard, otherShard)))) {
             return null;
         }
         final boolean isSpotPerp = kind.equals(SPOT_PERP) && isSpot(shard) && !isSpot(otherShard);
@@ -84,7 +103,9 @@ public final class PairStrategy implements Strategy {
 
     @Override
     public void onOrder(SyntheticOrder order) {
-        execution.onOrder(order);
+        if (!isSupervised()) {
+            execution.onOrder(order);
+        }
         work();
     }
 
@@ -95,7 +116,9 @@ public final class PairStrategy implements Strategy {
 
     @Override
     public void onRejected(Proposal proposal) {
-        execution.onRejected(proposal);
+        if (!isSupervised()) {
+            execution.onRejected(proposal);
+        }
         work();
     }
 
@@ -112,8 +135,53 @@ public final class PairStrategy implements Strategy {
         return true;
     }
 
+    private boolean isSupervised() {
+        return context.has(Behaviour.HEDGED_POSITIONS);
+    }
+
+    /** Creates the position of a pair from an earlier behaviour level. A stopped one has forgotten its target, and keeps what it holds. */
+    public HedgedPosition handOver(boolean hasTarget) {
+        final HedgedPosition position = position();
+        if (hasTarget) {
+            position.requestTarget(pair.first().lots(execution.targetUnits()));
+        }
+        return position;
+    }
+
+    public boolean isForcedOut() {
+        return mode.get() == FORCED;
+    }
+
+    private HedgedPosition position() {
+        final HedgedPosition position =
+                context.host().openHedge(pair.first().shard(), pair.second().shard());
+        for (HedgeSetting setting : settings) {
+            final Parameter parameter = parameters.find(setting.ordinal());
+            if (parameter != null) {
+                position.set(setting, parameter.get());
+            }
+        }
+        return position;
+    }
+
+    private void decide(HedgedPosition position) {
+        if (mode.get() != TRADING) {
+            exitIf(mode.get() != DONE && position.isFlat());
+            return;
+        }
+        final boolean areFresh = prices.areFresh(pair);
+        if (areFresh) {
+            final Leg first = pair.first();
+            position.requestTarget(
+                    margin.isCritical() ? 0 : first.lots(decision.targetUnits(first.units(position.targetLots()))));
+        }
+        position.holdSize(!areFresh || margin.isShort());
+    }
+
     private void work() {
-        if (mode.get() == TRADING) {
+        if (isSupervised()) {
+            decide(position());
+        } else if (mode.get() == TRADING) {
             trade();
         } else if (mode.get() == GRACEFUL) {
             execution.aim(0);

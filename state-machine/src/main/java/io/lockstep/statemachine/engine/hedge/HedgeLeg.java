@@ -1,0 +1,165 @@
+package io.lockstep.statemachine.engine.hedge;
+
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
+import org.jspecify.annotations.Nullable;
+
+/** One leg of a hedged position. Its signed units are 10^-8 of the larger of the two base assets: of 1000SHIB, if the other is SHIB. */
+public final class HedgeLeg {
+    /** A new order stays 2% above the minimum value, because the price may fall before it arrives. */
+    private static final long HEADROOM_DIVISOR = 50;
+
+    private final Shard shard;
+    private final int ownerId;
+    private final long divisor;
+
+    /** The position after the last review or own fill. Any other change has come from outside. */
+    long knownUnits;
+
+    /** Consecutive orders without a fill. */
+    long failures;
+
+    long retryAtNs;
+
+    HedgeLeg(Shard shard, Shard other, int ownerId) {
+        this.shard = shard;
+        this.ownerId = ownerId;
+        divisor = CoinMultiples.divisor(shard.instrument(), other.instrument());
+        knownUnits = units();
+    }
+
+    public Shard shard() {
+        return shard;
+    }
+
+    public long units() {
+        return shard.owners().units(ownerId) / divisor;
+    }
+
+    public long unitsPerLot() {
+        return shard.instrument().unitsPerLot() / divisor;
+    }
+
+    /** Saturates, so that sums of a few results cannot overflow. */
+    long unitsOf(long lots) {
+        final long maxLots = Long.MAX_VALUE / 4 / unitsPerLot();
+        return Math.clamp(lots, -maxLots, maxLots) * unitsPerLot();
+    }
+
+    long stepUnits() {
+        return unitsOf(OrderSizes.stepLots(shard));
+    }
+
+    /** Rounds toward zero, to the step. */
+    long lotsOf(long units) {
+        return OrderSizes.toStep(shard, units / unitsPerLot());
+    }
+
+    /** The smallest order that opens a position. */
+    long minUnits() {
+        final Instrument instrument = shard.instrument();
+        final long valueUnits = instrument.minNotionalUnits() + instrument.minNotionalUnits() / HEADROOM_DIVISOR;
+        final long byValue = valueUnits == 0 || shard.book().bidTicks() <= 0
+                ? 0
+                : OrderSizes.lotsWorth(shard, valueUnits, shard.book().bidTicks());
+        final long lots = Math.max(
+                byValue + 1,
+                Math.max(instrument.minQuantityLots(), instrument.filters().marketMinLots()));
+        return Math.ceilDiv(unitsOf(lots), stepUnits()) * stepUnits();
+    }
+
+    /** Whether the venue would accept no close of what it holds. */
+    public boolean isFlat() {
+        return !OrderSizes.isTradable(shard, lotsOf(-units()));
+    }
+
+    /** The part of the position that a side closes, and that no immediate order is closing yet. */
+    long freeLots(Side side) {
+        return Math.max(0, lotsOf(-side.sign() * units() - inFlightUnits(side)));
+    }
+
+    /** The order that comes closest to a change; 0 if the venue would not accept it. It neither reverses the position by rounding, nor strands a rest. */
+    long nearestLots(Side side, long units, boolean onlyReduces) {
+        final long freeLots = freeLots(side);
+        final long nearest = lotsOf(units + (stepUnits() - 1) / 2);
+        if (onlyReduces || (freeLots > 0 && lotsOf(units) <= freeLots)) {
+            final boolean leavesEnough =
+                    nearest < freeLots && OrderSizes.isTradable(shard, side.sign() * (freeLots - nearest));
+            final long lots = leavesEnough || !OrderSizes.isTradable(shard, side.sign() * nearest)
+                    ? Math.min(nearest, freeLots)
+                    : freeLots;
+            return OrderSizes.isTradable(shard, side.sign() * lots) ? lots : 0;
+        }
+        return unitsOf(nearest) >= minUnits() ? nearest : nearestLots(side, units, true);
+    }
+
+    /** The owner's immediate orders, including those in doubt: a quantity that may have traded is never sent again. */
+    long inFlightUnits(Side side) {
+        long lots = 0;
+        for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
+            if (order.side() == side && order.terms().isImmediate()) {
+                lots += order.hedgeRole() == HedgeRole.NONE
+                        ? order.attempt().liveLots()
+                        : Math.max(0, order.leavesLots());
+            }
+        }
+        return unitsOf(lots);
+    }
+
+    /** Whether a stop, a command or a loss limit is closing the leg. */
+    boolean isBeingClosed() {
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        boolean isClosing =
+                leg != null && (leg.target().isClosingOut() || leg.target().isManual());
+        for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
+            isClosing |= order.role().isExit()
+                    && order.hedgeRole() == HedgeRole.NONE
+                    && order.isTriggered()
+                    && order.terms().type() != OrderType.LIMIT;
+        }
+        return isClosing && !isFlat();
+    }
+
+    /** Whether only exits are open. */
+    boolean isIdle() {
+        SyntheticOrder order = firstOrder();
+        while (order != null && order.role().isExit() && order.hedgeRole() == HedgeRole.NONE) {
+            order = nextOrder(order);
+        }
+        return order == null;
+    }
+
+    @Nullable
+    SyntheticOrder firstOrder() {
+        return skipOthers(shard.orders().first());
+    }
+
+    @Nullable
+    SyntheticOrder nextOrder(SyntheticOrder order) {
+        return skipOthers(order.nextInShard());
+    }
+
+    private @Nullable SyntheticOrder skipOthers(@Nullable SyntheticOrder from) {
+        SyntheticOrder order = from;
+        while (order != null && order.ownerId() != ownerId) {
+            order = order.nextInShard();
+        }
+        return order;
+    }
+
+    /** The best price that an order of this side meets. */
+    long touchTicks(Side side) {
+        return side == Side.BUY ? shard.book().askTicks() : shard.book().bidTicks();
+    }
+
+    void clearFailures() {
+        failures = 0;
+        retryAtNs = 0;
+    }
+}

@@ -1,0 +1,193 @@
+package io.lockstep.statemachine.engine.hedge;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.ExitParts;
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.OrderDesk;
+import io.lockstep.statemachine.engine.order.ProposalDesk;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.order.TimeInForce;
+import io.lockstep.statemachine.engine.portfolio.OrderSizes;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.strategy.Proposal;
+import io.lockstep.statemachine.engine.strategy.Proposals;
+import io.lockstep.statemachine.engine.strategy.StrategyRuntime;
+import io.lockstep.statemachine.engine.strategy.StrategySlot;
+
+/** Checks and sends the orders of hedged positions, whether or not their strategies are running. */
+final class HedgeOrders {
+    private final EngineState state;
+    private final OrderDesk desk;
+    private final ProposalDesk proposalDesk;
+    private final StrategyRuntime strategies;
+    private final Margins margins;
+    private final Proposals sent;
+    private final Proposals previews;
+
+    HedgeOrders(ExitParts parts, Margins margins) {
+        state = parts.state();
+        desk = parts.desk();
+        proposalDesk = parts.proposals();
+        strategies = parts.strategies();
+        this.margins = margins;
+        sent = new Proposals(state.limits(), state.orders());
+        previews = new Proposals(state.limits(), state.orders());
+    }
+
+    /** The part of a quantity that fits into one order. */
+    static long partLots(HedgeLeg leg, Side side, long lots) {
+        final Shard shard = leg.shard();
+        final long partLots = OrderSizes.firstPart(shard, lots, true);
+        final long valueUnits = shard.instrument().notionalUnits(leg.touchTicks(side), partLots);
+        final long maxUnits = shard.limit(RiskLimit.MAX_ORDER_NOTIONAL_UNITS);
+        return valueUnits <= maxUnits || maxUnits <= 0 || partLots <= leg.freeLots(side)
+                ? partLots
+                : OrderSizes.toStep(shard, partLots / (valueUnits / maxUnits + 1));
+    }
+
+    /** Why an order could not trade now; NONE if nothing is known against it. */
+    RejectReason check(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots) {
+        final Shard shard = leg.shard();
+        if (shard.account().hasKillFile(shard.shardId()) || shard.account().isRefused()) {
+            return RejectReason.GATEWAY_BLOCKED;
+        }
+        previews.forget();
+        final Proposal proposal = previews.submit(position.ownerId(), SyntheticOrder.NONE, shard, side, lots)
+                .market();
+        final RejectReason reason = desk.preview(describe(proposal, leg, role));
+        return reason == RejectReason.NONE && shard.leverageRequest().isPending() && lots > leg.freeLots(side)
+                ? RejectReason.LEVERAGE_PENDING
+                : reason;
+    }
+
+    /** Rule 2: the same for a leg of a slice, which gets no priority, and must leave enough margin. */
+    RejectReason checkSlice(HedgedPosition position, HedgeLeg leg, Side side, long lots) {
+        final Shard shard = leg.shard();
+        final boolean reduces = lots <= leg.freeLots(side);
+        final RejectReason reason =
+                shard.inDoubt() > 0 ? RejectReason.SHARD_IN_DOUBT : check(position, leg, HedgeRole.SLICE, side, lots);
+        if (reason != RejectReason.NONE
+                || reduces
+                || !margins.isKnown(shard)
+                || side.sign() * shard.position().lots() + lots <= 0) {
+            return reason;
+        }
+        final long neededUnits = margins.initialUnits(shard, side, lots);
+        final long equityUnits = margins.equityUnits(shard);
+        if (neededUnits == Money.OVERFLOW || equityUnits == Money.OVERFLOW) {
+            return RejectReason.STALE_VALUATION;
+        } else if (neededUnits > equityUnits) {
+            return RejectReason.MARGIN;
+        }
+        final long minPpm = Math.max(position.get(HedgeSetting.PAUSE_AT_PPM), position.get(HedgeSetting.LEAVE_AT_PPM));
+        return margins.liquidationDistanceAfterPpm(shard, side, lots) < minPpm
+                ? RejectReason.LIQUIDATION_DISTANCE
+                : RejectReason.NONE;
+    }
+
+    /** Whether the second leg could hedge a trade of the first. It records the obstacle if not. */
+    boolean canHedge(HedgedPosition position, Side firstSide, long units) {
+        final HedgeLeg second = position.second();
+        final Side side = firstSide.opposite();
+        long lots = second.nearestLots(side, units, false);
+        if (lots == 0
+                && second.freeLots(side) == 0
+                && firstSide.sign() * position.first().units() < 0) {
+            return true; // it closes a remainder that was too small to be hedged
+        } else if (lots == 0) {
+            lots = second.nearestLots(side, second.minUnits(), false);
+        }
+        return passes(position, second, checkSlice(position, second, side, lots));
+    }
+
+    /** Records an obstacle, and returns whether there is none. */
+    boolean passes(HedgedPosition position, HedgeLeg leg, RejectReason reason) {
+        if (reason != RejectReason.NONE && position.obstacle == RejectReason.NONE) {
+            position.obstacle = reason;
+            position.isSecondBlocked = leg == position.second();
+        }
+        return reason == RejectReason.NONE;
+    }
+
+    /** Explains the obstacle in {@code archive why-not} and in backtests. */
+    void explain(HedgedPosition position) {
+        final StrategySlot slot = strategies.find(position.ownerId());
+        if (slot != null && slot.context().host().trace() != null) {
+            final Shard shard = position.blockedLeg().shard();
+            strategies.note(
+                    position.ownerId(),
+                    shard,
+                    "the hedged position waits for " + shard.instrument().symbol() + " in account "
+                            + shard.account().accountId() + ": " + position.obstacle.meaning());
+        }
+    }
+
+    /** Trades at once: within the slippage, or at market. Returns whether the order was accepted. */
+    boolean take(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots, boolean isAtMarket) {
+        final Proposal proposal = begin(position, leg, role, side, lots);
+        if (isAtMarket || leg.failures > 1) {
+            proposal.market();
+        } else {
+            proposal.limit(limitTicks(leg, side, position.get(HedgeSetting.SLIPPAGE_PPM)))
+                    .timeInForce(TimeInForce.IOC);
+        }
+        return send(position, leg, proposal);
+    }
+
+    /** It stops short of the cell's own quote, which is displaced only if it has the best price. */
+    private static long limitTicks(HedgeLeg leg, Side side, long slippagePpm) {
+        final long touchTicks = leg.touchTicks(side);
+        final long stepTicks = leg.shard().instrument().priceStepTicks();
+        final long ownTicks = leg.shard().book().ownQuotes().bestTicks(side.opposite());
+        final long clearTicks = side.sign() * (ownTicks - touchTicks) - stepTicks;
+        final long slippageTicks = Money.multiplyDivide(touchTicks, slippagePpm, Money.PPM);
+        return touchTicks
+                + side.sign() * (ownTicks > 0 && clearTicks >= 0 ? Math.min(clearTicks, slippageTicks) : slippageTicks);
+    }
+
+    /** Joins the best price of its own side. */
+    void rest(HedgedPosition position, Side side, long lots) {
+        final HedgeLeg leg = position.first();
+        send(
+                position,
+                leg,
+                begin(position, leg, HedgeRole.SLICE, side, lots)
+                        .limit(leg.touchTicks(side.opposite()))
+                        .postOnly(true));
+    }
+
+    private Proposal begin(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots) {
+        sent.forget();
+        return describe(
+                sent.submit(position.ownerId(), state.orders().newOrderId(), leg.shard(), side, lots), leg, role);
+    }
+
+    private static Proposal describe(Proposal proposal, HedgeLeg leg, HedgeRole role) {
+        proposal.terms().purpose().setHedgeRole(role);
+        return proposal.reduceOnly(proposal.quantityLots() <= leg.freeLots(proposal.side()));
+    }
+
+    private boolean send(HedgedPosition position, HedgeLeg leg, Proposal proposal) {
+        proposal.terms().moveToSteps(leg.shard().instrument().priceStepTicks());
+        final boolean isAccepted = passes(position, leg, proposalDesk.openForPortfolio(proposal));
+        if (!isAccepted) {
+            HedgeOutcomes.onFailure(position, leg, state.clock().nowNs());
+        }
+        return isAccepted;
+    }
+
+    void cancel(SyntheticOrder order, RejectReason reason) {
+        if (order.goal() != SyntheticOrder.Goal.CANCEL) {
+            desk.worker().cancel(order, reason);
+        }
+    }
+
+    void reprice(SyntheticOrder order, long priceTicks) {
+        desk.replace(order, priceTicks, order.quantityLots());
+    }
+}

@@ -1,0 +1,57 @@
+package io.lockstep.statemachine.engine.hedge;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.OrderState;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+
+/** Records what has become of a hedged position's orders. */
+final class HedgeOutcomes {
+    private static final long MAX_RETRY_FACTOR = 16;
+
+    private HedgeOutcomes() {}
+
+    static void onOrder(HedgedPosition position, SyntheticOrder order, long nowNs) {
+        final boolean wasWithdrawn =
+                order.goal() == SyntheticOrder.Goal.CANCEL && order.attempt().state() == OrderState.CANCELLED;
+        if (order.hedgeRole() != HedgeRole.NONE && order.isEnded() && order.filledLots() == 0 && !wasWithdrawn) {
+            final HedgeLeg leg = position.leg(order.shard());
+            onFailure(position, leg, nowNs);
+            if (leg.failures == 1 && order.hedgeRole() == HedgeRole.HEDGE && order.state() == OrderState.REJECTED) {
+                leg.retryAtNs = nowNs; // a fresh price may be all that it needs
+            }
+        }
+    }
+
+    static void onFailure(HedgedPosition position, HedgeLeg leg, long nowNs) {
+        final long retryNs = Math.min(position.get(HedgeSetting.RETRY_NS), Long.MAX_VALUE / 4 / MAX_RETRY_FACTOR);
+        leg.retryAtNs = nowNs + retryNs * Math.clamp(leg.failures, 1, MAX_RETRY_FACTOR);
+        leg.failures++;
+    }
+
+    static void onFill(HedgedPosition position, SyntheticOrder order, long priceTicks, long lots) {
+        final HedgeLeg leg = position.leg(order.shard());
+        if (order.hedgeRole() != HedgeRole.NONE || isHedgedOrder(position, order)) {
+            leg.knownUnits = leg.units();
+            leg.clearFailures();
+        }
+        if (order.hedgeRole() == HedgeRole.HEDGE && leg == position.second() && position.referenceTicks > 0) {
+            final Instrument instrument = order.shard().instrument();
+            final long valueUnits = instrument.notionalUnits(priceTicks, lots);
+            position.slippageUnits +=
+                    order.side().sign() * (valueUnits - instrument.notionalUnits(position.referenceTicks, lots));
+            position.hedgedValueUnits = Money.sum(position.hedgedValueUnits, valueUnits);
+        }
+    }
+
+    /** Whether it is one of the owner's own orders whose fills it wants hedged. */
+    static boolean isHedgedOrder(HedgedPosition position, SyntheticOrder order) {
+        return position.hedgesFills
+                && order.shard() == position.first().shard()
+                && order.strategyId() == position.ownerId()
+                && order.hedgeRole() == HedgeRole.NONE
+                && !order.role().isExit()
+                && !order.isBackstop();
+    }
+}

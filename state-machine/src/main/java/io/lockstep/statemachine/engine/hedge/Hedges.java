@@ -1,0 +1,159 @@
+package io.lockstep.statemachine.engine.hedge;
+
+import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
+import io.lockstep.statemachine.engine.time.EngineClock;
+import io.lockstep.statemachine.engine.time.Timers;
+import org.jspecify.annotations.Nullable;
+
+/** Opens and releases hedged positions, and tracks those that the current input has changed. Each is stored with its owner on both shards. */
+public final class Hedges {
+    private final EngineClock clock;
+    private final Timers timers;
+    private final Levels levels;
+    private final Slots<HedgedPosition> due = new Slots<>();
+    private int dueCount;
+    private int count;
+
+    public Hedges(EngineClock clock, Timers timers, Levels levels) {
+        this.clock = clock;
+        this.timers = timers;
+        this.levels = levels;
+    }
+
+    /** Whether two shards trade the same coin, and neither is an inverse contract. */
+    public static boolean canOffset(Shard first, Shard second) {
+        return first != second
+                && isCountable(first.instrument(), second.instrument())
+                && isCountable(second.instrument(), first.instrument())
+                && CoinMultiples.coin(first.instrument().baseAsset())
+                        .equals(CoinMultiples.coin(second.instrument().baseAsset()));
+    }
+
+    private static boolean isCountable(Instrument leg, Instrument other) {
+        return !leg.kind().isInverse() && leg.unitsPerLot() % CoinMultiples.divisor(leg, other) == 0;
+    }
+
+    /** Why {@link #open} would fail; NONE if it would not. */
+    public RejectReason check(int ownerId, Shard first, Shard second) {
+        if (find(ownerId, first, second) != null) {
+            return RejectReason.NONE;
+        } else if (!levels.has(Behaviour.HEDGED_POSITIONS)) {
+            return RejectReason.WRONG_STATE;
+        } else if (!canOffset(first, second)) {
+            return RejectReason.INVALID_VALUE;
+        }
+        return isFree(ownerId, first) && isFree(ownerId, second) ? RejectReason.NONE : RejectReason.HEDGED_LEG;
+    }
+
+    private static boolean isFree(int ownerId, Shard shard) {
+        final HedgedPosition position = shard.owners().hedge(ownerId);
+        return position == null || (position.isFlat() && !position.isPaused());
+    }
+
+    private static @Nullable HedgedPosition find(int ownerId, Shard first, Shard second) {
+        final HedgedPosition known = first.owners().hedge(ownerId);
+        return known != null && known.first().shard() == first && known.second().shard() == second ? known : null;
+    }
+
+    /** Returns the owner's position on these legs, which have passed {@link #check}. A new one adopts what they hold. Not for constructors. */
+    public HedgedPosition open(int ownerId, Shard first, Shard second) {
+        HedgedPosition position = find(ownerId, first, second);
+        if (position == null) {
+            release(ownerId, first);
+            release(ownerId, second);
+            position = restore(ownerId, first, second);
+            add(position);
+        }
+        return position;
+    }
+
+    /** For snapshots. */
+    public HedgedPosition restore(int ownerId, Shard first, Shard second) {
+        final HedgedPosition position = new HedgedPosition(this, ownerId, first, second);
+        first.owners().get(ownerId).setHedge(position);
+        second.owners().get(ownerId).setHedge(position);
+        count++;
+        return position;
+    }
+
+    /** Ends the supervision of the position that has this leg, if there is one. */
+    public void release(int ownerId, Shard shard) {
+        final HedgedPosition position = shard.owners().hedge(ownerId);
+        if (position != null) {
+            position.first().shard().owners().get(ownerId).setHedge(null);
+            position.second().shard().owners().get(ownerId).setHedge(null);
+            timers.cancel(position.timerId);
+            position.isDue = false;
+            count--;
+        }
+    }
+
+    /** All positions, by first shard and owner. It allocates, so it is for snapshots and readers. */
+    public static Slots<HedgedPosition> list(Slots<Shard> shards) {
+        final Slots<HedgedPosition> found = new Slots<>();
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            for (Owner owner = shard == null ? null : shard.owners().operator(); owner != null; owner = owner.next()) {
+                final HedgedPosition position = owner.hedge();
+                if (position != null && position.first().shard() == shard) {
+                    found.add(position);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Has an owner's position on a shard reviewed in this input, and returns it; null if it has none. */
+    public @Nullable HedgedPosition touch(int ownerId, Shard shard) {
+        final HedgedPosition position = count == 0 ? null : shard.owners().hedge(ownerId);
+        if (position != null) {
+            add(position);
+        }
+        return position;
+    }
+
+    public void onOrder(SyntheticOrder order) {
+        final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
+        if (position != null) {
+            HedgeOutcomes.onOrder(position, order, nowNs());
+        }
+    }
+
+    public void onFill(SyntheticOrder order, long priceTicks, long lots) {
+        final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
+        if (position != null) {
+            HedgeOutcomes.onFill(position, order, priceTicks, lots);
+        }
+    }
+
+    void add(HedgedPosition position) {
+        if (!position.isDue) {
+            position.isDue = true;
+            due.put(dueCount++, position);
+        }
+    }
+
+    boolean hasDue() {
+        return dueCount > 0;
+    }
+
+    /** Null if that position has been released since. */
+    @Nullable
+    HedgedPosition takeDue() {
+        final HedgedPosition position = due.get(--dueCount);
+        final boolean isDue = position.isDue;
+        position.isDue = false;
+        return isDue ? position : null;
+    }
+
+    long nowNs() {
+        return clock.nowNs();
+    }
+}
