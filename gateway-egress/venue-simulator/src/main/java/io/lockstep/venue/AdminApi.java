@@ -13,7 +13,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +29,7 @@ import java.util.function.Supplier;
  * What only the venue's owner asks, on the status address: {@code GET /admin/faults} tells them, {@code POST
  * /admin/faults?event-dropped=10000} sets some, {@code GET /admin/ledger} is the ledger, with what everybody has in the end.
  * {@code POST /admin/deposit} and {@code POST /admin/withdraw} take the parameters of a {@link TransferRequest}.
- * {@code POST /admin/event} starts one of the {@link ExchangeEvents}.
+ * {@code POST /admin/event} starts one of the {@link ExchangeEvents}. Each takes {@code exchange=NAME}.
  */
 final class AdminApi {
     private static final int OK = 200;
@@ -36,15 +39,14 @@ final class AdminApi {
     private static final long PATIENCE_SECONDS = 5;
     private static final String JSON = "application/json";
 
-    private final PaperVenue venue;
-    private final FaultPlan faults;
-    private final ExchangeEvents events;
+    private final Markets markets;
     private final Mailbox mailbox;
 
-    AdminApi(PaperVenue venue, FaultPlan faults, ExchangeEvents events, Mailbox mailbox) {
-        this.events = events;
-        this.venue = venue;
-        this.faults = faults;
+    /** A ledger's length at one moment, and what the accounts have then. */
+    private record LedgerPart(Path file, long bytes, String standings) {}
+
+    AdminApi(Markets markets, Mailbox mailbox) {
+        this.markets = markets;
         this.mailbox = mailbox;
     }
 
@@ -54,18 +56,28 @@ final class AdminApi {
         server.route(
                 "/admin/event",
                 exchange -> post(exchange, () -> {
-                    events.apply(Objects.toString(exchange.getRequestURI().getQuery(), ""));
+                    startEvent(AdminQuery.parse(exchange.getRequestURI().getQuery()));
                     return Json.object(json -> json.writeBooleanField("done", true));
                 }));
         server.route("/admin/deposit", exchange -> transfer(exchange, false));
         server.route("/admin/withdraw", exchange -> transfer(exchange, true));
     }
 
+    private void startEvent(AdminQuery query) {
+        final Collection<OpenMarket> selected = query.rest().contains("symbol=")
+                ? List.of(query.selectOne(markets))
+                : query.select(markets).values();
+        selected.forEach(market -> new ExchangeEvents(
+                        market.venue(), market.handlers(), market.player().synthetic())
+                .apply(query.rest()));
+    }
+
     private void transfer(HttpExchange exchange, boolean isWithdrawal) throws IOException {
-        post(
-                exchange,
-                () -> TransferRequest.parse(exchange.getRequestURI().getRawQuery(), isWithdrawal)
-                        .carryOut(venue));
+        post(exchange, () -> {
+            final AdminQuery query = AdminQuery.parse(exchange.getRequestURI().getRawQuery());
+            return TransferRequest.parse(query.rest().isEmpty() ? null : query.rest(), isWithdrawal)
+                    .carryOut(query.selectOne(markets).venue());
+        });
     }
 
     private void post(HttpExchange exchange, Supplier<Json.Body> action) throws IOException {
@@ -90,12 +102,16 @@ final class AdminApi {
         try (exchange) {
             final Map<Fault, Integer> rates = new EnumMap<>(Fault.class);
             try {
+                final AdminQuery query =
+                        AdminQuery.parse(exchange.getRequestURI().getQuery());
                 if (exchange.getRequestMethod().equals("POST")) {
-                    read(exchange.getRequestURI().getQuery(), rates);
+                    read(query.rest(), rates);
                 }
                 answer(exchange, OK, atTheVenue(() -> {
-                    rates.forEach(faults::rate);
-                    return StatusJson.write(faults.counts()).getBytes(StandardCharsets.UTF_8);
+                    final Collection<OpenMarket> selected =
+                            query.select(markets).values();
+                    selected.forEach(market -> rates.forEach(market.faults()::rate));
+                    return StatusJson.write(VenueStatus.faultsOf(selected)).getBytes(StandardCharsets.UTF_8);
                 }));
             } catch (IllegalArgumentException e) {
                 answer(exchange, BAD, error(String.valueOf(e.getMessage())));
@@ -106,7 +122,7 @@ final class AdminApi {
     }
 
     private static void read(String query, Map<Fault, Integer> rates) {
-        for (final String part : query == null ? new String[0] : query.split("&")) {
+        for (final String part : query.isEmpty() ? new String[0] : query.split("&")) {
             final int equals = part.indexOf('=');
             final Fault fault = equals < 0 ? null : Fault.of(part.substring(0, equals));
             final String rate = part.substring(equals + 1);
@@ -118,23 +134,47 @@ final class AdminApi {
         }
     }
 
-    /** The ledger as far as it is at one moment, and what the accounts have at that moment. */
     private void ledger(HttpExchange exchange) throws IOException {
-        record Moment(long bytes, String standings) {}
         try (exchange) {
-            final Moment moment = atTheVenue(() -> new Moment(
-                    venue.ledger().committedBytes(),
-                    new String(Json.bytes(Standings.of(venue)), StandardCharsets.UTF_8)));
-            final byte[] standings = moment.standings.getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
-            exchange.sendResponseHeaders(OK, moment.bytes + standings.length);
-            try (InputStream in = Files.newInputStream(venue.ledger().file());
-                    OutputStream out = exchange.getResponseBody()) {
-                copy(in, out, moment.bytes);
-                out.write(standings);
+            try {
+                final AdminQuery query =
+                        AdminQuery.parse(exchange.getRequestURI().getQuery());
+                send(
+                        exchange,
+                        atTheVenue(() -> query.select(markets).entrySet().stream()
+                                .map(each -> ledgerPart(
+                                        each.getKey(), each.getValue().venue()))
+                                .toList()));
+            } catch (IllegalArgumentException e) {
+                answer(exchange, BAD, error(String.valueOf(e.getMessage())));
+            } catch (TimeoutException e) {
+                answer(exchange, BUSY, error("the venue did not respond in time"));
             }
-        } catch (TimeoutException e) {
-            answer(exchange, BUSY, error("the venue did not respond in time"));
+        }
+    }
+
+    private LedgerPart ledgerPart(String name, PaperVenue venue) {
+        final Json.Body standings = Standings.of(venue, markets.slots().size() > 1 ? name : "");
+        return new LedgerPart(
+                venue.ledger().file(),
+                venue.ledger().committedBytes(),
+                new String(Json.bytes(standings), StandardCharsets.UTF_8));
+    }
+
+    private static void send(HttpExchange exchange, List<LedgerPart> parts) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
+        exchange.sendResponseHeaders(
+                OK,
+                parts.stream()
+                        .mapToLong(part -> part.bytes + part.standings.getBytes(StandardCharsets.UTF_8).length)
+                        .sum());
+        try (OutputStream out = exchange.getResponseBody()) {
+            for (final LedgerPart part : parts) {
+                try (InputStream in = Files.newInputStream(part.file)) {
+                    copy(in, out, part.bytes);
+                }
+                out.write(part.standings.getBytes(StandardCharsets.UTF_8));
+            }
         }
     }
 

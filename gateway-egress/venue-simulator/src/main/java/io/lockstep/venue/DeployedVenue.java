@@ -3,12 +3,12 @@ package io.lockstep.venue;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.DurableFiles;
-import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -17,55 +17,44 @@ import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The paper venue of a lasting dry run. It reopens when the deployment has gained a pair, and fsyncs its ledger every second. */
-final class DeployedVenue {
+/** The paper venue of a deployment. It follows the exchanges and pairs that the deployment gains. */
+final class DeployedVenue implements WorkLoop.Worker {
     private static final Logger LOG = LoggerFactory.getLogger(DeployedVenue.class);
 
+    private final Path dataDir;
+    private final boolean isLasting;
     private final Supplier<Config> file;
     private final Supplier<VenueConfig> loader;
+    private final VenueProcess venue;
+    private final Map<Path, Long> syncedBytes = new HashMap<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("venue-file").factory());
     private Config loaded = ConfigFactory.empty();
-    private volatile VenueConfig config;
-    private volatile boolean isOutdated;
-    private long syncedBytes;
     private String problem = "";
 
-    DeployedVenue(VenueConfig config, Supplier<Config> file, Supplier<VenueConfig> loader) {
-        this.loader = loader;
-        this.config = config;
+    /** @param isLasting whether it serves a dry run, whose ledgers are fsynced every second */
+    DeployedVenue(VenueConfig config, boolean isLasting, Supplier<Config> file, Supplier<VenueConfig> loader)
+            throws IOException {
+        this.isLasting = isLasting;
         this.file = file;
-    }
-
-    /** @return the exit code */
-    int run() {
-        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("venue-file").factory())) {
-            final var _ = timer.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
-            int exitCode;
-            do {
-                isOutdated = false;
-                exitCode = WorkLoop.run("venue-simulator", () -> new UntilOutdated(new VenueProcess(config)));
-            } while (exitCode == 0 && isOutdated);
-            return exitCode;
-        }
+        this.loader = loader;
+        dataDir = config.dataDir();
+        venue = new VenueProcess(config);
+        final var _ = timer.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
     }
 
     private void check() {
         try {
-            final Path ledger = config.dataDir().resolve(VenueLedger.FILE_NAME);
-            final long bytes = ledger.toFile().length();
-            if (bytes != syncedBytes) {
-                DurableFiles.forceCreated(ledger);
-                syncedBytes = bytes;
+            if (isLasting) {
+                syncLedgers();
             }
             final Config content = file.get();
-            final VenueConfig next = content.equals(loaded) ? config : loader.get();
-            loaded = content;
-            if (next.dataDir().equals(config.dataDir()) && !names(config).containsAll(names(next))) {
-                LOG.info(
-                        "reopening the paper venue with {} instruments",
-                        next.symbols().size());
-                config = next;
-                isOutdated = true;
+            if (!content.equals(loaded)) {
+                final VenueConfig next = loader.get();
+                if (next.dataDir().equals(dataDir)) {
+                    venue.markets().update(next);
+                }
+                loaded = content;
             }
             problem = "";
         } catch (IOException | RuntimeException e) {
@@ -76,37 +65,30 @@ final class DeployedVenue {
         }
     }
 
-    private static List<String> names(VenueConfig config) {
-        return config.symbols().stream()
-                .map(key -> VenueRegistry.instrumentName(key.venue(), key.symbol()))
-                .toList();
+    private void syncLedgers() throws IOException {
+        for (final MarketSlot slot : venue.markets().slots()) {
+            final Path ledger = slot.directory().resolve(VenueLedger.FILE_NAME);
+            final long bytes = ledger.toFile().length();
+            if (bytes != syncedBytes.getOrDefault(ledger, 0L)) {
+                DurableFiles.forceCreated(ledger);
+                syncedBytes.put(ledger, bytes);
+            }
+        }
     }
 
-    private final class UntilOutdated implements WorkLoop.Worker {
-        private final VenueProcess venue;
+    @Override
+    public int poll() {
+        return venue.poll();
+    }
 
-        UntilOutdated(VenueProcess venue) {
-            this.venue = venue;
-        }
+    @Override
+    public IdleStrategy idle() {
+        return venue.idle();
+    }
 
-        @Override
-        public int poll() {
-            return venue.poll();
-        }
-
-        @Override
-        public boolean isFinished() {
-            return isOutdated;
-        }
-
-        @Override
-        public IdleStrategy idle() {
-            return venue.idle();
-        }
-
-        @Override
-        public void close() {
-            venue.close();
-        }
+    @Override
+    public void close() {
+        timer.close();
+        venue.close();
     }
 }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<SyntheticSource.Frames> market) {
     private static final Pattern EVENT = Pattern.compile("([a-z-]+)=([a-z0-9.]+)(?:&symbol=(spot|usdm):([^&]+))?");
     private static final String FORMS =
-            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, price-level=N, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, quantity-step=N"
+            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, price-level=N, funding-in=SECONDS, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, quantity-step=N"
                     + " and price-step=N followed by &symbol=spot:NAME or &symbol=usdm:NAME";
 
     private static final long MIN_LEVEL_PPB = 500_000_000;
@@ -44,6 +44,7 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<
             case "maintenance" -> handlers.setMaintenance(isOn(value, query));
             case "fee-coin of a symbol" -> venue.payFeesIn(isOn(value, query) ? listing(event) : null);
             case "price-level" -> movePrices(value);
+            case "funding-in" -> synthetic("funding-in").fundIn(delayNs(value));
             case "keys-expire-in" -> venue.expireKeysIn(delayNs(value));
             case "delist-in of a symbol" -> delist(listing(event), delayNs(value));
             case "quantity-step of a symbol" -> changeStep(listing(event), value, false);
@@ -57,8 +58,11 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<
         if (ppb < MIN_LEVEL_PPB || ppb > MAX_LEVEL_PPB) {
             throw new IllegalArgumentException("price-level must be 0.5 to 2, but is " + level);
         }
-        market.orElseThrow(() -> new IllegalArgumentException("price-level needs the source synthetic"))
-                .movePrices(ppb);
+        synthetic("price-level").movePrices(ppb);
+    }
+
+    private SyntheticSource.Frames synthetic(String event) {
+        return market.orElseThrow(() -> new IllegalArgumentException(event + " needs the source synthetic"));
     }
 
     private static boolean isOn(String value, String query) {

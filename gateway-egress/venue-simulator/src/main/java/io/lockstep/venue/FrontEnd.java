@@ -41,6 +41,9 @@ public interface FrontEnd {
         return VenueRegistry.exchange(venue).find(FrontEnd.class);
     }
 
+    /** Whether a request's path belongs to this exchange's protocol. */
+    boolean serves(String path);
+
     /** @param settings all of {@code venue.conf} */
     Server configure(Config settings);
 

@@ -1,11 +1,13 @@
 package io.lockstep.venue;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.common.Decimals;
 import io.lockstep.venue.exchange.common.Json;
 import io.lockstep.venue.exchange.listing.Market;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
@@ -18,9 +20,26 @@ import java.util.Map;
  * fund won by taking positions over.
  */
 final class Standings {
-    private Standings() {}
+    private final String exchange;
 
-    static Json.Body of(PaperVenue venue) {
+    private Standings(String exchange) {
+        this.exchange = exchange;
+    }
+
+    /** @param exchange added to each line, unless it is empty */
+    static Json.Body of(PaperVenue venue, String exchange) {
+        return new Standings(exchange).lines(venue);
+    }
+
+    private void endLine(JsonGenerator json) throws IOException {
+        if (!exchange.isEmpty()) {
+            json.writeStringField("exchange", exchange);
+        }
+        json.writeEndObject();
+        json.writeRaw('\n');
+    }
+
+    private Json.Body lines(PaperVenue venue) {
         return json -> {
             json.setRootValueSeparator(null);
             for (final PaperAccount account : venue.orders().accounts()) {
@@ -45,18 +64,17 @@ final class Standings {
         return market == Market.USDM && account.isUnified() ? List.of() : account.balances(market);
     }
 
-    private static Json.Body insurance(String asset, long units) {
+    private Json.Body insurance(String asset, long units) {
         return json -> {
             json.writeStartObject();
             json.writeStringField("fact", "insurance");
             json.writeStringField("asset", asset);
             json.writeStringField("amount", Decimals.money(units));
-            json.writeEndObject();
-            json.writeRaw('\n');
+            endLine(json);
         };
     }
 
-    private static Json.Body balance(PaperAccount account, Market market, String asset, BigInteger units) {
+    private Json.Body balance(PaperAccount account, Market market, String asset, BigInteger units) {
         return json -> {
             json.writeStartObject();
             json.writeStringField("fact", "balance");
@@ -64,12 +82,11 @@ final class Standings {
             json.writeStringField("market", market.name());
             json.writeStringField("asset", asset);
             json.writeStringField("amount", Decimals.money(units));
-            json.writeEndObject();
-            json.writeRaw('\n');
+            endLine(json);
         };
     }
 
-    private static Json.Body position(PaperAccount account, Holding holding) {
+    private Json.Body position(PaperAccount account, Holding holding) {
         return json -> {
             json.writeStartObject();
             json.writeStringField("fact", "position");
@@ -78,8 +95,7 @@ final class Standings {
             json.writeStringField("symbol", holding.listing().symbol());
             json.writeStringField("quantity", holding.listing().quantity(holding.positionLots()));
             json.writeNumberField("open", holding.open().size());
-            json.writeEndObject();
-            json.writeRaw('\n');
+            endLine(json);
         };
     }
 }

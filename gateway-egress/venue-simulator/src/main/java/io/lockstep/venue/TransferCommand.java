@@ -1,6 +1,7 @@
 package io.lockstep.venue;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.net.URI;
@@ -52,6 +53,13 @@ abstract class TransferCommand implements Callable<Integer> {
             description = "The account's API key (default: ${DEFAULT-VALUE}).")
     private String account = TransferRequest.DEFAULT_ACCOUNT;
 
+    @Option(
+            names = "--exchange",
+            paramLabel = "NAME",
+            completionCandidates = ExchangeNames.class,
+            description = "Which exchange, if the venue has several: ${COMPLETION-CANDIDATES}.")
+    private String exchange = "";
+
     @Option(names = "--market", paramLabel = "spot|usdm", description = "Which wallet (default: ${DEFAULT-VALUE}).")
     private String market = "spot";
 
@@ -70,7 +78,8 @@ abstract class TransferCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final String query = "?amount=" + encode(amount) + "&asset=" + encode(asset) + "&account=" + encode(account)
-                + "&market=" + encode(market) + "&silent=" + isSilent;
+                + "&market=" + encode(market) + "&silent=" + isSilent
+                + (exchange.isEmpty() ? "" : "&exchange=" + encode(exchange));
         try (StatusClient client = new StatusClient(TIMEOUT)) {
             final HttpResponse<String> response =
                     client.send("POST", statusUrl.resolve("/admin/" + spec.name() + query));

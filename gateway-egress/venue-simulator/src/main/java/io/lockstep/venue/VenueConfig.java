@@ -1,6 +1,7 @@
 package io.lockstep.venue;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
@@ -10,6 +11,7 @@ import io.lockstep.gatewayingress.feed.Speed;
 import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.secrets.Secrets;
 import io.lockstep.venue.exchange.listing.Market;
 import io.lockstep.venue.exchange.order.Fees;
@@ -26,6 +28,7 @@ import io.lockstep.venue.server.ServerSettings;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param startsAtOnce whether the market plays before somebody listens
  * @param checksFunds whether spot orders must be covered by the balance
  * @param balances what every account begins with, by asset, in 10^-8 of it
+ * @param exchanges the settings of each exchange's market, by its name; empty if one market serves all protocols
  */
 public record VenueConfig(
         String host,
@@ -59,13 +63,63 @@ public record VenueConfig(
         List<FrontEnd.Server> frontEnds,
         ServerSettings server,
         String httpHost,
-        int httpPort) {
+        int httpPort,
+        Map<String, VenueConfig> exchanges,
+        String firstExchange) {
+    private static final List<String> PROCESS_SETTINGS =
+            List.of("host", "port", "http-host", "http-port", "data-dir", "exchanges", "first-exchange");
     private static final int MONEY_EXPONENT = -8;
     private static final long CREDITS_UNITS = 100_00000000L;
 
     /** @throws RuntimeException that says what is wrong */
     public static VenueConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("venue", file, settings);
+        final Config entries = config.getConfig("exchanges");
+        entries.root().keySet().forEach(name -> requireExchange("an entry of exchanges", name));
+        final Map<String, VenueConfig> exchanges = new LinkedHashMap<>();
+        for (final String name : VenueRegistry.names()) {
+            if (entries.hasPath(name)) {
+                exchanges.put(name, ofExchange(name, entries.getConfig(name), config));
+            }
+        }
+        final String first = config.getString("first-exchange");
+        return of(
+                config,
+                exchanges,
+                first.isEmpty()
+                        ? exchanges.keySet().stream().findFirst().orElse("")
+                        : requireExchange("first-exchange", first));
+    }
+
+    private static String requireExchange(String setting, String name) {
+        if (VenueRegistry.find(name) == null) {
+            throw new IllegalArgumentException(
+                    setting + " must be one of " + VenueRegistry.names() + ", but is \"" + name + '"');
+        }
+        return name;
+    }
+
+    private static VenueConfig ofExchange(String name, Config entry, Config common) {
+        try {
+            for (final String setting : PROCESS_SETTINGS) {
+                if (entry.hasPath(setting)) {
+                    throw new IllegalArgumentException(
+                            setting + " applies to all exchanges. Set venue." + setting + " instead");
+                }
+            }
+            ConfigFiles.requireKnownSettings("venue", new SettingsFile(entry.atKey("venue"), List.of()));
+            return of(entry.withFallback(common), Map.of(), "");
+        } catch (IllegalArgumentException | ConfigException e) {
+            throw new IllegalArgumentException("exchanges." + name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The settings of each market. A single market for all protocols has the empty name. */
+    Map<String, VenueConfig> markets() {
+        return exchanges.isEmpty() ? Map.of("", this) : exchanges;
+    }
+
+    private static VenueConfig of(Config config, Map<String, VenueConfig> exchanges, String firstExchange) {
         return new VenueConfig(
                 config.getString("host"),
                 config.getInt("port"),
@@ -94,7 +148,9 @@ public record VenueConfig(
                         faults(config.getConfig("faults")),
                         Restrictions.of(config.getConfig("restrictions"))),
                 config.getString("http-host"),
-                config.getInt("http-port"));
+                config.getInt("http-port"),
+                exchanges,
+                firstExchange);
     }
 
     /** The instruments of a live source for the names in the setting {@code symbols}. */

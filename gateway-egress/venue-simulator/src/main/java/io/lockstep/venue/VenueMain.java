@@ -124,17 +124,22 @@ public final class VenueMain implements Callable<Integer> {
         faults.forEach(fault -> settings.add("faults.ppm." + fault));
         return settings.run((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
-            if (file != null
-                    && SettingsFile.read(file).isDeployment()
-                    && (LiveFeeds.isLive(config.source())
-                            || Deployment.load(file).isSynthetic())) {
-                final SelectedInstruments selected = SelectedInstruments.of(Deployment.load(file));
+            if (file != null && SettingsFile.read(file).isDeployment()) {
+                final Deployment deployment = Deployment.load(file);
+                final boolean isLasting = deployment.isSynthetic()
+                        || config.markets().values().stream().anyMatch(market -> LiveFeeds.isLive(market.source()));
+                final SelectedInstruments selected = SelectedInstruments.of(deployment);
                 final Supplier<Config> pairs = new ChangedFile<>(selected.file(), selected::content);
                 final Supplier<Config> content = new ChangedFile<>(
                         FirmFile.withoutCell(file),
                         () -> SettingsFile.read(file).content());
-                return new DeployedVenue(
-                        config, () -> content.get().withFallback(pairs.get()), () -> VenueConfig.load(file, all))::run;
+                return () -> WorkLoop.run(
+                        "venue-simulator",
+                        () -> new DeployedVenue(
+                                config,
+                                isLasting,
+                                () -> content.get().withFallback(pairs.get()),
+                                () -> VenueConfig.load(file, all)));
             }
             return () -> WorkLoop.run("venue-simulator", () -> new VenueProcess(config));
         });

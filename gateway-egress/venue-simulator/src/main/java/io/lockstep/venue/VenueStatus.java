@@ -1,13 +1,16 @@
 package io.lockstep.venue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.faults.Fault;
 import io.lockstep.venue.faults.FaultPlan;
-import io.lockstep.venue.server.VenueServer;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
-/** The paper venue's {@code /status}, and the source of its metrics. */
+/** The paper venue's {@code /status}, and the source of its metrics. The counts are sums over its open markets. */
 record VenueStatus(
         long frames,
         @JsonProperty("sourceEnded") boolean isFinished,
@@ -19,21 +22,49 @@ record VenueStatus(
         @JsonProperty("ordersOpen") long open,
         long trades,
         @JsonProperty("requestsLimited") long limited,
-        Map<Fault, FaultPlan.Count> faults) {
-    static final VenueStatus NONE = new VenueStatus(0, false, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
+        Map<Fault, FaultPlan.Count> faults,
+        List<MarketStatus> markets) {
+    /**
+     * @param exchange empty for a single market that serves all protocols
+     * @param problem why it is not open, or empty
+     */
+    record MarketStatus(String exchange, String source, boolean open, String problem) {
+        static MarketStatus of(MarketSlot slot) {
+            final boolean isOpen = slot.market() != null;
+            return new MarketStatus(slot.exchange(), slot.source(), isOpen, isOpen ? "" : slot.problem());
+        }
+    }
 
-    static VenueStatus of(PaperVenue venue, VenueServer server, Player player, FaultPlan faults) {
+    static VenueStatus of(List<MarketSlot> slots) {
+        final List<OpenMarket> open =
+                slots.stream().flatMap(slot -> Stream.ofNullable(slot.market())).toList();
         return new VenueStatus(
-                player.frames(),
-                player.isFinished(),
-                server.handlers().marketStreams().size(),
-                server.handlers().userStreams(),
-                venue.orders().receivedCount(),
-                venue.orders().acceptedCount(),
-                venue.orders().rejectedCount(),
-                venue.orders().openCount(),
-                venue.orders().tradeCount(),
-                server.handlers().limited(),
-                faults.counts());
+                sum(open, each -> each.player().frames()),
+                !slots.isEmpty()
+                        && open.stream()
+                                        .filter(each -> each.player().isFinished())
+                                        .count()
+                                == slots.size(),
+                (int) sum(open, each -> each.handlers().marketStreams().size()),
+                (int) sum(open, each -> each.handlers().userStreams()),
+                sum(open, each -> each.venue().orders().receivedCount()),
+                sum(open, each -> each.venue().orders().acceptedCount()),
+                sum(open, each -> each.venue().orders().rejectedCount()),
+                sum(open, each -> each.venue().orders().openCount()),
+                sum(open, each -> each.venue().orders().tradeCount()),
+                sum(open, each -> each.handlers().limited()),
+                faultsOf(open),
+                slots.stream().map(MarketStatus::of).toList());
+    }
+
+    static Map<Fault, FaultPlan.Count> faultsOf(Collection<OpenMarket> markets) {
+        final Map<Fault, FaultPlan.Count> all = new EnumMap<>(Fault.class);
+        markets.forEach(market ->
+                market.faults().counts().forEach((fault, count) -> all.merge(fault, count, FaultPlan.Count::plus)));
+        return all;
+    }
+
+    private static long sum(List<OpenMarket> markets, ToLongFunction<OpenMarket> count) {
+        return markets.stream().mapToLong(count).sum();
     }
 }

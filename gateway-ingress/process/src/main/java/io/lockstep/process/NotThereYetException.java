@@ -7,11 +7,27 @@ import org.jspecify.annotations.Nullable;
 public final class NotThereYetException extends IOException {
     private static final long serialVersionUID = 1L;
 
+    private final boolean isRejection;
+
     /**
      * @param message what is missing, and what to do should it not come by itself
      * @param cause null where it answers
      */
     public NotThereYetException(String message, @Nullable Throwable cause) {
+        this(message, cause, false);
+    }
+
+    private NotThereYetException(String message, @Nullable Throwable cause, boolean isRejection) {
         super(message, cause);
+        this.isRejection = isRejection;
+    }
+
+    /** The server has responded with an error that can be a rate limit, so retries must back off. */
+    public static NotThereYetException rejected(String message, @Nullable Throwable cause) {
+        return new NotThereYetException(message, cause, true);
+    }
+
+    public boolean isRejection() {
+        return isRejection;
     }
 }

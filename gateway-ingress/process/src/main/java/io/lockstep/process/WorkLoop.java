@@ -98,6 +98,7 @@ public final class WorkLoop {
     /** Tries until it opens; while it cannot, the reason is told once. */
     private static Worker open(String name, Opener opener, AtomicBoolean running) throws IOException {
         final IdleStrategy betweenTries = new SleepingMillisIdleStrategy(BETWEEN_TRIES_MS);
+        final RetryDelay delay = new RetryDelay();
         String told = "";
         while (running.get()) {
             try {
@@ -107,7 +108,9 @@ public final class WorkLoop {
                     told = String.valueOf(e.getMessage());
                     LOG.warn("{} is waiting: {}", name, told);
                 }
-                betweenTries.idle();
+                for (int left = delay.secondsAfter(e); left > 0 && running.get(); left--) {
+                    betweenTries.idle();
+                }
             }
         }
         return NOTHING;

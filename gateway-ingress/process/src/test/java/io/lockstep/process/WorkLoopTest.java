@@ -79,7 +79,7 @@ class WorkLoopTest {
     @Test
     void doesNotWaitForAnAnswerThatWillNotChange() throws IOException {
         final int port = FreePorts.reserve(1);
-        startVenue(port, 404);
+        startVenue(port, 451);
         final int exit = WorkLoop.run("feed", () -> new OneRound(bodies.get(venue(port), "/")), running);
         assertThat(exit).isEqualTo(2);
     }

@@ -48,24 +48,39 @@ public final class FeedFactory {
 
     private FeedFactory() {}
 
+    /** @throws IOException if no instrument has a source, or a live source has invalid settings */
+    static void validate(FeedConfig config, List<InstrumentKey> keys) throws IOException {
+        final List<String> sources = config.sourcesOf(keys);
+        if (sources.isEmpty() && !keys.isEmpty()) {
+            throw new IOException("source " + config.source()
+                    + " has none of the cell's instruments. Change the source, or use --cell with a cell"
+                    + " that trades at this exchange; ops/config has examples");
+        }
+        for (final String source : sources) {
+            if (LiveFeeds.isLive(source)) {
+                LiveFeeds.validate(source, config.live());
+            }
+        }
+    }
+
     /**
-     * Opens it.
+     * Opens instruments of one exchange.
      *
      * @param listener is told what market data does not tell, where the source is live
      * @param bell is rung when something has arrived
      * @throws IOException that says what is wrong with the source
      */
-    static Opened open(FeedConfig config, List<InstrumentKey> keys, MarketData market, LiveListener listener, Bell bell)
+    static Opened open(
+            FeedConfig config,
+            String source,
+            List<InstrumentKey> keys,
+            MarketData market,
+            LiveListener listener,
+            Bell bell)
             throws IOException {
         final FeedSettings settings = new FeedSettings(config.silenceTimeoutNs(), HEARTBEAT_NS);
-        final String source = config.source();
         if (!LiveFeeds.isLive(source)) {
-            return openPlayed(config, keys, market, settings);
-        }
-        if (keys.stream().noneMatch(key -> LiveFeeds.has(source, key.venue()))) {
-            throw new IOException("source " + source
-                    + " has none of the cell's instruments. Change the source, or use --cell with a cell"
-                    + " that trades at this exchange; ops/config has examples");
+            return openPlayed(config, source, keys, market, settings);
         }
         return LiveFeeds.open(new LiveFeeds.Plan(
                 source, config.live(), keys, settings, _ -> market, listener, bell, Units::withRoomIn));
@@ -152,10 +167,11 @@ public final class FeedFactory {
     }
 
     private static Opened openPlayed(
-            FeedConfig config, List<InstrumentKey> keys, MarketData market, FeedSettings settings) throws IOException {
-        final List<FeedInstrument> instruments = rules(config.source(), keys);
+            FeedConfig config, String source, List<InstrumentKey> keys, MarketData market, FeedSettings settings)
+            throws IOException {
+        final List<FeedInstrument> instruments = rules(source, keys);
         final FeedProtocol<?> protocol = FeedAdapter.playback(instruments, settings, market);
-        final FrameSource frames = frames(config.source(), config.seed());
+        final FrameSource frames = frames(source, config.seed());
         return new Opened(new PlayedFeed(frames, protocol, config.speed()), instruments, protocol, null);
     }
 }

@@ -6,8 +6,10 @@ import io.lockstep.gatewayingress.feed.protocol.BookStatus;
 import io.lockstep.gatewayingress.feed.protocol.FeedCounters;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.prometheus.client.Collector;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -30,7 +32,7 @@ final class FeedHealthMetrics extends Collector {
     }
 
     private Stream<Venue> traded() {
-        return protocols.getFirst().venues().stream()
+        return FeedMetrics.venues(protocols).stream()
                 .filter(venue -> groupsAt(venue).findAny().isPresent());
     }
 
@@ -43,9 +45,12 @@ final class FeedHealthMetrics extends Collector {
         return new VenueSample(venue, false, 0, clock.getAsLong());
     }
 
-    void sample() {
+    /** @param awaited markets without trading rules so far, which count as down */
+    void sample(Set<Venue> awaited) {
         final List<VenueSample> before = venues;
-        venues = traded().map(venue -> next(before.stream()
+        venues = Stream.concat(traded(), awaited.stream())
+                .distinct()
+                .map(venue -> next(before.stream()
                         .filter(sample -> sample.venue() == venue)
                         .findFirst()
                         .orElseGet(() -> first(venue))))

@@ -1,7 +1,6 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.Release;
-import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.WorkLoop;
@@ -88,24 +87,22 @@ public final class FeedMain implements Callable<Integer> {
             final FeedConfig config = FeedConfig.load(file, all);
             cell = cell == null ? SettingsFile.ifDeployment(file) : cell;
             final List<InstrumentKey> keys = instruments();
-            if (file != null && Deployment.isStrict(file)) {
-                requireLivePrices(file, config, keys);
+            final boolean isLive = file != null
+                    && Deployment.isStrict(file)
+                    && Deployment.load(file).environment() == Mode.LIVE;
+            if (isLive) {
+                FeedOrigin.requireExchange(config, keys);
             }
             final Supplier<List<InstrumentKey>> listed =
                     cell == null ? () -> keys : new ChangedFile<>(FirmFile.withoutCell(cell), this::instruments);
             final Supplier<List<Entry>> selected = selected(SettingsFile.ifDeployment(file));
             final Supplier<List<InstrumentKey>> known = () -> withSelected(listed.get(), selected.get());
             final Supplier<Set<Integer>> released = () -> released(listed.get(), selected.get());
-            return () -> WorkLoop.run("feed", () -> {
-                final Set<Integer> unneeded = released.get();
-                return new FeedProcess(
-                        config,
-                        known.get().stream()
-                                .filter(key -> !unneeded.contains(key.instrumentId()))
-                                .toList(),
-                        known,
-                        released);
-            });
+            final Supplier<FeedConfig> current = file == null
+                    ? () -> config
+                    : new ChangedFile<>(FirmFile.withoutCell(file), () -> FeedConfig.load(file, all));
+            final CellSubscriptions.Inputs inputs = new CellSubscriptions.Inputs(known, released, current);
+            return () -> WorkLoop.run("feed", () -> new FeedProcess(config, inputs, isLive));
         });
     }
 
@@ -137,13 +134,5 @@ public final class FeedMain implements Callable<Integer> {
         return CellConfig.instruments(cell).stream()
                 .map(CellConfig.Instrument::key)
                 .toList();
-    }
-
-    /** The engine rejects new risk on other prices, but they would still trigger a live account's stops. */
-    static void requireLivePrices(Path file, FeedConfig config, List<InstrumentKey> keys) {
-        if (Deployment.load(file).environment() == Mode.LIVE && FeedOrigin.of(config, keys) != MarketOrigin.EXCHANGE) {
-            throw new IllegalArgumentException("the account is LIVE, but source " + config.source()
-                    + " is not the exchange. Correct it, or for your own relay set relays-exchange = true");
-        }
     }
 }

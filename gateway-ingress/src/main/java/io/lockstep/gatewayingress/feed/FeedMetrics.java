@@ -8,6 +8,7 @@ import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.process.AeronMetrics;
 import io.lockstep.process.log.LogWriter;
 import io.prometheus.client.Collector;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.CounterMetricFamily;
 import io.prometheus.client.GaugeMetricFamily;
@@ -44,7 +45,7 @@ final class FeedMetrics extends Collector {
                 new CounterMetricFamily("lockstep_feed_frames", "Frames received", List.of("venue"));
         final CounterMetricFamily dropped = new CounterMetricFamily(
                 "lockstep_feed_frames_dropped", "Frames dropped, by reason", List.of("venue", "reason"));
-        for (Venue venue : protocols.getFirst().venues()) {
+        for (Venue venue : venues(protocols)) {
             frames.addMetric(List.of(venue.name()), (double) sum(protocols, venue, FeedCounters::frames));
             for (DropReason reason : DropReason.values()) {
                 final long count = sum(protocols, venue, counters -> counters.dropped(reason));
@@ -76,9 +77,18 @@ final class FeedMetrics extends Collector {
                                 writer.acknowledged()));
     }
 
-    /** Adds up a counter over the groups of a feed, which all have the same venues. */
+    static List<Venue> venues(List<FeedProtocol<?>> protocols) {
+        return protocols.stream()
+                .flatMap(protocol -> protocol.venues().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Adds up a counter over the groups of the venue's exchange. */
     static long sum(List<FeedProtocol<?>> protocols, Venue venue, ToLongFunction<FeedCounters> counter) {
         return protocols.stream()
+                .filter(protocol -> protocol.venues().contains(venue))
                 .map(protocol -> protocol.counters(venue))
                 .mapToLong(counter)
                 .sum();

@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.feed;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.MarketOrigin;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
@@ -16,23 +17,17 @@ import io.lockstep.process.status.StatusSampler;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.process.wake.Bell;
 import io.prometheus.client.Collector;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,19 +44,12 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     private final ClusterLink link;
     private final SettledMarket settled;
     private final MarketFilter filter;
-    /** The instruments of the start, and then each group that was added later, with its own connections. */
+    private final CellSubscriptions subscriptions;
+    /** Instruments of one exchange that were opened together, with their own connections. */
     private final List<FeedFactory.Opened> groups = new ArrayList<>();
-    /** The watcher's own list of them, which includes the pending changes. */
-    private final List<FeedFactory.Opened> watched = new ArrayList<>();
     /** Those of the groups; the status server reads them. */
     private final List<FeedProtocol<?>> protocols = new CopyOnWriteArrayList<>();
-    /** Prepared by the watcher, and not yet taken by the feed's thread. */
-    private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
 
-    private record Change(FeedFactory.@Nullable Opened closed, FeedFactory.@Nullable Opened opened) {}
-
-    private final ScheduledExecutorService watcherThread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("cell-file").factory());
     private final Pulse pulse = new Pulse();
     private final StatusSampler sampler;
     private final StatusServer statusServer;
@@ -69,34 +57,31 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
     private final Definitions definitions;
     private final LostBooks lostBooks;
     /** The number of groups whose instruments the engine knows. */
-    private int definedGroups = 1;
+    private int definedGroups;
 
     private boolean finishedTold;
     private long timerNs;
-    private volatile Set<Integer> released = Set.of();
     private volatile FeedProcessStatus status = FeedProcessStatus.STARTING;
 
-    /**
-     * @param keys the instruments to start with
-     * @param cellFile reads the current instruments; called once a second
-     * @param releasedIds reads those of them that pair lists no longer need
-     */
-    public FeedProcess(
-            FeedConfig config,
-            List<InstrumentKey> keys,
-            Supplier<List<InstrumentKey>> cellFile,
-            Supplier<Set<Integer>> releasedIds)
-            throws IOException {
+    /** @param isLive whether a live account trades on the prices, so that only exchanges are accepted as sources */
+    FeedProcess(FeedConfig config, CellSubscriptions.Inputs inputs, boolean isLive) throws IOException {
         final Principals.Principal principal = config.principals().read().require(config.principal());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
-        final MarketOrigin origin = FeedOrigin.of(config, keys);
-        market = new MarketDataWriter(writer, origin);
+        final List<InstrumentKey> keys = inputs.instruments().get();
+        market = new MarketDataWriter(writer);
         final Bell bell = new Bell();
         settled = new SettledMarket(market);
         filter = new MarketFilter(settled, config.fullRecording(), market::isConflating, this::resynchronise);
         definitions = new Definitions(writer, settled, List.of());
         definitions.onSuspect(this::refreshRules);
-        add(FeedFactory.open(config, keys, filter, this, bell));
+        subscriptions = new CellSubscriptions(config, inputs, (current, source, some) -> {
+            if (isLive) {
+                FeedOrigin.requireExchange(current, some);
+            }
+            return FeedFactory.open(current, source, some, filter, this, bell);
+        });
+        subscriptions.drain(this::apply);
+        definedGroups = groups.size();
         lostBooks = new LostBooks(config.sourceId(), this::resynchronise);
         market.listen((sequence, id) -> lostBooks.onState(sequence, writer.acknowledged(), id));
         runtime = new RuntimeDirectory("feed");
@@ -112,78 +97,34 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
             }
         });
         statusServer = new StatusServer(
-                config.httpHost(), config.httpPort(), metrics, sampler.fresh(() -> status), writer::isConnected);
+                config.httpHost(), config.httpPort(), metrics, sampler.fresh(() -> status), this::isReady);
         statusServer.livesWhile(pulse::isFelt);
         LOG.info(
                 "feed started with source {} (origin {}), status at http://{}:{}/status",
-                config.source(),
-                origin,
+                String.join(", ", config.sourcesOf(keys)),
+                FeedOrigin.of(config, keys),
                 config.httpHost(),
                 statusServer.port());
-        final InstrumentWatcher<FeedFactory.Opened> watcher =
-                new InstrumentWatcher<>(running(config, keys), cellFile, FeedProcess::instrumentIds, more -> {
-                    if (FeedOrigin.of(config, more) != origin) {
-                        throw new IOException("source " + config.source() + " does not serve " + more
-                                + " from the same origin, " + origin);
-                    }
-                    return requireListed(FeedFactory.open(config, more, filter, this, bell), more);
-                });
-        watched.addAll(groups);
-        final var _ = watcherThread.scheduleWithFixedDelay(() -> watch(watcher, releasedIds), 1, 1, TimeUnit.SECONDS);
     }
 
-    /** An exchange may not list a market while it is closed. The watcher then requests it again. */
-    private List<InstrumentKey> running(FeedConfig config, List<InstrumentKey> keys) {
-        final List<Integer> listed = instrumentIds(groups.getFirst());
-        return keys.stream()
-                .filter(key -> listed.contains(key.instrumentId()) || !LiveFeeds.isLive(config.source()))
-                .toList();
+    /** One exchange suffices, so that another's outage does not hold up the deployment. */
+    private boolean isReady() {
+        return writer.isConnected()
+                && (!protocols.isEmpty() || subscriptions.unserved().isEmpty());
     }
 
-    /** A group is replaced only once its successor has its trading rules, so that the other instruments pause briefly. */
-    private void watch(InstrumentWatcher<FeedFactory.Opened> watcher, Supplier<Set<Integer>> releasedIds) {
-        try {
-            final Set<Integer> ids = releasedIds.get();
-            watcher.release(ids);
-            final List<FeedFactory.Opened> affected = ids.equals(released) ? List.of() : List.copyOf(watched);
-            released = ids;
-            for (final FeedFactory.Opened group : affected) {
-                final List<Integer> members = instrumentIds(group);
-                if (watcher.isMostlyReleased(members)) {
-                    request(new Change(group, watcher.reopen(members)));
-                }
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot unsubscribe from the pairs that were dropped: {}", e.getMessage());
-        }
-        Optional.ofNullable(watcher.check()).ifPresent(group -> request(new Change(null, group)));
+    private void apply(CellSubscriptions.Change change) {
+        Optional.ofNullable(change.closed()).ifPresent(this::remove);
+        Optional.ofNullable(change.opened()).ifPresent(group -> add(group, change.origin()));
     }
 
-    private static List<Integer> instrumentIds(FeedFactory.Opened group) {
-        return group.instruments().stream().map(FeedInstrument::instrumentId).toList();
-    }
-
-    private void request(Change change) {
-        watched.remove(change.closed());
-        Optional.ofNullable(change.opened()).ifPresent(watched::add);
-        changes.add(change);
-    }
-
-    /** The watcher then retries: a paper venue lists a new instrument only once it has reopened. */
-    private static FeedFactory.Opened requireListed(FeedFactory.Opened group, List<InstrumentKey> keys)
-            throws IOException {
-        if (group.instruments().isEmpty()) {
-            group.close();
-            throw new IOException("the source lists none of " + keys);
-        }
-        return group;
-    }
-
-    private void add(FeedFactory.Opened group) {
+    private void add(FeedFactory.Opened group, MarketOrigin origin) {
+        group.instruments().forEach(each -> market.setOrigin(each.instrumentId(), origin));
         group.protocol().status().forEach(book -> settled.hear(book.instrument()));
         definitions.add(group.instruments());
         groups.add(group);
         protocols.add(group.protocol());
+        LOG.info("subscribed to {} (origin {})", symbols(group), origin);
     }
 
     private void remove(FeedFactory.Opened group) {
@@ -191,12 +132,14 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
         groups.remove(group);
         protocols.remove(group.protocol());
         group.instruments().forEach(each -> filter.feedState(each.instrumentId(), FeedState.STALE));
-        watcherThread.execute(group::close); // it waits for its connections
+        subscriptions.closeInBackground(group);
         LOG.info("unsubscribed from {}", symbols(group));
     }
 
     private static List<String> symbols(FeedFactory.Opened group) {
-        return group.instruments().stream().map(FeedInstrument::symbol).toList();
+        return group.instruments().stream()
+                .map(each -> VenueRegistry.instrumentName(each.venue(), each.symbol()))
+                .toList();
     }
 
     private void refreshRules(int instrumentId) {
@@ -237,23 +180,17 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     private void onTimer(long nowNs) {
         definedGroups = definitions.isIdle() ? groups.size() : definedGroups;
-        filter.release(released);
-        final Change change = changes.poll();
-        if (change != null && change.closed() != null) {
-            remove(change.closed());
-        }
-        if (change != null && change.opened() != null) {
-            add(change.opened());
-            LOG.info("added {} from the cell file", symbols(change.opened()));
-        }
+        filter.release(subscriptions.released());
+        subscriptions.drain(this::apply);
         protocols.subList(0, definedGroups).forEach(protocol -> protocol.onTimer(nowNs));
         filter.onTimer();
     }
 
     private void sampleStatus() {
-        health.sample();
-        final boolean isFinished = groups.stream().allMatch(each -> each.feed().isFinished());
-        status = FeedProcessStatus.of(protocols, market, writer, isFinished);
+        health.sample(subscriptions.awaitedVenues());
+        final boolean isFinished = !groups.isEmpty()
+                && groups.stream().allMatch(each -> each.feed().isFinished());
+        status = FeedProcessStatus.of(protocols, market, writer, isFinished, subscriptions.unserved());
         if (isFinished && !finishedTold) {
             finishedTold = true;
             LOG.info("the source has ended: {}", FeedMetrics.books(protocols));
@@ -298,10 +235,8 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     @Override
     public void close() {
-        watcherThread.shutdownNow();
-        CloseHelper.quietCloseAll(statusServer, link);
+        CloseHelper.quietCloseAll(subscriptions, statusServer, link);
         CloseHelper.quietCloseAll(groups);
-        changes.forEach(change -> CloseHelper.quietClose(change.opened()));
         CloseHelper.quietCloseAll(driver, runtime);
     }
 }

@@ -19,8 +19,12 @@ record FeedProcessStatus(
         long conflated,
         long resends,
         long unknownFields,
-        List<Book> books) {
-    static final FeedProcessStatus STARTING = new FeedProcessStatus(false, false, 0, 0, 0, 0, List.of());
+        List<Book> books,
+        List<Unserved> unserved) {
+    static final FeedProcessStatus STARTING = new FeedProcessStatus(false, false, 0, 0, 0, 0, List.of(), List.of());
+
+    /** An instrument of the cell that the feed does not publish. */
+    record Unserved(int instrument, String symbol, String venue, String reason) {}
 
     record Book(int instrument, String symbol, String venue, String phase) {
         private static Book of(BookStatus status) {
@@ -33,7 +37,11 @@ record FeedProcessStatus(
     }
 
     static FeedProcessStatus of(
-            List<FeedProtocol<?>> protocols, MarketDataWriter market, LogWriter writer, boolean finished) {
+            List<FeedProtocol<?>> protocols,
+            MarketDataWriter market,
+            LogWriter writer,
+            boolean finished,
+            List<Unserved> unserved) {
         return new FeedProcessStatus(
                 writer.isConnected(),
                 finished,
@@ -43,6 +51,7 @@ record FeedProcessStatus(
                 protocols.stream()
                         .mapToLong(protocol -> protocol.unknownFields().total())
                         .sum(),
-                FeedMetrics.books(protocols).stream().map(Book::of).toList());
+                FeedMetrics.books(protocols).stream().map(Book::of).toList(),
+                unserved);
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed;
 
+import io.lockstep.process.RetryDelay;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -13,13 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds instruments that were added to the cell file, and opens separate connections for them, so that the running order books are not
- * interrupted. Opening waits for the venue, so {@link #check} runs on a thread of its own.
+ * interrupted. Opening waits for the venue, so {@link #check} runs once a second on a thread of its own.
  */
 final class InstrumentWatcher<T> {
     private static final Logger LOG = LoggerFactory.getLogger(InstrumentWatcher.class);
-
-    /** After a failure, such as a symbol that the venue does not list, the pause before the next request doubles up to this many checks. */
-    static final int RETRY_CHECKS = 60;
 
     /** Opens the market data of some instruments. */
     @FunctionalInterface
@@ -35,7 +33,7 @@ final class InstrumentWatcher<T> {
     private Set<Integer> released = Set.of();
     private String lastError = "";
     private int checksUntilRetry;
-    private int retryDelay = 1;
+    private final RetryDelay retryDelay = new RetryDelay();
 
     /**
      * @param cellFile reads the current instruments, or throws if the file is invalid
@@ -83,8 +81,7 @@ final class InstrumentWatcher<T> {
             final List<InstrumentKey> keys = cellFile.get();
             if (!keys.equals(lastRead)) {
                 lastRead = keys;
-                checksUntilRetry = 0;
-                retryDelay = 1;
+                retryNow();
                 warnOfOtherChanges(keys);
             }
             final List<InstrumentKey> added = keys.stream()
@@ -93,9 +90,8 @@ final class InstrumentWatcher<T> {
             if (added.isEmpty() || --checksUntilRetry > 0) {
                 return null;
             }
-            retryDelay = Math.min(RETRY_CHECKS, 2 * retryDelay);
-            checksUntilRetry = retryDelay;
             final T opened = opener.open(added);
+            checksUntilRetry = retryDelay.backOff();
             final List<Integer> listed = listedIds.apply(opened);
             added.stream()
                     .filter(key -> listed.contains(key.instrumentId()))
@@ -103,12 +99,20 @@ final class InstrumentWatcher<T> {
             lastError = "";
             return opened;
         } catch (IOException | RuntimeException e) {
-            if (!lastError.equals(String.valueOf(e.getMessage()))) {
-                lastError = String.valueOf(e.getMessage());
-                LOG.warn("cannot add the instruments of the cell file; the running ones continue: {}", lastError);
-            }
+            checksUntilRetry = retryDelay.secondsAfter(e);
+            lastError = String.valueOf(e.getMessage());
             return null;
         }
+    }
+
+    void retryNow() {
+        checksUntilRetry = 0;
+        retryDelay.reset();
+    }
+
+    /** Why the last attempt failed; empty if it succeeded. */
+    String lastError() {
+        return lastError;
     }
 
     private void warnOfOtherChanges(List<InstrumentKey> keys) {

@@ -7,12 +7,17 @@ import io.lockstep.gatewayingress.feed.FeedFactory.Opened;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
+import io.lockstep.gatewayingress.feed.protocol.RulesException;
+import io.lockstep.process.NotThereYetException;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.net.VenueBodies;
 import io.lockstep.process.wake.Bell;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -24,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveFeeds {
     private static final String HTTP = "http";
+    private static final int MAX_PORT = 65_535;
     private static final int MAILBOX = 64 * 1024;
 
     /** Where market data goes, once it is known which instruments the exchange has. */
@@ -89,6 +95,34 @@ public final class LiveFeeds {
         return address.equals(source) && !source.startsWith(HTTP) ? live : live.at(address);
     }
 
+    /**
+     * Finds the invalid settings of a live source without connecting to it.
+     *
+     * @throws IOException if its address is no URL, or the certificates cannot be read
+     */
+    public static void validate(String source, LiveSettings live) throws IOException {
+        if (VenueRegistry.find(source) == null
+                && !isUrl(source.startsWith(HTTP) ? source : source.substring(source.indexOf(':') + 1))) {
+            throw new IOException(
+                    "the address in source " + source + " must have the form http://HOST:PORT or https://HOST");
+        }
+        final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try {
+            settings(source, live).open(group);
+        } finally {
+            close(group);
+        }
+    }
+
+    static boolean isUrl(String address) {
+        try {
+            final URI url = new URI(address);
+            return address.matches("https?://.+") && url.getHost() != null && url.getPort() <= MAX_PORT;
+        } catch (URISyntaxException _) {
+            return false;
+        }
+    }
+
     /** @throws IOException if the source is not live or its trading rules cannot be loaded; nothing stays open then */
     public static Opened open(Plan plan) throws IOException {
         final Exchange exchange = exchange(plan.source);
@@ -107,6 +141,9 @@ public final class LiveFeeds {
             final LiveStream.Place place =
                     new LiveStream.Place(group, settings.open(group), new Mailbox(MAILBOX, plan.bell::ring));
             return adapter.open(plan, settings, place);
+        } catch (RulesException | VenueBodies.BadRequestException e) {
+            close(group); // exchanges also report rate limits and internal errors with HTTP 200 or 400
+            throw NotThereYetException.rejected(String.valueOf(e.getMessage()), e);
         } catch (IOException | RuntimeException e) {
             close(group);
             throw e;

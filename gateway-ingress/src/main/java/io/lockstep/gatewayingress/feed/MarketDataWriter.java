@@ -35,7 +35,7 @@ public final class MarketDataWriter implements MarketData {
     private static final int PRICE_MESSAGES = 3;
 
     private final LogWriter writer;
-    private final MarketOrigin origin;
+    private final Int2ObjectHashMap<MarketOrigin> origins = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<PendingMarket> pending = new Int2ObjectHashMap<>();
 
     /** The instruments that wait for room, in order of arrival, so that a busy one cannot starve the others. */
@@ -71,15 +71,13 @@ public final class MarketDataWriter implements MarketData {
         void onState(long sequence, int instrumentId);
     }
 
-    /** For backtests and benchmarks, which have no live account. */
     public MarketDataWriter(LogWriter writer) {
-        this(writer, MarketOrigin.UNKNOWN);
+        this.writer = writer;
     }
 
-    /** @param origin recorded in the log with each state of a book */
-    MarketDataWriter(LogWriter writer, MarketOrigin origin) {
-        this.origin = origin;
-        this.writer = writer;
+    /** The origin is logged with each state of the book. Backtests and benchmarks have no live account, and leave it unknown. */
+    void setOrigin(int instrumentId, MarketOrigin origin) {
+        origins.put(instrumentId, origin);
     }
 
     void listen(StateListener listener) {
@@ -347,7 +345,7 @@ public final class MarketDataWriter implements MarketData {
                 writer.commit(writer.begin(feedStatus)
                         .instrumentId(instrumentId)
                         .state(state)
-                        .marketOrigin(origin)),
+                        .marketOrigin(origins.getOrDefault(instrumentId, MarketOrigin.UNKNOWN))),
                 instrumentId);
     }
 

@@ -15,6 +15,15 @@ public interface SyntheticSource {
     interface Frames extends FrameSource {
         /** Makes all prices jump to a multiple of their {@link #startPrice}, in billionths. */
         void movePrices(long startMultiplePpb);
+
+        /** Adds a funding time to the regular ones. */
+        void fundIn(long delayNs);
+    }
+
+    /** The markets of several exchanges, which follow the same prices. One thread must read them all. */
+    interface Exchanges {
+        /** @param number 0 is the plain synthetic market; the others add a moving basis and have other funding rates */
+        FrameSource frames(int number, List<String> extra, long seed, long startNs);
     }
 
     static boolean is(String source) {
@@ -51,4 +60,6 @@ public interface SyntheticSource {
     double startPrice(String symbol);
 
     FrameSource frames(List<String> extra, long seed, long startNs);
+
+    Exchanges exchanges(long seed);
 }

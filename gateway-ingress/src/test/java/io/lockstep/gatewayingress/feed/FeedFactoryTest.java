@@ -3,7 +3,6 @@ package io.lockstep.gatewayingress.feed;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.log.Venue;
-import io.lockstep.process.wake.Bell;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ class FeedFactoryTest {
     void shouldSayThatTheSourceHasNothingOfTheCell() {
         final FeedConfig config = FeedConfig.load(null, List.of("source=okx"));
         final List<InstrumentKey> keys = List.of(new InstrumentKey(0, Venue.BINANCE_SPOT, "BTCUSDT"));
-        assertThatThrownBy(() -> FeedFactory.open(config, keys, new MarketDataLog(), LiveListener.NONE, new Bell()))
+        assertThatThrownBy(() -> FeedFactory.validate(config, keys))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("source okx has none of the cell's instruments")
                 .hasMessageContaining("--cell");

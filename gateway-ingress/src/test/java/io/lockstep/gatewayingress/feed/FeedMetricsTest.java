@@ -10,6 +10,7 @@ import io.lockstep.process.status.StatusJson;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -46,7 +47,7 @@ final class FeedMetricsTest {
         assertThat(registry.getSampleValue(
                         "lockstep_feed_frames_total", new String[] {"venue"}, new String[] {"BINANCE_SPOT"}))
                 .isEqualTo(3);
-        assertThat(StatusJson.write(FeedProcessStatus.of(List.of(protocol), market, writer, false)))
+        assertThat(StatusJson.write(FeedProcessStatus.of(List.of(protocol), market, writer, false, List.of())))
                 .contains("\"unknownFields\":3,");
     }
 
@@ -65,13 +66,13 @@ final class FeedMetricsTest {
         protocol.onConnected(Venue.BINANCE_SPOT, 1);
         protocol.onFrame(FrameKind.STREAM, Venue.BINANCE_SPOT, "", trade, trade.length, 1);
         nowNs.set(2_000_000_000L);
-        health.sample();
+        health.sample(Set.of());
         assertThat(registry.getSampleValue("lockstep_feed_venue_up", label, spot))
                 .isEqualTo(1);
 
         protocol.onDisconnected(Venue.BINANCE_SPOT, 2);
         nowNs.set(14_000_000_000L);
-        health.sample();
+        health.sample(Set.of());
         assertThat(registry.getSampleValue("lockstep_feed_venue_up", label, spot))
                 .isZero();
         assertThat(registry.getSampleValue("lockstep_feed_age_seconds", label, spot))

@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.process.RetryDelay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -81,7 +82,7 @@ final class InstrumentWatcherTest {
     @Test
     void shouldRetryAFailureWithBackOffButACorrectionAtOnce() {
         file = List.of(BTC, TYPO);
-        for (int i = 0; i <= InstrumentWatcher.RETRY_CHECKS; i++) {
+        for (int i = 0; i <= RetryDelay.MAX_SECONDS; i++) {
             assertThat(watcher.check()).isNull();
         }
         assertThat(attempts).as("after 0, 2, 6, 14 and 30 checks").isEqualTo(5);

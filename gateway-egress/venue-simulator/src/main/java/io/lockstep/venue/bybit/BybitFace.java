@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Routes Bybit's REST requests and web socket messages, and authenticates the sockets. */
 final class BybitFace implements Face {
-    private static final String ROOT = "/v5/";
+    static final String ROOT = "/v5/";
     private static final String TRADE = "/v5/trade";
     private static final String PRIVATE = "/v5/private";
     private static final Map<String, Market> PUBLIC =

@@ -29,6 +29,11 @@ public final class BybitFrontEnd implements FrontEnd {
     }
 
     @Override
+    public boolean serves(String path) {
+        return path.startsWith(BybitFace.ROOT);
+    }
+
+    @Override
     public Server configure(Config settings) {
         return new Configured(
                 settings.getBoolean("restrictions.bybit-rate-limits"),

@@ -26,7 +26,12 @@ public final class FaultPlan {
      * @param ratePpm of a million chances
      * @param chances how often it could have struck since its rate is not 0
      */
-    public record Count(@JsonProperty("ppm") int ratePpm, long chances, long times) {}
+    public record Count(@JsonProperty("ppm") int ratePpm, long chances, long times) {
+        /** The counts of two markets together, with the higher rate. */
+        public Count plus(Count other) {
+            return new Count(Math.max(ratePpm, other.ratePpm), chances + other.chances, times + other.times);
+        }
+    }
 
     private static final class State {
         private final SplittableRandom random;

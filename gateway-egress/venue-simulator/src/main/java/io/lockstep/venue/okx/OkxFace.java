@@ -26,8 +26,8 @@ import java.util.Map;
 
 /** Takes what comes to the exchange in OKX's words, and finds who answers it. */
 final class OkxFace implements Face {
-    private static final String REST = "/api/v5/";
-    private static final String STREAMS = "/ws/v5/";
+    static final String REST = "/api/v5/";
+    static final String STREAMS = "/ws/v5/";
     private static final String TRADE = "trade/";
     private static final List<String> COUNTED_OPS = List.of("login", "subscribe", "unsubscribe");
 

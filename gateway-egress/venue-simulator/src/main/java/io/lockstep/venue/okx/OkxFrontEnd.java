@@ -12,6 +12,11 @@ import java.util.List;
 /** OKX's protocol at the paper venue. */
 public final class OkxFrontEnd implements FrontEnd {
     @Override
+    public boolean serves(String path) {
+        return path.startsWith(OkxFace.REST) || path.startsWith(OkxFace.STREAMS);
+    }
+
+    @Override
     public Server configure(Config settings) {
         return OkxSettings.of(settings);
     }

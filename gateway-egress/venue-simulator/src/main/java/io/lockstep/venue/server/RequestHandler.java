@@ -23,11 +23,11 @@ import java.util.Map;
 final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final int FRAME_BYTES = 64 * 1024;
 
-    private final VenueHandlers server;
+    private final MarketRouter router;
     private final Connection connection;
 
-    RequestHandler(VenueHandlers server, Connection connection) {
-        this.server = server;
+    RequestHandler(MarketRouter router, Connection connection) {
+        this.router = router;
         this.connection = connection;
     }
 
@@ -35,7 +35,18 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         if (!request.decoderResult().isSuccess()) {
             refuse(VenueError.ILLEGAL_CHARACTERS);
-        } else if (server.blockedStatus() != 0) {
+            return;
+        }
+        try {
+            handle(router.route(request.uri()), context, request);
+        } catch (Refusal refusal) {
+            refuse(refusal.error());
+        }
+    }
+
+    private void handle(VenueHandlers server, ChannelHandlerContext context, FullHttpRequest request) {
+        server.track(context.channel());
+        if (server.blockedStatus() != 0) {
             refuse(new VenueError(
                     0,
                     server.blockedStatus() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
@@ -43,18 +54,18 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                             : "Service unavailable from a restricted location.",
                     server.blockedStatus()));
         } else if ("websocket".equalsIgnoreCase(request.headers().get(HttpHeaderNames.UPGRADE))) {
-            openWebSocket(context, request);
+            openWebSocket(server, context, request);
         } else {
             final Face face = server.face(new QueryStringDecoder(request.uri()).path());
             if (face == null) {
-                ask(request);
+                ask(server, request);
             } else {
-                ask(face, request);
+                ask(server, face, request);
             }
         }
     }
 
-    private void ask(Face face, FullHttpRequest request) {
+    private void ask(VenueHandlers server, Face face, FullHttpRequest request) {
         final Map<String, String> headers = new HashMap<>();
         request.headers().forEach(header -> headers.put(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
         final Face.Request asked = new Face.Request(
@@ -67,7 +78,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
-    private void ask(FullHttpRequest request) {
+    private void ask(VenueHandlers server, FullHttpRequest request) {
         final Parameters parameters = new Parameters();
         final String body = request.content().toString(StandardCharsets.UTF_8);
         final String path;
@@ -105,7 +116,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         connection.refuse(error.httpStatus(), Json.bytes(CommonJson.error(error)));
     }
 
-    private void openWebSocket(ChannelHandlerContext context, FullHttpRequest request) {
+    private void openWebSocket(VenueHandlers server, ChannelHandlerContext context, FullHttpRequest request) {
         final WebSocketHandler.Target target = server.target(connection, request.uri());
         if (target == null) {
             refuse(VenueError.NO_SUCH_PATH);

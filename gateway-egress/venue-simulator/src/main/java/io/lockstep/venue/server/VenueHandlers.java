@@ -79,13 +79,23 @@ public final class VenueHandlers {
 
     /** From here on what comes over a connection is answered there. */
     public void serve(Channel channel) {
-        channels.add(channel);
-        channel.closeFuture().addListener(_ -> channels.remove(channel));
+        track(channel);
+        serve(channel, _ -> this);
+    }
+
+    static void serve(Channel channel, MarketRouter router) {
         channel.pipeline()
                 .addLast(new FlushConsolidationHandler(FLUSHES, true))
                 .addLast(new HttpServerCodec())
                 .addLast(new HttpObjectAggregator(REQUEST_BYTES))
-                .addLast(new RequestHandler(this, new Connection(channel)));
+                .addLast(new RequestHandler(router, new Connection(channel)));
+    }
+
+    /** Maintenance cuts the connections that have used this market. */
+    void track(Channel channel) {
+        if (channels.add(channel)) {
+            channel.closeFuture().addListener(_ -> channels.remove(channel));
+        }
     }
 
     /** From here on another protocol is spoken as well. */

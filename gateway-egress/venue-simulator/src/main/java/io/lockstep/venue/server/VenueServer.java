@@ -1,7 +1,5 @@
 package io.lockstep.venue.server;
 
-import io.lockstep.process.net.Mailbox;
-import io.lockstep.venue.exchange.PaperVenue;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -24,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 public final class VenueServer implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
 
-    private final VenueHandlers handlers;
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel channel;
@@ -33,18 +30,9 @@ public final class VenueServer implements AutoCloseable {
      * Binds the address.
      *
      * @param port 0 is any free one
-     * @param settings how it treats its clients
-     * @param mailbox drained by the venue's thread: there all requests are handled
      * @throws IOException where the address is taken
      */
-    public VenueServer(String host, int port, PaperVenue venue, ServerSettings settings, Mailbox mailbox)
-            throws IOException {
-        this(host, port, new VenueHandlers(venue, settings, mailbox));
-    }
-
-    /** @param handlers with all front ends, because a feed treats a 404 as a wrong setting */
-    public VenueServer(String host, int port, VenueHandlers handlers) throws IOException {
-        this.handlers = handlers;
+    public VenueServer(String host, int port, MarketRouter router) throws IOException {
         final ChannelFuture bound = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -56,7 +44,7 @@ public final class VenueServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel socket) {
                         connections.add(socket);
-                        handlers.serve(socket);
+                        VenueHandlers.serve(socket, router);
                     }
                 })
                 .bind(host, port)
@@ -71,11 +59,6 @@ public final class VenueServer implements AutoCloseable {
 
     public int port() {
         return ((InetSocketAddress) channel.localAddress()).getPort();
-    }
-
-    /** What answers its clients. */
-    public VenueHandlers handlers() {
-        return handlers;
     }
 
     @Override

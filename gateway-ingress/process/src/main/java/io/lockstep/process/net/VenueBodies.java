@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,11 +22,11 @@ public final class VenueBodies {
 
     private static final long BAN_SECONDS = 120;
 
-    /** Too many requests, or an exchange that is down for a while. */
-    private static final Set<Integer> BUSY = Set.of(BANNED, TOO_MANY, 500, 502, 503, 504);
+    /** A firewall's response to a region, or to too many requests. */
+    private static final int FORBIDDEN = 403;
 
-    /** By a firewall, or for legal reasons. */
-    private static final Set<Integer> BLOCKED = Set.of(403, 451);
+    private static final int BLOCKED_REGION = 451;
+    private static final int FIRST_SERVER_ERROR = 500;
 
     /** The venue does not know something that it was asked for. */
     public static final class BadRequestException extends IOException {
@@ -62,9 +61,9 @@ public final class VenueBodies {
     /**
      * Asks, and waits for the answer: for what nothing goes without.
      *
-     * @throws NotThereYetException when it does not answer, or is too busy to
+     * @throws NotThereYetException if the failure can be transient
      * @throws BadRequestException when it does not know something that is asked for
-     * @throws IOException that says what is wrong with its answer
+     * @throws IOException if the server is not trusted, or excludes this region
      */
     public byte[] get(URI url, String path) throws IOException {
         final CompletableFuture<Download.Answer> coming = new CompletableFuture<>();
@@ -122,10 +121,14 @@ public final class VenueBodies {
     /** What a refusal means and what can be done, where that is known. */
     public static String explain(URI url, Failure failure) {
         final String told = url + ": " + failure.reason();
-        return BLOCKED.contains(failure.status())
-                ? told + ". The exchange does not serve this machine's region or network. Use a machine that it serves,"
-                        + " or another source: another exchange, a recording (file:PATH) or synthetic"
-                : told;
+        final String blocked = "does not serve this machine's region or network. Use a machine that it serves,"
+                + " or another source: another exchange, a recording (file:PATH) or synthetic";
+        return switch (failure.status()) {
+            case FORBIDDEN ->
+                told + ". This can be a temporary ban for too many requests. If it lasts, the exchange " + blocked;
+            case BLOCKED_REGION -> told + ". The exchange " + blocked;
+            default -> told;
+        };
     }
 
     private static IOException refusal(URI url, String path, Failure failure) {
@@ -140,9 +143,14 @@ public final class VenueBodies {
                             null);
         }
         final String told = explain(url.resolve(path), failure);
-        if (failure.status() == BAD_REQUEST) {
-            return new BadRequestException(told);
-        }
-        return BUSY.contains(failure.status()) ? new NotThereYetException(told, null) : new IOException(told);
+        return switch (failure.status()) {
+            case BAD_REQUEST -> new BadRequestException(told);
+            case BLOCKED_REGION -> new IOException(told);
+            case BANNED -> new NotThereYetException(told, null); // no request is sent until the ban ends
+            default ->
+                failure.status() >= FIRST_SERVER_ERROR
+                        ? new NotThereYetException(told, null)
+                        : NotThereYetException.rejected(told, null);
+        };
     }
 }

@@ -40,4 +40,9 @@ public final class BinanceSyntheticSource implements SyntheticSource {
     public FrameSource frames(List<String> extra, long seed, long startNs) {
         return new SyntheticMarket(seed, startNs, SyntheticMarket.STANDARD_RATE, extra);
     }
+
+    @Override
+    public Exchanges exchanges(long seed) {
+        return SyntheticMarket.exchanges(seed);
+    }
 }

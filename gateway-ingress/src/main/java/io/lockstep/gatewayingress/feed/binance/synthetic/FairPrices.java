@@ -1,6 +1,8 @@
 package io.lockstep.gatewayingress.feed.binance.synthetic;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Where the prices want to be: one factor moves the whole market, each coin has a part of its own, and each perpetual a
@@ -35,18 +37,31 @@ final class FairPrices {
     private long steppedNs;
 
     private long marketPpb;
-    private final long[] coinPpb;
-    private final long[] basisPpb;
+    private final List<String> extra = new ArrayList<>();
+    private long[] coinPpb = new long[COINS];
+    private long[] basisPpb = new long[COINS];
 
     private int trendPpbPerStep;
     private int stepsUntilChange = 500;
     private long levelPpb;
 
-    FairPrices(SplitMix random, long startNs, int coins) {
-        coinPpb = new long[coins];
-        basisPpb = new long[coins];
-        this.random = random;
-        this.steppedNs = startNs;
+    FairPrices(long seed) {
+        random = new SplitMix(seed).split();
+    }
+
+    /** The number of a further coin, which is added if it is new. */
+    int coin(String symbol) {
+        if (!extra.contains(symbol)) {
+            extra.add(symbol);
+            coinPpb = Arrays.copyOf(coinPpb, COINS + extra.size());
+            basisPpb = Arrays.copyOf(basisPpb, coinPpb.length);
+        }
+        return COINS + extra.indexOf(symbol);
+    }
+
+    /** Its time, which starts at 0. */
+    long elapsedNs() {
+        return steppedNs;
     }
 
     void advanceTo(long nowNs) {

@@ -55,7 +55,7 @@ final class SyntheticDesk {
     }
 
     /** Something happens; says whether it was a trade. */
-    boolean act(FairPrices fairPrices) {
+    boolean act(ExchangePrices fairPrices) {
         eventsSinceUpdate++;
         return book.act(fairPrices.ticks(coin, !isSpot(), baseTicks));
     }

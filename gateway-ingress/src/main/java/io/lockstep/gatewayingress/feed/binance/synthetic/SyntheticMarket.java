@@ -59,6 +59,7 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
     private final int totalShares;
     private final SplitMix random;
     private final FairPrices fairPrices;
+    private final ExchangePrices prices;
     private final List<FundingRates> fundingRates = new ArrayList<>();
     private final List<SyntheticDesk> desks = new ArrayList<>();
     private final AsciiBuffer out = new AsciiBuffer();
@@ -69,6 +70,7 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
     private long nextEventNs;
     private long nextSpotDepthNs;
     private long nextMarkNs;
+    private long extraFundingNs;
     private Pending told;
 
     /**
@@ -81,6 +83,12 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
 
     /** @param extra further symbols, whose frames come on top of {@code framesPerSecond} */
     public SyntheticMarket(long seed, long startNs, int framesPerSecond, List<String> extra) {
+        this(new FairPrices(seed), 0, seed, startNs, framesPerSecond, extra);
+    }
+
+    private SyntheticMarket(
+            FairPrices fairPrices, int exchange, long seed, long startNs, int framesPerSecond, List<String> extra) {
+        this.fairPrices = fairPrices;
         this.extra = extra;
         if (framesPerSecond < 1 || framesPerSecond > RATE_MAX) {
             throw new IllegalArgumentException(
@@ -88,7 +96,8 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
         }
         random = new SplitMix(seed);
         final int coins = FairPrices.COINS + extra.size();
-        fairPrices = new FairPrices(random.split(), startNs, coins);
+        random.nextLong(); // the first number seeds the fair prices
+        prices = new ExchangePrices(fairPrices, exchange, extra);
         shares = Arrays.copyOf(SHARES, 2 * coins);
         Arrays.fill(shares, SHARES.length, shares.length, EXTRA_SHARE);
         totalShares = Arrays.stream(shares).sum();
@@ -111,6 +120,12 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
         told = desks.getFirst().pending(Topic.EXCHANGE_INFO);
         pending.add(told);
         pending.add(desks.getLast().pending(Topic.EXCHANGE_INFO));
+    }
+
+    public static SyntheticSource.Exchanges exchanges(long pricesSeed) {
+        final FairPrices common = new FairPrices(pricesSeed);
+        return (number, extra, seed, startNs) ->
+                new SyntheticMarket(common, number, seed + number, startNs, STANDARD_RATE, extra);
     }
 
     /** In USDT; a tick is a cent. */
@@ -141,6 +156,13 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
     @Override
     public void movePrices(long startMultiplePpb) {
         fairPrices.moveTo(startMultiplePpb);
+    }
+
+    @Override
+    public void fundIn(long delayNs) {
+        // The odd millisecond keeps the paper venue from taking the distance to the next funding time for a new
+        // interval.
+        extraFundingNs = Math.max(nextMarkNs + SECOND_NS, nowNs + delayNs) / SECOND_NS * SECOND_NS + SECOND_NS / 1_000;
     }
 
     /** There is always a next frame. */
@@ -178,9 +200,9 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
             return;
         }
         nowNs = nextEventNs;
-        fairPrices.advanceTo(nowNs);
+        prices.advanceTo(nowNs);
         final SyntheticDesk desk = desks.get(anyKey());
-        if (desk.act(fairPrices)) {
+        if (desk.act(prices)) {
             pending.add(desk.pending(Topic.TRADE));
         }
         if (desk.takeQuoteChange()) {
@@ -227,8 +249,10 @@ public final class SyntheticMarket implements SyntheticSource.Frames {
                 desk.frames.mark(
                         nowNs,
                         spotOf(desk.coin).book,
-                        fundingRates.get(desk.coin).rate(),
-                        FundingRates.nextFundingNs(nowNs));
+                        fundingRates.get(desk.coin).rate() + prices.fundingDifference(),
+                        Math.min(
+                                FundingRates.nextFundingNs(nowNs),
+                                nowNs < extraFundingNs ? extraFundingNs : Long.MAX_VALUE));
         }
     }
 

@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts followers, then the leader, then gateways, then feeds and the other processes, one at a time. A member is stopped only while all other
@@ -26,8 +28,20 @@ public final class RollingUpgrade {
     private static final String SYNCED = "SYNCED";
 
     /** The part of a feed's {@code /status} that matters here. */
-    record FeedBooks(List<Book> books) {
+    record FeedBooks(List<Book> books, @Nullable List<Missing> unserved) {
         record Book(String phase) {}
+
+        record Missing(int instrument) {}
+
+        /** A feed opens its exchanges one by one, so the instruments without a book count too. */
+        List<String> phases() {
+            return Stream.concat(
+                            books.stream().map(Book::phase),
+                            unserved == null
+                                    ? Stream.empty()
+                                    : unserved.stream().map(_ -> "UNSERVED"))
+                    .toList();
+        }
     }
 
     @FunctionalInterface
@@ -163,14 +177,10 @@ public final class RollingUpgrade {
     }
 
     private List<String> bookPhases(Platform.Unit feed) throws IOException {
-        return platform
-                .status(feed)
+        return platform.status(feed)
                 .flatMap(json -> StatusJson.read(json, FeedBooks.class))
-                .map(FeedBooks::books)
-                .orElse(List.of())
-                .stream()
-                .map(FeedBooks.Book::phase)
-                .toList();
+                .map(FeedBooks::phases)
+                .orElse(List.of());
     }
 
     /** Waits until these accounts are traded again, except those that new settings have removed from every gateway. */
