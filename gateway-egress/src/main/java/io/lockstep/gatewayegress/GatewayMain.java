@@ -4,10 +4,12 @@ import io.lockstep.codecs.Release;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.options.SettingsOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -73,7 +75,10 @@ public final class GatewayMain implements Callable<Integer> {
             if (refusal != null) {
                 throw new IllegalArgumentException(refusal);
             }
-            return () -> WorkLoop.run("gateway", () -> new OrderGateway(config));
+            final Path deployment = SettingsFile.ifDeployment(file);
+            final Supplier<GatewayConfig> latest =
+                    deployment == null ? () -> config : AddedAccounts.following(deployment, all);
+            return () -> WorkLoop.run("gateway", () -> new OrderGateway(config, latest));
         });
     }
 }

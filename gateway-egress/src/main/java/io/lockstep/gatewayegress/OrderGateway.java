@@ -16,7 +16,6 @@ import io.lockstep.gatewayegress.outbox.SendJournal;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GatewayDisk;
 import io.lockstep.gatewayegress.risk.KillFiles;
-import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.wire.WireRecording;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.GatewayAnnouncement;
@@ -32,8 +31,6 @@ import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.net.Mailbox;
-import io.lockstep.process.net.Route;
-import io.lockstep.process.secrets.SecretWatch;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusSampler;
 import io.lockstep.process.status.StatusServer;
@@ -42,8 +39,9 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -95,7 +93,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private final Mailbox mailbox = new Mailbox(MAILBOX, bell::ring);
     private final GatewayStatistics statistics = new GatewayStatistics();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final List<Account> accounts = new ArrayList<>();
+    private final List<Account> accounts = new CopyOnWriteArrayList<>();
+    private final AddedAccounts added;
+    private final VenueSessions sessions;
 
     private final KeyRotation keys;
     private final SendJournal journal;
@@ -117,6 +117,11 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
     private volatile List<AccountStatus> accountStatuses = List.of();
 
     public OrderGateway(GatewayConfig config) throws IOException {
+        this(config, () -> config);
+    }
+
+    /** @param latest the current settings, whose new accounts are opened too */
+    OrderGateway(GatewayConfig config, Supplier<GatewayConfig> latest) throws IOException {
         final Principals.Principal principal = config.principals().read().require(config.principal());
         final CellPin cell = CellPin.storedIn(config.dataDir(), config.cluster().cellIdentity());
         journal = new SendJournal(config.dataDir(), config.id());
@@ -134,9 +139,10 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         recording = driver.driveWhile(() ->
                 new WireRecording(runtime, driver.directory(), config.dataDir(), config.wireJournalMaxBytes(), free));
         keys = new KeyRotation(config.keyRefresh());
-        final VenueSessions sessions = new VenueSessions(config, group, mailbox);
+        added = new AddedAccounts(config, latest, keys);
+        sessions = new VenueSessions(config, group, mailbox);
         for (GatewayConfig.Account account : config.accounts()) {
-            accounts.add(open(config, account, sessions));
+            accounts.add(open(AddedAccounts.Added.read(config, account, keys)));
         }
         link = new ClusterLink(config.cluster(), principal, cell, driver, this);
         statusServer = new StatusServer(
@@ -151,6 +157,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         statusServer.show(VenueExposure.ROUTE, _ -> exposure());
         GatewayAnnouncement.writeStatusAddress(runtime.path(), config.httpHost(), statusServer.port());
         statusServer.livesWhile(pulse::isFelt);
+        added.start();
         LOG.info(
                 "gateway {} started, status at http://{}:{}/status",
                 config.id(),
@@ -158,10 +165,21 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 statusServer.port());
     }
 
-    private Account open(GatewayConfig config, GatewayConfig.Account account, VenueSessions sessions)
-            throws IOException {
-        final SecretWatch<VenueKey> watch = keys.watch(account);
-        final Route route = config.route().to(config.hosts(account));
+    private void openAdded(long nowNs) {
+        final AddedAccounts.Added next = isClosing ? null : added.poll();
+        if (next != null) {
+            try {
+                accounts.add(open(next));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            accounts.getLast().outbox().onSessionOpened(nowNs);
+        }
+    }
+
+    private Account open(AddedAccounts.Added listed) throws IOException {
+        final GatewayConfig config = listed.config();
+        final GatewayConfig.Account account = listed.account();
         final AssetRiskGate gate =
                 new AssetRiskGate(new KillFiles(config.killFile(), account.id()), config.gateLimits(), disk);
         final AccountGateway gateway = new AccountGateway(
@@ -174,8 +192,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
                 statistics,
                 listener -> keys.open(
                         account.id(),
-                        watch,
-                        key -> sessions.open(account, key, recording.of(account.id()), route, listener)));
+                        listed.key(),
+                        key -> sessions.with(config)
+                                .open(account, key, recording.of(account.id()), listed.route(), listener)));
         gateway.reportFunds();
         final Election election = new WhileConnected(elections.of(account.id()), gateway::isConnected);
         return new Account(
@@ -209,6 +228,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             pulse.beat(nowNs);
             disk.look();
             keys.poll(nowNs);
+            openAdded(nowNs);
             for (Account account : accounts) {
                 account.watch().poll(nowNs);
             }
@@ -322,7 +342,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
             poll();
         }
         accounts.forEach(account -> CloseHelper.quietCloseAll(account.election(), account.gateway()));
-        CloseHelper.quietCloseAll(keys, elections, statusServer, link);
+        CloseHelper.quietCloseAll(added, keys, elections, statusServer, link);
         driver.driveWhile(() -> {
             CloseHelper.quietClose(recording);
             return true;

@@ -23,13 +23,24 @@ final class VenueSessions {
     private final Mailbox mailbox;
 
     /** Markets that share their hosts share the limits of an address. */
-    private final Map<String, AddressLimits> addresses = new HashMap<>();
+    private final Map<String, AddressLimits> addresses;
 
     /** @param mailbox by which the sessions hear of what comes */
     VenueSessions(GatewayConfig config, EventLoopGroup group, Mailbox mailbox) {
+        this(config, group, mailbox, new HashMap<>());
+    }
+
+    private VenueSessions(
+            GatewayConfig config, EventLoopGroup group, Mailbox mailbox, Map<String, AddressLimits> addresses) {
+        this.addresses = addresses;
         this.config = config;
         this.group = group;
         this.mailbox = mailbox;
+    }
+
+    /** With newer settings, and the same limits of each address. */
+    VenueSessions with(GatewayConfig next) {
+        return new VenueSessions(next, group, mailbox, addresses);
     }
 
     ProtocolSession open(

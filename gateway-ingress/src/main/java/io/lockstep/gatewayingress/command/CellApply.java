@@ -35,6 +35,11 @@ public final class CellApply {
         void run() throws IOException;
     }
 
+    @FunctionalInterface
+    interface ParameterSource {
+        Map<String, String> of(CellConfig.Strategy strategy) throws IOException;
+    }
+
     private final Desk desk;
     private final Commands commands;
     private final WarmUp warmUp;
@@ -46,6 +51,7 @@ public final class CellApply {
     private final Map<Integer, String> missing = new TreeMap<>();
 
     private Step afterShards = () -> {};
+    private ParameterSource parameters = CellConfig.Strategy::parameters;
 
     /** @param instrumentTimeoutNs how long a feed may take to define the instruments */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs) {
@@ -68,6 +74,11 @@ public final class CellApply {
     /** Sets what to do between shards and strategies, such as waiting for the shards' gateway. */
     public CellApply afterShards(Step action) {
         afterShards = action;
+        return this;
+    }
+
+    CellApply parametersFrom(ParameterSource source) {
+        parameters = source;
         return this;
     }
 
@@ -299,6 +310,7 @@ public final class CellApply {
 
     private void define(CellConfig.Strategy strategy, String kind) throws IOException {
         final String place = "strategy " + strategy.name();
+        final Map<String, String> values = parameters.of(strategy);
         try {
             execute(place, definition(strategy, kind, strategy.shardIds()));
         } catch (RejectedCommandException e) {
@@ -312,7 +324,7 @@ public final class CellApply {
                     notes.add("\n" + strategy.name() + " keeps " + shard.name() + ", which is reduce-only now"));
         }
         final String reference = commands.directory().strategyReference(strategy.id());
-        for (Map.Entry<String, String> parameter : strategy.parameters().entrySet()) {
+        for (Map.Entry<String, String> parameter : values.entrySet()) {
             execute(place, new SetParameter(reference, parameter.getKey(), parameter.getValue()));
         }
         notes.addAll(warmUp.supply(strategy));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -158,6 +159,9 @@ final class CellCommands {
                 throws IOException {
 
             final CellConfig cell = listed.cell();
+            if (Deployment.isStrict(call.cell().deploymentFile())) {
+                StrictChecks.require(cell);
+            }
 
             if (!prune && !keepsRemoved && call.requiresChoices()) {
                 new RemovedStrategies(commands.directory(), cell).requireNone();
@@ -168,6 +172,7 @@ final class CellCommands {
             plan.forEach(line -> call.out().println("to change: " + line));
             call.out().flush();
             if (isDryRun) {
+                warn(call, Coverage::gaps);
                 return "dry run: " + plan.size() + " change(s), nothing was applied";
             } else if (!ifNew
                     && !plan.isEmpty()
@@ -176,13 +181,29 @@ final class CellCommands {
                 throw new IOException("the changes were not confirmed: nothing was applied");
             }
             listed.prepare();
+            warn(call, Coverage::gaps);
             // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
             final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
-            final String summary = new CellApply(commands, listed.cell(), timeoutNs, history)
-                    .afterShards(listed::afterShards)
-                    .apply(prune, startsStopped);
+            final String summary;
+            try {
+                summary = new CellApply(commands, listed.cell(), timeoutNs, history)
+                        .afterShards(listed::afterShards)
+                        .parametersFrom(listed::parameters)
+                        .apply(prune, startsStopped);
+            } catch (IOException e) {
+                warn(call, Coverage::unserved);
+                throw e;
+            }
             listed.finish();
             return summary;
+        }
+
+        private void warn(Dispatch.Call call, Function<Deployment, List<?>> check) {
+            final Path file = call.cell().deploymentFile();
+            if (file != null && !parent.hasCellFile()) {
+                check.apply(Deployment.load(file)).forEach(gap -> call.out().println("warning: " + gap));
+                call.out().flush();
+            }
         }
     }
 

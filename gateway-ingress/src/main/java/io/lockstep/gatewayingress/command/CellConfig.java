@@ -286,8 +286,7 @@ public record CellConfig(
     }
 
     /** Null for a number that no instrument has. */
-    @Nullable
-    Instrument instrument(int id) {
+    public @Nullable Instrument instrument(int id) {
         return instruments.stream()
                 .filter(instrument -> instrument.id() == id)
                 .findFirst()

@@ -18,6 +18,7 @@ import io.lockstep.commands.ScopedCommand;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetParameter;
 import io.lockstep.commands.SetTradingState;
+import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.input.LogInput;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -136,6 +138,11 @@ public final class Commands {
 
     public Directory directory() throws IOException {
         return query(ClusterQueries::directory);
+    }
+
+    /** Empty if the cell is too old to report it. */
+    public Optional<CellQueries.ShardStatus> status(Directory.Shard shard) throws IOException {
+        return query(cell -> cell.status(shard));
     }
 
     Target target(ScopedCommand command) throws IOException {

@@ -4,6 +4,7 @@ import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,11 @@ public interface ListedStrategies {
 
         /** Within {@link CellApply}, before any strategy starts. */
         default void afterShards() throws IOException {}
+
+        /** Within {@link CellApply}: a strategy's parameters, with those that depend on its shards' prices. */
+        default Map<String, String> parameters(CellConfig.Strategy strategy) throws IOException {
+            return strategy.parameters();
+        }
 
         /** After {@link CellApply}: starts and updates the bots. */
         void finish() throws IOException;

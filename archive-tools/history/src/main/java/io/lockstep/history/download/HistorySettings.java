@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.cache.HistoryCache;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.ExchangeList;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.secrets.Secrets;
 import java.net.URI;
@@ -57,7 +58,8 @@ public record HistorySettings(Config config) {
         final HistorySettings loaded = load(file, deployment, settings);
         return file != null || deployment == null
                 ? loaded
-                : loaded.at(ConfigFiles.loadPartly("trading", deployment).getString("exchange"));
+                : loaded.at(ExchangeList.in(ConfigFiles.loadPartly("trading", deployment))
+                        .toString());
     }
 
     /** The cache in a folder, or the configured one if the folder is null. */

@@ -118,7 +118,7 @@ public final class ConfigFiles {
     }
 
     /** An optional substitution of an undefined variable sets nothing. */
-    private static boolean isSet(Config explicit, String path) {
+    static boolean isSet(Config explicit, String path) {
         try {
             return explicit.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
                     .hasPath(path);

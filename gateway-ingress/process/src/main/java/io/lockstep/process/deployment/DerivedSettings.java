@@ -3,10 +3,6 @@ package io.lockstep.process.deployment;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.CellIdentity;
-import io.lockstep.codecs.log.Venue;
-import io.lockstep.codecs.venue.Exchange;
-import io.lockstep.codecs.venue.VenueMarket;
-import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.process.HostPort;
 import java.time.Duration;
 import java.util.Arrays;
@@ -18,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one process that follow from a deployment. They replace defaults, and never an explicit setting. */
@@ -58,7 +53,7 @@ public final class DerivedSettings {
             derived.put("egress-host", egressHost(kind != null));
         }
         if (kind == ProcessKind.VENUE) {
-            deriveMarket();
+            derived.putAll(markets().paperVenue());
         } else if (kind == ProcessKind.CONNECT
                 && derived.containsKey("http-port")
                 && deployment.all(kind).size() > 1) {
@@ -155,6 +150,7 @@ public final class DerivedSettings {
     /** ZooKeeper may be there only for service discovery, so a gateway must be able to start trading without it. */
     private void deriveGateway(DeployedProcess gateway) {
         deriveVenueClient(gateway, "venue-url");
+        derived.putAll(markets().gateway());
         final List<DeployedProcess> gateways = deployment.all(ProcessKind.GATEWAY);
         if (gateways.size() == 1) {
             derived.remove("zookeeper");
@@ -171,50 +167,13 @@ public final class DerivedSettings {
         }
     }
 
-    private String exchange() {
-        return ConfigFiles.loadPartly("trading", deployment.file()).getString("exchange");
+    private DerivedMarkets markets() {
+        return new DerivedMarkets(deployment, settings, isExplicit);
     }
 
     private void deriveFeed(DeployedProcess feed) {
         deriveVenueClient(feed, "source");
-        final String exchange = exchange();
-        if (!exchange.isEmpty()) {
-            final Object paperVenue = derived.get("source");
-            derived.put("source", paperVenue == null ? exchange : exchange.split(":", 2)[0] + ":" + paperVenue);
-            derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
-        }
-    }
-
-    /** On an exchange's prices, the paper venue lists the cell's instruments. */
-    private void deriveMarket() {
-        if (!exchange().isEmpty()) {
-            derived.put("source", exchange());
-            derived.put("live.bans", deployment.dataDir().resolve("bans").toString());
-        }
-        final String source = isExplicit.test("source") ? settings.getString("source") : exchange();
-        final Exchange exchange =
-                source.startsWith("http") ? VenueRegistry.DEFAULT : VenueRegistry.find(source.split(":", 2)[0]);
-        if (exchange != null && !isExplicit.test("symbols")) {
-            derived.put("symbols", paperSymbols());
-        }
-        if (deployment.isSynthetic()) {
-            derived.put(
-                    "source", "synthetic:" + String.join(",", paperSymbols()).replaceAll("spot:|usdm:", ""));
-        }
-    }
-
-    /** Those that a pair list has released stay, because the venue's ledger needs all that it has traded. */
-    private List<String> paperSymbols() {
-        return Stream.of(
-                        ConfigFiles.loadPartly("cell", deployment.file()),
-                        SelectedInstruments.of(deployment).content())
-                .<Config>flatMap(each -> each.getConfigList("instruments").stream())
-                .filter(each ->
-                        VenueRegistry.market(each.getEnum(Venue.class, "venue")).kind() != VenueMarket.Kind.FUTURES)
-                .map(each -> (VenueRegistry.isSpot(each.getEnum(Venue.class, "venue")) ? "spot:" : "usdm:")
-                        + each.getString("symbol").replaceAll("-SWAP$|-", ""))
-                .distinct()
-                .toList();
+        derived.putAll(markets().feed());
     }
 
     private void deriveRunner() {

@@ -1,9 +1,8 @@
 package io.lockstep.cell.deploy;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.DurableFiles;
-import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Mode;
 import java.io.IOException;
@@ -12,17 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 
 /** Asks for the API key of each account, and stores it in private files. Closing deletes them, unless they are kept. */
 final class ExchangeKeys implements AutoCloseable {
-    private final Deployment deployment;
+
     private final Path directory;
     private final List<Path> written = new ArrayList<>();
 
     ExchangeKeys(Deployment deployment, Mode mode) {
-        this.deployment = deployment;
+
         directory = deployment
                 .secretsDirectory()
                 .orElseThrow(() ->
@@ -30,13 +29,12 @@ final class ExchangeKeys implements AutoCloseable {
                 .resolve(mode.label());
     }
 
-    /** @return the value of {@code gateway.accounts} */
-    String ask(Prompt prompt, @Nullable String site) throws IOException {
+    /** @return entries of {@code gateway.accounts} */
+    List<String> ask(Prompt prompt, Map<Integer, Venue> venues) throws IOException {
         final List<String> accounts = new ArrayList<>();
-        for (final Config account :
-                ConfigFiles.loadPartly("gateway", deployment.file()).getConfigList("accounts")) {
-            final int id = account.getInt("id");
-            final String venue = account.getString("venue");
+        for (final Map.Entry<Integer, Venue> account : venues.entrySet()) {
+            final int id = account.getKey();
+            final Venue venue = account.getValue();
             final String apiKey = prompt.secret("API key for " + venue + ", which may trade but not withdraw:");
             final String secret = prompt.secret("Its secret, or the path of its private key (.pem):");
             final String passphrase = prompt.secret("Its passphrase, if it has one:");
@@ -49,15 +47,16 @@ final class ExchangeKeys implements AutoCloseable {
                     : secret;
             accounts.add("{ id = " + id + ", venue = " + venue + store(id, "api-key", apiKey)
                     + store(id, "key", signingKey) + (passphrase.isEmpty() ? "" : store(id, "passphrase", passphrase))
-                    + (site == null ? "" : ", hosts = " + ConfigUtil.quoteString(site)) + " }");
+                    + " }");
         }
-        return accounts.toString();
+        return accounts;
     }
 
     private String store(int account, String kind, String content) throws IOException {
         final Path file = directory.resolve("account-" + account + "." + kind);
         DurableFiles.replacePrivate(file, content.getBytes(StandardCharsets.UTF_8));
         written.add(file);
+        Files.setOwner(file, Files.getOwner(directory)); // under sudo, a running gateway must be able to read it
         return ", " + kind + "-file = " + ConfigUtil.quoteString(file.toString());
     }
 

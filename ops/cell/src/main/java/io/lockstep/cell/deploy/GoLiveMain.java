@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.cell.account.AccountMain;
 import io.lockstep.cell.deploy.trading.DeploymentEdit;
+import io.lockstep.cell.deploy.trading.DerivedCell;
 import io.lockstep.cell.deploy.trading.ListedStrategy;
 import io.lockstep.cell.deploy.trading.Trading;
 import io.lockstep.cell.deploy.up.LocalProcess;
@@ -11,9 +12,14 @@ import io.lockstep.cell.deploy.up.SystemdUnits;
 import io.lockstep.cell.deploy.up.UpMain;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
 import java.io.Closeable;
@@ -22,7 +28,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -36,7 +46,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Moves a dry run to the exchange or its testnet. It asks for the API key, checks the account, offers to certify the exchange, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. Without a terminal, the answers are lines of standard input.",
+                "Moves a dry run to the exchange or its testnet. It asks for each account's API key, checks the accounts, offers to certify the exchange, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. All accounts switch, or none. Repeated later, it adds the keys of new exchanges and markets. Without a terminal, the answers are lines of standard input.",
         footer = {
             "",
             "Exit codes: 0 done, 1 a check failed or was not confirmed, 2 invalid options or settings.",
@@ -53,9 +63,11 @@ public final class GoLiveMain extends DeploymentCommand {
 
     @Option(
             names = "--site",
+            split = ",",
             paramLabel = "NAME",
-            description = "The account's regional site: an entry of hosts in ops/config/gateway.conf.")
-    private @Nullable String site;
+            description =
+                    "An account's regional site, or with --testnet binance-spot-demo for Demo Mode: see ops/config/network.conf. May be repeated.")
+    private List<String> sites = new ArrayList<>();
 
     @Mixin
     private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
@@ -72,7 +84,9 @@ public final class GoLiveMain extends DeploymentCommand {
     protected int run() throws IOException {
         final Deployment old = deployment();
         final Mode from = old.mode();
-        if (from == null || from.compareTo(mode()) >= 0) {
+        if (from == mode() && addAccounts(old)) {
+            return 0;
+        } else if (from == null || from.compareTo(mode()) >= 0) {
             throw new IllegalArgumentException(
                     from == null
                             ? "it needs a deployment from init --bot or init --strategy. For others, see ops/docs/trading/connect-account.md"
@@ -86,15 +100,17 @@ public final class GoLiveMain extends DeploymentCommand {
         final Trading trading = Trading.load(old.file());
         requireNoDryRun(trading);
         final Prompt prompt = Prompt.standard(this::print);
-        final DeploymentEdit edit = newCell(old);
+        final DeploymentEdit edit = withSites(newCell(old), old);
+        final DerivedCell cell = trading.exchange().isEmpty() ? null : new DerivedCell(trading);
         final String name = old.file().getFileName() + ".";
         final Path draft = DeploymentEdit.copyWith(old.file(), name + "draft", edit.text());
         try (Closeable _ = () -> Files.deleteIfExists(draft);
                 ExchangeKeys keys = new ExchangeKeys(requireNewLog(old, Deployment.load(draft)), mode())) {
             print(mode().banner());
-            Files.writeString(
-                    draft, edit.set("gateway.accounts", keys.ask(prompt, site)).text());
-            checkAccount(draft, trading.quote(), prompt);
+            final Map<Integer, Venue> accounts = accounts(trading, cell);
+            edit.setAccounts(keys.ask(prompt, accounts));
+            Files.writeString(draft, edit.text() + "\n" + (cell == null ? "" : cell.text()));
+            checkAccounts(draft, accounts, trading.quote(), prompt);
             if (units.isEmpty() && !separateRunner.isSet()) {
                 confirmOneUser(trading, edit, prompt);
             }
@@ -107,6 +123,65 @@ public final class GoLiveMain extends DeploymentCommand {
             print("The deployment is now in " + mode() + ". The " + from + " log stays in " + old.dataDir() + ".");
             return start(old, units, isUnderUp);
         }
+    }
+
+    /** Includes those of edits that are not applied yet, but none at an exchange that the strategies have left. */
+    private static Map<Integer, Venue> accounts(Trading trading, @Nullable DerivedCell cell) throws IOException {
+        final Map<Integer, Venue> accounts = ListedAccounts.of(trading.deployment())
+                .orElseThrow(
+                        () -> new IOException("gateway.accounts needs an environment variable that is not set: set it"))
+                .venues();
+        if (cell != null && !trading.pairs().isEmpty()) {
+            accounts.putAll(cell.missingAccounts());
+            accounts.values()
+                    .removeIf(venue -> !trading.usedExchanges()
+                            .contains(VenueRegistry.exchange(venue).name()));
+        }
+        return accounts;
+    }
+
+    /** The cell keeps running, with its log. Returns false if no account is missing. */
+    private boolean addAccounts(Deployment deployment) throws IOException {
+        final Path file = deployment.file();
+        final Trading trading = Trading.load(file);
+        final DerivedCell cell = trading.exchange().isEmpty() ? null : DerivedCell.afterLastApply(trading);
+        if (cell == null || cell.missingAccounts().isEmpty()) {
+            return false;
+        }
+        final Prompt prompt = Prompt.standard(this::print);
+        final DeploymentEdit edit = withSites(new DeploymentEdit(file), deployment);
+        final Path draft = DeploymentEdit.copyWith(file, file.getFileName() + ".draft", edit.text());
+        try (Closeable _ = () -> Files.deleteIfExists(draft);
+                ExchangeKeys keys = new ExchangeKeys(deployment, mode())) {
+            print(mode().banner());
+            edit.addAccounts(keys.ask(prompt, cell.missingAccounts()));
+            Files.writeString(draft, edit.text() + "\n" + cell.text());
+            checkAccounts(draft, cell.missingAccounts(), trading.quote(), prompt);
+            confirmLimits(trading, edit, prompt);
+            DeploymentEdit.replace(file, edit.text());
+            keys.keep();
+        }
+        if (deployment.hosts().size() > 1) {
+            print("Copy " + deployment.secrets() + " and " + file + " to the other machines.");
+        }
+        print("Added the accounts at " + cell.missingAccounts().values() + ". To trade there: lockstep apply");
+        return true;
+    }
+
+    private DeploymentEdit withSites(DeploymentEdit edit, Deployment deployment) {
+        return sites.isEmpty()
+                ? edit
+                : edit.set(
+                        "network.sites",
+                        Stream.concat(
+                                        ConfigFiles.loadPartly("network", deployment.file())
+                                                .getStringList("sites")
+                                                .stream(),
+                                        sites.stream())
+                                .distinct()
+                                .map(ConfigUtil::quoteString)
+                                .toList()
+                                .toString());
     }
 
     private void requireNoDryRun(Trading trading) throws IOException {
@@ -141,19 +216,29 @@ public final class GoLiveMain extends DeploymentCommand {
         return next;
     }
 
-    private void checkAccount(Path draft, String quote, Prompt prompt) throws IOException {
-        account("check", draft, List.of());
-        if (prompt.confirms("Certify the exchange with a few orders of the minimum size"
-                + (usesTestnet ? "?" : ", which cost real fees?"))) {
-            account(
-                    "certify",
-                    draft,
-                    usesTestnet
-                            ? List.of()
-                            : List.of(
-                                    "--live",
-                                    "--max-amount",
-                                    prompt.line("The most that they may be worth, in " + quote + ":")));
+    /** Each exchange is certified once, on its first shard. */
+    private void checkAccounts(Path draft, Map<Integer, Venue> accounts, String quote, Prompt prompt)
+            throws IOException {
+        for (final int id : accounts.keySet()) {
+            account("check", draft, List.of("--account=" + id));
+        }
+        final Set<Exchange> offered = new HashSet<>();
+        for (final CellConfig.Shard shard : CellConfig.load(draft, List.of()).shards()) {
+            final Venue venue = accounts.get(shard.accountId());
+            if (venue != null
+                    && offered.add(VenueRegistry.exchange(venue))
+                    && prompt.confirms("Certify "
+                            + VenueRegistry.exchange(venue).title() + " with a few orders of the minimum size"
+                            + (usesTestnet ? "?" : ", which cost real fees?"))) {
+                final List<String> options = new ArrayList<>(List.of("--shard=" + shard.id()));
+                if (!usesTestnet) {
+                    options.addAll(List.of(
+                            "--live",
+                            "--max-amount",
+                            prompt.line("The most that they may be worth, in " + quote + ":")));
+                }
+                account("certify", draft, options);
+            }
         }
     }
 

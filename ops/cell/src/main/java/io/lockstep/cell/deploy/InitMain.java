@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  lockstep init --bot MyStrategy.py --freqtrade-config config.json",
             "  lockstep init --strategy trend.jar --pairs BTC/USDT,ETH/USDT",
+            "  lockstep init --strategy perp-perp --exchange binance,okx --pairs BTC/USDT:USDT",
             "  lockstep init",
             "  lockstep init cell --name prod --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --operators alice,bob",
             "  lockstep init --cells majors,alts",
@@ -200,7 +201,10 @@ public final class InitMain implements Callable<Integer> {
         final Trading trading;
         try {
             trading = Trading.load(file);
-            new DerivedCell(trading).write();
+            final DerivedCell first = new DerivedCell(trading);
+
+            first.addPaperAccounts();
+            first.write();
         } catch (IOException | RuntimeException e) {
             Files.delete(file);
             Files.delete(derived);
@@ -210,7 +214,7 @@ public final class InitMain implements Callable<Integer> {
         createSecrets(firm, secrets, people);
         trading.createBotSecrets();
         out.println(firm.home().banner(Mode.PAPER) + ", with a wallet of " + StrategyTemplate.plain(template.wallet())
-                + " " + template.quote());
+                + " " + template.quote() + (trading.usedExchanges().size() > 1 ? " at each exchange" : ""));
         trading.summary().forEach(out::println);
         return firm;
     }

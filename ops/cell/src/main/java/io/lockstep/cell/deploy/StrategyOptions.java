@@ -3,19 +3,26 @@ package io.lockstep.cell.deploy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.typesafe.config.ConfigFactory;
+import io.lockstep.cell.deploy.trading.IncludedKind;
+import io.lockstep.cell.deploy.trading.IncludedStrategy;
 import io.lockstep.cell.deploy.trading.ListedStrategy;
 import io.lockstep.cell.deploy.trading.Pair;
-import io.lockstep.cell.deploy.trading.Trading;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.process.deployment.ExchangeList;
 import io.lockstep.python.FreqtradeConfig;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -30,7 +37,10 @@ final class StrategyOptions {
     @Option(names = FreqtradeConfig.OPTION, paramLabel = "FILE", description = FreqtradeConfig.HELP)
     private @Nullable Path freqtradeConfig;
 
-    @Option(names = "--strategy", paramLabel = "FILE.jar", description = "A Java strategy.")
+    @Option(
+            names = "--strategy",
+            paramLabel = "FILE.jar|NAME",
+            description = "A Java strategy, or an included one: perp-perp, spot-perp, market-maker or momentum.")
     private @Nullable Path jar;
 
     @Option(names = "--kind", paramLabel = "NAME", description = "One of the jar's several strategies.")
@@ -39,7 +49,8 @@ final class StrategyOptions {
     @Option(
             names = "--pairs",
             paramLabel = "PAIR[,PAIR]",
-            description = "The jar's pairs: BTC/USDT for spot, BTC/USDT:USDT for the perpetual.")
+            description =
+                    "The strategy's pairs: BTC/USDT for spot, BTC/USDT:USDT for the perpetual, okx:BTC/USDT at one of several exchanges.")
     private @Nullable String pairs;
 
     @Option(
@@ -53,9 +64,10 @@ final class StrategyOptions {
 
     @Option(
             names = "--exchange",
-            paramLabel = "NAME",
+            paramLabel = "NAME[,NAME]",
             completionCandidates = ExchangeNames.class,
-            description = "${COMPLETION-CANDIDATES} (default: that of the Freqtrade configuration, or the first).")
+            description =
+                    "${COMPLETION-CANDIDATES} (default: those that the pairs or the Freqtrade configuration name, or the first).")
     private @Nullable String exchange;
 
     @Option(
@@ -67,7 +79,7 @@ final class StrategyOptions {
             names = "--wallet",
             paramLabel = "AMOUNT",
             description =
-                    "The paper wallet in the quote asset, from which the limits follow (default: dry_run_wallet, or 1000).")
+                    "Each account's paper wallet in the quote asset, from which the limits follow (default: dry_run_wallet, or 1000; 10000 for an included strategy).")
     private @Nullable String wallet;
 
     @Option(
@@ -92,18 +104,8 @@ final class StrategyOptions {
         final String first = strategy.requireSymbols().getFirst();
         final String quote =
                 config.has("stake_currency") ? config.path("stake_currency").asText() : Pair.quoteOf(first);
-        // A Freqtrade strategy trades one market, and only reads the other.
-        final List<Pair> traded = strategy.pairs(quote).stream()
-                .limit(config.isMissingNode() ? Long.MAX_VALUE : 1)
-                .toList();
-        final String source = choose(
-                        exchange,
-                        config.path("exchange").path("name"),
-                        prompt,
-                        "Exchange " + VenueRegistry.names(),
-                        VenueRegistry.DEFAULT.name())
-                .toLowerCase(Locale.ROOT);
-        Trading.requireExchange(source);
+        final ExchangeList exchanges = exchanges(strategy, quote, config, prompt);
+        final List<Pair> traded = strategy.at(exchanges.names()).tradedPairs(quote);
         final JsonNode balance =
                 config.has("dry_run_wallet") ? config.path("dry_run_wallet") : config.path("available_capital");
         final BigDecimal amount = positive(
@@ -113,25 +115,71 @@ final class StrategyOptions {
                         balance.isObject() ? balance.path(quote) : balance,
                         prompt,
                         "Paper wallet in " + quote,
-                        "1000"));
+                        strategy instanceof IncludedStrategy ? "10000" : "1000"));
         final String leverage = maxLeverage != null
                 ? maxLeverage
-                : traded.stream().anyMatch(Pair::isPerpetual)
+                : traded.stream().anyMatch(Pair::isPerpetual) && !(strategy instanceof IncludedStrategy)
                         ? prompt.orDefault("The strategy's highest leverage", "1")
                         : "1";
+        final BigDecimal stake = stake(strategy, config, traded, amount);
+        if (strategy instanceof IncludedStrategy included) {
+            entry.put("exchange", String.join(",", exchanges.names()));
+            entry.put("stake", StrategyTemplate.plain(stake));
+            included.kind()
+                    .initialParameters(!traded.stream().allMatch(Pair::isPerpetual))
+                    .forEach(this::addDefault);
+        }
         return new StrategyTemplate(
                 nameOf(strategy),
                 entry,
-                source,
+                exchanges.toString(),
                 isSynthetic,
                 traded,
                 amount,
-                config.path("stake_amount").isNumber() && !declares(strategy, "position_adjustment_enable")
-                        ? positive("stake_amount", config.path("stake_amount").asText())
-                                .min(amount)
-                        : amount,
+                stake,
                 positive("the leverage", leverage),
                 config.path("fee").isNumber() ? config.path("fee").decimalValue() : null);
+    }
+
+    private void addDefault(String name, String value) {
+        if (parameters.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
+            parameters.put(name, value);
+        }
+    }
+
+    private ExchangeList exchanges(ListedStrategy strategy, String quote, JsonNode config, Prompt prompt)
+            throws IOException {
+        final List<String> named = strategy.symbols().stream()
+                .map(each -> Pair.parse(each, quote).exchange())
+                .distinct()
+                .toList();
+        if (exchange == null && !named.contains("")) {
+            return new ExchangeList(named);
+        }
+        final String chosen = choose(
+                exchange,
+                config.path("exchange").path("name"),
+                prompt,
+                "Exchange " + VenueRegistry.names(),
+                VenueRegistry.DEFAULT.name());
+        if (chosen.isBlank()) {
+            throw new IllegalArgumentException(
+                    "the exchange must be one of " + VenueRegistry.names() + ", but is empty");
+        }
+        return ExchangeList.parse(chosen.toLowerCase(Locale.ROOT));
+    }
+
+    /** An included strategy divides half of a wallet among its pairs. The other half covers the losses of one leg. */
+    private static BigDecimal stake(ListedStrategy strategy, JsonNode config, List<Pair> pairs, BigDecimal wallet) {
+        if (strategy instanceof IncludedStrategy) {
+            final long perAccount = Collections.max(pairs.stream()
+                    .collect(Collectors.groupingBy(Pair::venue, Collectors.counting()))
+                    .values());
+            return wallet.divide(BigDecimal.valueOf(2 * perAccount), new MathContext(3, RoundingMode.DOWN));
+        }
+        return config.path("stake_amount").isNumber() && !declares(strategy, "position_adjustment_enable")
+                ? positive("stake_amount", config.path("stake_amount").asText()).min(wallet)
+                : wallet;
     }
 
     private static boolean declares(ListedStrategy strategy, String freqtradeParameter) {
@@ -149,7 +197,16 @@ final class StrategyOptions {
                 entry.put("freqtrade-config", relative(freqtradeConfig, file));
             }
         } else if (jar != null && bot == null && freqtradeConfig == null) {
-            entry.put("jar", relative(jar, file));
+            if (Files.isRegularFile(jar) || jar.toString().endsWith(".jar")) {
+                entry.put("jar", relative(jar, file));
+            } else if (IncludedKind.find(jar.toString()).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--strategy must be a jar or one of " + IncludedKind.labels() + ", but is \"" + jar + '"');
+            } else if (kind != null || pairList != null) {
+                throw new IllegalArgumentException("--kind and --pair-list need a jar: give " + jar + " only --pairs");
+            } else {
+                entry.put("kind", jar.toString());
+            }
             if (pairList != null) {
                 entry.put("pair-list", pairList);
             }
@@ -186,6 +243,7 @@ final class StrategyOptions {
         final String name = switch (strategy) {
             case ListedStrategy.Bot python -> python.code().spec().name();
             case ListedStrategy.Jar java -> java.kind().name();
+            case IncludedStrategy included -> included.kind().label().replace("market-", "");
         };
         return name.substring(0, Math.min(name.length(), ListedStrategy.MAX_NAME_LENGTH));
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entry its settings in {@code trading.strategies}
  * @param pairs at least one of each market that it trades
+ * @param wallet of each account
  * @param stake the most that it puts into one entry, without leverage
  * @param fee as a part of a trade's value; null for the paper venue's own
  */
@@ -65,7 +66,13 @@ record StrategyTemplate(
                         .collect(Collectors.joining("\n"))
                         .indent(6),
                 body(SafeDefaults.pairLimits(wallet, stake, leverage)).indent(4),
-                body(SafeDefaults.cellLimits(wallet, leverage)).indent(2),
+                body(SafeDefaults.cellLimits(
+                                wallet.multiply(BigDecimal.valueOf(pairs.stream()
+                                        .map(Pair::exchange)
+                                        .distinct()
+                                        .count())),
+                                leverage))
+                        .indent(2),
                 DerivedCell.FILE);
     }
 
@@ -82,21 +89,16 @@ record StrategyTemplate(
       balances %s%s
     }
     gateway {
-      accounts = %s
+      accounts = []
     }
     """.formatted(
-                balances.entrySet().stream()
-                        .map(each -> each.getKey() + " = \"" + each.getValue() + '"')
-                        .collect(Collectors.joining(", ", "{ ", " }")),
-                fee == null
-                        ? ""
-                        : "\n  fees-ppm { spot-maker = %1$d, spot-taker = %1$d, usdm-maker = %1$d, usdm-taker = %1$d }"
-                                .formatted(fee.movePointRight(6).longValue()),
-                pairs.stream()
-                        .map(pair -> "{ id = %1$d, venue = %2$s, api-key = \"paper-%1$d\" }"
-                                .formatted(pair.account(), pair.at(exchange, 0).venue()))
-                        .distinct()
-                        .toList());
+                        balances.entrySet().stream()
+                                .map(each -> each.getKey() + " = \"" + each.getValue() + '"')
+                                .collect(Collectors.joining(", ", "{ ", " }")),
+                        fee == null
+                                ? ""
+                                : "\n  fees-ppm { spot-maker = %1$d, spot-taker = %1$d, usdm-maker = %1$d, usdm-taker = %1$d }"
+                                        .formatted(fee.movePointRight(6).longValue()));
     }
 
     private static String body(List<SafeDefaults.Setting> settings) {

@@ -12,6 +12,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.gatewayingress.command.CellChanges;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -196,6 +197,11 @@ final class CellChecks {
                     "correct that, and run lockstep doctor again");
         }
         findings.otherwiseOk(LIMITS, "the engine has the file's shards, limits, strategies and parameters");
+    }
+
+    void feeds() {
+        Coverage.unserved(deployment)
+                .forEach(line -> findings.warn("instruments", line, "correct that, or remove the instrument"));
     }
 
     void backstops() {

@@ -30,6 +30,7 @@ public final class Doctor {
         final FileChecks files = new FileChecks(deployment, findings);
         files.settings();
         files.notifier();
+        files.instruments();
         files.addresses();
         final List<Principals.Principal> secrets = files.secrets();
         final List<CellChecks.Observation> observations;
@@ -58,6 +59,7 @@ public final class Doctor {
             cell.processes();
             cell.clocks(Shell.withTimeout(Duration.ofSeconds(5)));
             cell.engine();
+            cell.feeds();
             cell.backstops();
             files.safeDefaults();
             cell.consistency(secrets);

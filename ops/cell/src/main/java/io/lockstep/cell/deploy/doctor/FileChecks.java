@@ -8,6 +8,7 @@ import io.lockstep.edge.EdgeConfig;
 import io.lockstep.firmrisk.RiskConfig;
 import io.lockstep.gatewayegress.GatewayConfig;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.feed.FeedConfig;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -54,6 +55,10 @@ final class FileChecks {
         deployment.local().forEach(process -> attempt(() -> load(process), errors));
         errors.forEach(error -> findings.fail(SETTINGS, error, "correct " + deployment.file()));
         findings.otherwiseOk(SETTINGS, deployment.file() + " is valid");
+    }
+
+    void instruments() {
+        Coverage.gaps(deployment).forEach(gap -> findings.warn(SETTINGS, gap.problem(), gap.remedy()));
     }
 
     void notifier() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacles why the cell cannot trade, apart from halts
  * @param leader null if there is none
  * @param restrictions the scopes that are halted or reduce-only, and other parts of the cell that do not trade
- * @param warnings what needs attention on a shard
+ * @param warnings what needs attention on a shard, and the instruments without a feed or an account
  */
 public record CellStatus(
         String name,
@@ -83,6 +85,10 @@ public record CellStatus(
         final boolean processesReady =
                 leader.isPresent() && rows.stream().noneMatch(row -> row.state().isFaulty());
         final List<String> obstacles = leader.isPresent() ? trading.obstacles() : List.of();
+        final List<String> unserved = Coverage.unserved(rows.stream()
+                .filter(row -> row.kind().equals(ProcessKind.FEED.label()))
+                .map(row -> Objects.toString(row.status(), ""))
+                .toList());
         final VenueEnvironment mode = trading.environment().orElseGet(() -> configuredMode(deployment));
         return new CellStatus(
                 deployment.name(),
@@ -92,7 +98,12 @@ public record CellStatus(
                 obstacles,
                 leader.map(Row::name).orElse(null),
                 trading.restrictions(),
-                trading.warnings(),
+                Stream.concat(
+                                trading.warnings().stream(),
+                                Stream.concat(
+                                        Coverage.gaps(deployment).stream().map(Coverage.Gap::toString),
+                                        unserved.stream()))
+                        .toList(),
                 trading.positions(),
                 rows,
                 mode,

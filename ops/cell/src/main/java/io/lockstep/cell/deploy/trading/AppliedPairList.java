@@ -2,11 +2,13 @@ package io.lockstep.cell.deploy.trading;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.SetLeverage;
 import io.lockstep.gatewayingress.command.CellConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A strategy's pair list as {@code apply} has written it to {@link DerivedCell#FILE}. Later edits of the strategy or its limits have no
@@ -30,6 +32,13 @@ record AppliedPairList(String strategy, String rule, List<Integer> shardIds) {
 
     Map<String, ?> settings() {
         return Map.of("strategy", strategy, "rule", rule, "shards", shardIds);
+    }
+
+    /** The name of the exchange at which it selects. */
+    String exchange(CellConfig cell) {
+        return VenueRegistry.exchange(Objects.requireNonNull(cell.instrument(shardIds.getFirst()))
+                        .venue())
+                .name();
     }
 
     /** The shard of a selected pair, which shares its id with its instrument. */

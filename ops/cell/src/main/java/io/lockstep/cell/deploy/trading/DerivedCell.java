@@ -1,12 +1,15 @@
 package io.lockstep.cell.deploy.trading;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.gatewayingress.feed.LiveFeeds;
+import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.SelectedInstruments;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,11 +18,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,19 +37,33 @@ public final class DerivedCell {
     private final Trading trading;
     private final Map<Pair, Integer> ids = new LinkedHashMap<>();
     private final Map<Integer, CellConfig.Instrument> instruments = new TreeMap<>();
-    private final Map<String, Integer> strategyIds;
+    private final AccountIds accountIds = new AccountIds();
+    private final Optional<ListedAccounts> listedAccounts;
+    private final Set<Venue> tradedMarkets;
+    private final DerivedStrategies strategies;
     private int nextId;
 
     /** For a cell that has no log yet. */
     public DerivedCell(Trading trading) {
-        this(trading, Set.of(), Map.of());
+        this(trading, Map.of(), Map.of());
     }
 
-    DerivedCell(Trading trading, Set<Integer> tradedInstruments, Map<String, Integer> loggedStrategies) {
+    /** For a cell that has run, without querying it. */
+    public static DerivedCell afterLastApply(Trading trading) {
+        return new DerivedCell(
+                trading,
+                CellConfig.load(trading.deployment().file(), List.of()).shards().stream()
+                        .collect(Collectors.toMap(
+                                CellConfig.Shard::instrumentId, CellConfig.Shard::accountId, Math::min)),
+                Map.of());
+    }
+
+    /** @param tradedInstruments the account of each instrument that has a shard in the log */
+    DerivedCell(Trading trading, Map<Integer, Integer> tradedInstruments, Map<String, Integer> loggedStrategies) {
         this.trading = trading;
         final Path file = trading.deployment().file();
-        final ConfigOrigin origin =
-                ConfigFiles.load("cell", file, List.of()).getList("instruments").origin();
+        final Config cell = ConfigFiles.load("cell", file, List.of());
+        final ConfigOrigin origin = cell.getList("instruments").origin();
         if (!String.valueOf(origin.filename()).endsWith(FILE)) {
             throw new IllegalArgumentException("with trading.exchange, cell.instruments must come from the included "
                     + FILE + ", but it is set in " + origin.description()
@@ -65,10 +81,10 @@ public final class DerivedCell {
                 .mapToInt(each -> each.id() + 1)
                 .reduce(trading.settings().getInt("next-id"), Math::max);
         previous.stream()
-                .filter(each -> tradedInstruments.contains(each.id()))
+                .filter(each -> tradedInstruments.containsKey(each.id()))
                 .forEach(each -> instruments.put(each.id(), each));
         for (final Pair pair : trading.pairs()) {
-            final CellConfig.Instrument wanted = pair.at(trading.exchange(), nextId);
+            final CellConfig.Instrument wanted = pair.instrument(nextId);
             final CellConfig.Instrument instrument = known.stream()
                     .filter(each ->
                             each.venue() == wanted.venue() && each.symbol().equals(wanted.symbol()))
@@ -78,19 +94,45 @@ public final class DerivedCell {
             instruments.put(instrument.id(), instrument);
             ids.put(pair, instrument.id());
         }
-        if (instruments.values().stream().anyMatch(each -> !LiveFeeds.has(trading.exchange(), each.venue()))) {
-            throw new IllegalArgumentException("trading.exchange is " + trading.exchange()
-                    + ", but this cell has traded at another exchange: run init in a new directory");
+        listedAccounts = ListedAccounts.of(trading.deployment());
+        tradedMarkets = trading.tradedMarkets();
+        known.forEach(each -> Optional.ofNullable(tradedInstruments.get(each.id()))
+                .ifPresent(id -> accountIds.keep(id, each.venue())));
+        listedAccounts.ifPresent(listed -> listed.venues().forEach(accountIds::keep));
+        ids.keySet().forEach(pair -> accountIds.of(pair.venue()));
+        strategies = new DerivedStrategies(trading, ids, loggedStrategies, cell.getConfigList("strategies"));
+    }
+
+    DerivedStrategies strategies() {
+        return strategies;
+    }
+
+    /** The accounts that the strategies need, and that {@code gateway.accounts} lacks. */
+    public Map<Integer, Venue> missingAccounts() {
+        final Map<Integer, Venue> missing = new LinkedHashMap<>();
+        listedAccounts.ifPresent(listed -> {
+            tradedMarkets.forEach(venue -> missing.put(accountIds.of(venue), venue));
+            missing.keySet().removeAll(listed.venues().keySet());
+        });
+        return missing;
+    }
+
+    /** Adds the missing accounts to the deployment file, where the gateways find them. */
+    public void addPaperAccounts() throws IOException {
+        final List<String> added = missingAccounts().entrySet().stream()
+                .map(each -> "{ id = %1$d, venue = %2$s, api-key = \"paper-%1$d\" }"
+                        .formatted(each.getKey(), each.getValue()))
+                .toList();
+        if (!added.isEmpty()) {
+            final Path file = trading.deployment().file();
+            DeploymentEdit.replace(
+                    file, new DeploymentEdit(file).addAccounts(added).text());
         }
-        strategyIds = new HashMap<>(loggedStrategies);
-        for (final ListedStrategy.Jar jar : trading.all(ListedStrategy.Jar.class)) {
-            strategyIds.putIfAbsent(
-                    jar.name(),
-                    IntStream.iterate(1, id -> id + 1)
-                            .filter(id -> !strategyIds.containsValue(id))
-                            .findFirst()
-                            .orElseThrow());
-        }
+    }
+
+    /** The lines that set the section {@code cell}. */
+    public String text() {
+        return settings().stream().map(each -> "cell." + each + "\n").collect(Collectors.joining());
     }
 
     private List<String> settings() {
@@ -101,9 +143,7 @@ public final class DerivedCell {
                                 .map(each -> Map.of(
                                         "id", each.id(), "venue", each.venue().name(), "symbol", each.symbol()))),
                 list("shards", ids.entrySet().stream().map(each -> shard(each.getKey(), each.getValue()))),
-                list(
-                        "strategies",
-                        trading.all(ListedStrategy.Jar.class).stream().map(this::strategy)));
+                list("strategies", strategies.entries()));
     }
 
     private Map<String, ?> shard(Pair pair, int id) {
@@ -112,24 +152,11 @@ public final class DerivedCell {
         limits.putAll(Map.of("max-order", SetShardLimits.UNLIMITED, "max-position", SetShardLimits.UNLIMITED));
         final Map<String, Object> shard = new HashMap<>(
                 pair.isPerpetual() ? trading.settings().getObject("perpetuals").unwrapped() : Map.of());
-        shard.putAll(Map.of("id", id, "account", pair.account(), "instrument", id, "limits", limits));
+        shard.putAll(Map.of("id", id, "account", accountIds.of(pair.venue()), "instrument", id, "limits", limits));
+        if (!tradedMarkets.contains(pair.venue())) {
+            shard.put(Coverage.PRICES_ONLY, true);
+        }
         return shard;
-    }
-
-    private Map<String, ?> strategy(ListedStrategy.Jar jar) {
-        return Map.of(
-                "id",
-                Objects.requireNonNull(strategyIds.get(jar.name())),
-                "name",
-                jar.name(),
-                "kind",
-                jar.kind().id(),
-                "shards",
-                jar.pairs(trading.quote()).stream().map(ids::get).toList(),
-                "parameters",
-                jar.parameters(),
-                "start",
-                true);
     }
 
     private static String list(String name, Stream<Map<String, ?>> entries) {
@@ -172,7 +199,7 @@ public final class DerivedCell {
                         + (lists.isEmpty()
                                 ? ""
                                 : list(AppliedPairList.SETTING, lists.stream().map(AppliedPairList::settings)) + "\n")
-                        + settings().stream().map(each -> "cell." + each + "\n").collect(Collectors.joining());
+                        + text();
         final boolean hasChanged = !Files.readString(file).equals(text);
         if (hasChanged) {
             DeploymentEdit.replace(file, text);

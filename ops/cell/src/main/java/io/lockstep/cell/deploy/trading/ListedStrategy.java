@@ -3,6 +3,8 @@ package io.lockstep.cell.deploy.trading;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.bots.supervisor.CheckedBot;
+import io.lockstep.codecs.venue.InstrumentName;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.pairs.PairRule;
 import io.lockstep.python.BotSpec;
 import io.lockstep.strategies.StrategyJar;
@@ -18,11 +20,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An entry of {@code trading.strategies}, with its code loaded and checked. */
-public sealed interface ListedStrategy {
+public sealed interface ListedStrategy permits ListedStrategy.Bot, ListedStrategy.Jar, IncludedStrategy {
     /** The principal bot-NAME must fit into the log. */
     int MAX_NAME_LENGTH = 28;
 
     String name();
+
+    /** Those that a pair without an exchange can mean. */
+    List<String> exchanges();
 
     /** Its pairs, as the user wrote them. With a pair list, those that it has even if they are not selected. */
     List<String> symbols();
@@ -42,7 +47,25 @@ public sealed interface ListedStrategy {
     /** Whether it sizes its orders by its account, for lack of the parameter {@code capital}. */
     boolean countsAllCash();
 
-    record Bot(String name, CheckedBot code) implements ListedStrategy {
+    /** With other {@link #exchanges}. */
+    ListedStrategy at(List<String> others);
+
+    record Bot(String name, List<String> exchanges, CheckedBot code) implements ListedStrategy {
+        /** A Freqtrade strategy trades one market, and only reads the other. */
+        @Override
+        public List<Pair> tradedPairs(String quote) {
+            final List<Pair> all = pairs(quote);
+            return all.stream()
+                    .filter(each -> !code.spec().freqtrade().isPresent()
+                            || each.venue() == all.getFirst().venue())
+                    .toList();
+        }
+
+        @Override
+        public Bot at(List<String> others) {
+            return new Bot(name, others, code);
+        }
+
         @Override
         public List<String> symbols() {
             final PairRule rule = pairList();
@@ -63,11 +86,17 @@ public sealed interface ListedStrategy {
 
     record Jar(
             String name,
+            List<String> exchanges,
             StrategyKind kind,
             List<String> symbols,
             @Nullable PairRule pairList,
             Map<String, String> parameters)
             implements ListedStrategy {
+        @Override
+        public Jar at(List<String> others) {
+            return new Jar(name, others, kind, symbols, pairList, parameters);
+        }
+
         @Override
         public boolean countsAllCash() {
             return kind.isPortfolio() && !parameters.containsKey("capital");
@@ -75,6 +104,8 @@ public sealed interface ListedStrategy {
     }
 
     /**
+     * Reads a strategy without its exchanges: see {@link #at}.
+     *
      * @param file the deployment file, at whose directory relative paths start
      * @param hidden what a bot must not read while it is imported
      */
@@ -82,13 +113,16 @@ public sealed interface ListedStrategy {
         final String place = "trading.strategies." + name;
         final boolean isBot = entry.hasPath("bot");
         final List<String> known = isBot
-                ? List.of("bot", "freqtrade-config", "parameters")
-                : List.of("jar", "kind", "pairs", "pair-list", "parameters");
+                ? List.of("bot", "freqtrade-config", "exchange", "parameters")
+                : entry.hasPath("jar")
+                        ? List.of("jar", "kind", "exchange", "pairs", "pair-list", "parameters")
+                        : List.of("kind", "exchange", "pairs", "stake", "parameters");
         if (!name.matches("[a-z][a-z0-9-]*") || name.length() > MAX_NAME_LENGTH) {
             throw new IllegalArgumentException(place + ": a name must have up to " + MAX_NAME_LENGTH
                     + " lower-case letters, digits and hyphens, and start with a letter");
-        } else if (!isBot && !entry.hasPath("jar")) {
-            throw new IllegalArgumentException(place + " needs either bot or jar: see ops/config/trading.conf");
+        } else if (!isBot && !entry.hasPath("jar") && !entry.hasPath("kind")) {
+            throw new IllegalArgumentException(place
+                    + " needs either bot or jar, or the kind of an included strategy: see ops/config/trading.conf");
         } else if (!known.containsAll(entry.root().keySet())) {
             throw new IllegalArgumentException(place + " may have the settings " + known + ", but has "
                     + new TreeSet<>(entry.root().keySet()) + ": see ops/config/trading.conf");
@@ -101,6 +135,7 @@ public sealed interface ListedStrategy {
         if (isBot) {
             return new Bot(
                     name,
+                    List.of(),
                     CheckedBot.read(
                             file.resolveSibling(entry.getString("bot")),
                             parameters,
@@ -110,6 +145,14 @@ public sealed interface ListedStrategy {
                             file,
                             hidden));
         }
+        return entry.hasPath("jar")
+                ? readJar(name, entry, file, parameters)
+                : IncludedStrategy.read(name, entry, parameters);
+    }
+
+    private static Jar readJar(String name, Config entry, Path file, Map<String, String> parameters)
+            throws IOException {
+        final String place = "trading.strategies." + name;
         final StrategyKind kind =
                 kind(file.resolveSibling(entry.getString("jar")), entry.hasPath("kind") ? entry.getString("kind") : "");
         if (entry.hasPath("pair-list")) {
@@ -118,7 +161,7 @@ public sealed interface ListedStrategy {
                         place + ": pair-list replaces pairs, and needs a portfolio strategy. Remove one of the two");
             }
             final PairRule rule = PairRule.parse(entry.getString("pair-list"), place + ".pair-list");
-            return new Jar(name, kind, fixedPairs(rule), rule, parameters);
+            return new Jar(name, List.of(), kind, fixedPairs(rule), rule, parameters);
         }
         final List<String> pairs = entry.getStringList("pairs");
         final int legs = kind.usesSecondLeg() ? 2 : 1;
@@ -126,7 +169,7 @@ public sealed interface ListedStrategy {
             throw new IllegalArgumentException(kind.name() + " is a tick strategy that trades " + legs
                     + " pair(s), but has " + pairs + ": list it once for each");
         }
-        return new Jar(name, kind, pairs, null, parameters);
+        return new Jar(name, List.of(), kind, pairs, null, parameters);
     }
 
     private static StrategyKind kind(Path jar, String wanted) throws IOException {
@@ -155,8 +198,24 @@ public sealed interface ListedStrategy {
 
     default List<Pair> pairs(String quote) {
         return requireSymbols().stream()
-                .map(symbol -> Pair.parse(symbol, quote))
+                .map(symbol -> resolve(symbol, quote))
                 .distinct()
                 .toList();
+    }
+
+    /** The pairs that need an account. */
+    default List<Pair> tradedPairs(String quote) {
+        return pairs(quote);
+    }
+
+    private Pair resolve(String symbol, String quote) {
+        final List<Pair> choices = Pair.parse(symbol, quote).atEach(exchanges().isEmpty() ? List.of("") : exchanges());
+        final String suffix = InstrumentName.parse(symbol).suffix();
+        return choices.stream()
+                .filter(each -> choices.size() == 1
+                        || VenueRegistry.market(each.venue()).suffix().equals(suffix))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name() + ": " + symbol + " is ambiguous: use one of "
+                        + choices + ", or give the strategy one exchange"));
     }
 }

@@ -1,56 +1,86 @@
 package io.lockstep.cell.deploy.trading;
 
+import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.InstrumentName;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.venue.VenueConfig;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A pair, independent of an exchange's spelling. */
-public record Pair(String base, String quote, boolean isPerpetual) {
-    private static final Pattern USUAL_QUOTE =
-            Pattern.compile(".+?(USDT|USDC|FDUSD|USD|EUR|BTC|ETH|BNB)([-:.].*)?|[^/]+/(\\w+).*");
-
-    /** Accepts BTC/USDT, BTC-USDT and BTCUSDT, followed by .spot, or for the perpetual by :USDT, -SWAP or .usdm. */
+/**
+ * A pair, independent of an exchange's spelling.
+ *
+ * @param exchange empty if its name states none
+ */
+public record Pair(String exchange, String base, String quote, boolean isPerpetual) {
+    /** Accepts every {@link InstrumentName} of spot or a linear perpetual. A name without a market means spot. */
     public static Pair parse(String text, String quote) {
-        final String asset = Pattern.quote(quote);
-        final Matcher parts = Pattern.compile(
-                        "([\\p{L}\\p{N}]+)[-/_]?" + asset + "(?:\\.SPOT|(:" + asset + "|-SWAP|(?:-SWAP)?\\.USDM))?")
-                .matcher(text.strip().toUpperCase(Locale.ROOT));
-        if (!parts.matches()) {
+        final InstrumentName name = InstrumentName.tryParse(text);
+        if (name == null || !isQuotedIn(name, quote)) {
             throw new IllegalArgumentException("every pair must be quoted in " + quote + ", as in BTC/" + quote
                     + " or the perpetual BTC/" + quote + ":" + quote + ", but one is \"" + text + '"');
+        } else if (!name.exchange().isEmpty() && VenueRegistry.find(name.exchange()) == null) {
+            throw new IllegalArgumentException(
+                    "the exchange of \"" + text + "\" must be one of " + VenueRegistry.names());
         }
-        return new Pair(parts.group(1), quote, parts.group(2) != null);
+        return new Pair(
+                name.exchange(),
+                name.symbol().substring(0, name.symbol().length() - quote.length()),
+                quote,
+                name.isDerivative());
+    }
+
+    private static boolean isQuotedIn(InstrumentName name, String quote) {
+        return name.symbol().matches("[^_]+" + Pattern.quote(quote))
+                && (!name.statesAssets() || name.quoteAsset().equals(quote))
+                && List.of("", quote).contains(name.settlementAsset());
     }
 
     /** The quote asset that a pair's name shows. */
     public static String quoteOf(String text) {
-        final Matcher parts = USUAL_QUOTE.matcher(text.strip().toUpperCase(Locale.ROOT));
-        if (!parts.matches()) {
+        final InstrumentName name = InstrumentName.tryParse(text);
+        if (name == null || name.quoteAsset().isEmpty()) {
             throw new IllegalArgumentException(
                     "cannot tell the quote asset of \"" + text + "\": write it as BASE/QUOTE");
         }
-        return Objects.requireNonNullElse(parts.group(1), parts.group(3));
+        return name.quoteAsset();
     }
 
-    /** The account that trades it. */
-    public int account() {
-        return isPerpetual ? 1 : 0;
+    /** This pair at its own exchange, or else at each of these. */
+    List<Pair> atEach(List<String> exchanges) {
+        return exchange.isEmpty()
+                ? exchanges.stream()
+                        .map(each -> new Pair(each, base, quote, isPerpetual))
+                        .toList()
+                : List.of(this);
     }
 
-    public CellConfig.Instrument at(String exchange, int id) {
+    Pair asPerpetual(boolean value) {
+        return new Pair(exchange, base, quote, value);
+    }
+
+    public Venue venue() {
+        final Exchange known = VenueRegistry.named(exchange);
+        return isPerpetual ? known.perpetual() : known.spot();
+    }
+
+    public CellConfig.Instrument instrument(int id) {
         final InstrumentKey key = VenueConfig.symbols(
                         exchange, List.of((isPerpetual ? "usdm:" : "spot:") + base + quote))
                 .getFirst();
         return new CellConfig.Instrument(id, key.venue(), key.symbol());
     }
 
+    /** Without the exchange. */
+    String shortName() {
+        return base + "/" + quote + (isPerpetual ? ":" + quote : "");
+    }
+
     @Override
     public String toString() {
-        return base + "/" + quote + (isPerpetual ? ":" + quote : "");
+        return (exchange.isEmpty() ? "" : exchange + ":") + shortName();
     }
 }

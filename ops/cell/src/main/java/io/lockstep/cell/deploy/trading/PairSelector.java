@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.trading;
 
 import io.lockstep.backtest.project.CachedWarmUp;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
@@ -14,6 +15,7 @@ import io.lockstep.process.VenueExposure;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ExchangeList;
 import io.lockstep.process.deployment.ExchangeNetwork;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusClient;
@@ -58,11 +60,7 @@ public final class PairSelector {
                         .filter(each -> each.kind() == ProcessKind.FEED)
                         .limit(1)
                         .anyMatch(process::equals)
-                && !exchange(deployment).isEmpty();
-    }
-
-    private static String exchange(Deployment deployment) {
-        return ConfigFiles.loadPartly(Trading.SECTION, deployment.file()).getString("exchange");
+                && !ExchangeList.of(deployment).isEmpty();
     }
 
     /** On a daemon thread, if it runs with one of this JVM's processes. */
@@ -145,7 +143,8 @@ public final class PairSelector {
     }
 
     private void select(AppliedPairList list, PairRule rule) throws IOException {
-        final String exchange = exchange(deployment);
+        final String exchange =
+                ExchangeList.of(deployment).source(list.exchange(CellConfig.load(deployment.file(), List.of())));
         final HistorySettings ofFeed = settings(deployment);
         final boolean isTestnet = ExchangeNetwork.followsTestnet(deployment.file());
         // A testnet has little history and no meaningful volume, so it only limits the choice.

@@ -38,7 +38,6 @@ final class SelectionUpdate {
     private final Consumer<String> output;
     private final CellConfig cell;
     private final SelectedInstruments file;
-    private final String exchange;
 
     /** The instruments that are not in the section {@code cell}, by id. */
     private final NavigableMap<Integer, Entry> added = new TreeMap<>();
@@ -52,7 +51,7 @@ final class SelectionUpdate {
         cell = CellConfig.load(deployment.file(), List.of());
         file = SelectedInstruments.of(deployment);
         final var trading = ConfigFiles.loadPartly(Trading.SECTION, deployment.file());
-        exchange = trading.getString("exchange");
+
         file.read().forEach(each -> added.put(each.id(), each));
         // Another machine may have selected them, or the file may be older than the log.
         for (final Directory.Shard shard : commands.directory().shards()) {
@@ -143,7 +142,7 @@ final class SelectionUpdate {
         final List<Integer> before = portfolios.shardIds(portfolios.require(list.strategy()));
         final List<Integer> selected = new ArrayList<>();
         for (final Ticker pair : selection.pairs()) {
-            subscribe(pair, rule, selected);
+            subscribe(list.exchange(cell), pair, rule, selected);
         }
         file.write(added.values());
         selected.removeAll(defineShards(
@@ -168,10 +167,10 @@ final class SelectionUpdate {
     }
 
     /** A pair that returns gets its former id, and with it its former shard. */
-    private void subscribe(Ticker pair, PairRule rule, List<Integer> ids) throws IOException {
+    private void subscribe(String exchange, Ticker pair, PairRule rule, List<Integer> ids) throws IOException {
         final CellConfig.Instrument wanted;
         try {
-            wanted = new Pair(pair.base(), pair.quote(), rule.isPerpetual()).at(exchange, nextId);
+            wanted = new Pair(exchange, pair.base(), pair.quote(), rule.isPerpetual()).instrument(nextId);
         } catch (IllegalArgumentException e) {
             output.accept(pair.name() + " is skipped: " + e.getMessage());
             return;

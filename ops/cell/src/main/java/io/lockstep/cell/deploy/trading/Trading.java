@@ -5,8 +5,9 @@ import com.typesafe.config.ConfigUtil;
 import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.codecs.Principals;
-import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.ListedStrategies;
 import io.lockstep.gatewayingress.command.OperatorConfig;
@@ -14,6 +15,7 @@ import io.lockstep.history.download.HistorySettings;
 import io.lockstep.history.pairs.PairRule;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ExchangeList;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
 import java.io.IOException;
@@ -21,7 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Provider;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -38,18 +44,21 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
     }
 
     public Trading {
-        final String exchange = settings.getString("exchange");
+        final ExchangeList exchange = ExchangeList.in(settings);
         if (!exchange.isEmpty()) {
-            requireExchange(exchange);
-            strategies.forEach(each -> each.pairs(settings.getString("quote-asset")));
+            for (final ListedStrategy strategy : strategies) {
+                if (strategy instanceof IncludedStrategy included) {
+                    included.requireSizes(settings.getString("quote-asset"));
+                }
+            }
             requireOwnCapital(strategies, settings.getString("quote-asset"));
             if (FirmFile.cellOf(deployment.file()) != null) {
                 throw new IllegalArgumentException(
                         "trading.exchange needs a file with one cell: remove it, and list each cell's instruments and shards");
             }
-        } else if (strategies.stream().anyMatch(ListedStrategy.Jar.class::isInstance)) {
+        } else if (!strategies.stream().allMatch(ListedStrategy.Bot.class::isInstance)) {
             throw new IllegalArgumentException(
-                    "a jar in trading.strategies needs trading.exchange. With your own section cell, list it in cell.strategies");
+                    "an included strategy or a jar in trading.strategies needs trading.exchange. With your own section cell, list it in cell.strategies");
         }
         if (deployment.isSynthetic()
                 && (exchange.isEmpty() || !settings.getString("quote-asset").equals("USDT"))) {
@@ -69,10 +78,15 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
     }
 
     private static void requireOwnCapital(List<ListedStrategy> strategies, String quote) {
-        for (final List<ListedStrategy> sharing : strategies.stream()
-                .collect(Collectors.groupingBy(
-                        each -> each.pairs(quote).getFirst().account()))
-                .values()) {
+        final Map<Venue, List<ListedStrategy>> users = new EnumMap<>(Venue.class);
+        for (final ListedStrategy strategy : strategies) {
+            strategy.pairs(quote).stream()
+                    .collect(Collectors.toMap(Pair::exchange, Pair::venue, (first, _) -> first))
+                    .values()
+                    .forEach(venue ->
+                            users.computeIfAbsent(venue, _ -> new ArrayList<>()).add(strategy));
+        }
+        for (final List<ListedStrategy> sharing : users.values()) {
             final List<String> names = sharing.stream()
                     .filter(ListedStrategy::countsAllCash)
                     .map(ListedStrategy::name)
@@ -85,30 +99,43 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         }
     }
 
-    public static void requireExchange(String exchange) {
-        if (VenueRegistry.find(exchange.split(":", 2)[0]) == null) {
-            throw new IllegalArgumentException(
-                    "the exchange must be one of " + VenueRegistry.names() + ", but is \"" + exchange + '"');
-        }
-    }
-
     public static Trading load(Path file) throws IOException {
         final Deployment deployment = Deployment.load(file);
         final Config settings = ConfigFiles.load(SECTION, file, List.of());
         final List<ListedStrategy> strategies = new ArrayList<>();
         for (final String name : new TreeSet<>(settings.getObject("strategies").keySet())) {
-            strategies.add(ListedStrategy.read(
-                    name,
-                    settings.getConfig(ConfigUtil.joinPath("strategies", name)),
-                    deployment.file(),
-                    PrivateFiles.of(deployment)));
+            final Config entry = settings.getConfig(ConfigUtil.joinPath("strategies", name));
+            final ExchangeList exchanges = ExchangeList.in(entry.hasPath("exchange") ? entry : settings);
+            if (entry.hasPath("exchange")
+                    && (exchanges.isEmpty() || !exchanges.names().equals(exchanges.sources()))) {
+                throw new IllegalArgumentException(
+                        "trading.strategies." + name + ".exchange must name exchanges, but is \"" + exchanges
+                                + "\". An address belongs in trading.exchange");
+            }
+            strategies.add(ListedStrategy.read(name, entry, deployment.file(), PrivateFiles.of(deployment))
+                    .at(exchanges.names()));
         }
         return new Trading(deployment, settings, strategies);
     }
 
     /** Empty if the section {@code cell} is the user's own. */
-    public String exchange() {
-        return settings.getString("exchange");
+    public ExchangeList exchange() {
+        return ExchangeList.in(settings);
+    }
+
+    /** The markets that need an account. */
+    Set<Venue> tradedMarkets() {
+        final List<Venue> pricesOnly = settings.getEnumList(Venue.class, Coverage.PRICES_ONLY);
+        return strategies.stream()
+                .flatMap(each -> each.tradedPairs(quote()).stream()
+                        .map(Pair::venue)
+                        .filter(venue -> each instanceof IncludedStrategy || !pricesOnly.contains(venue)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The exchanges of all pairs. */
+    public List<String> usedExchanges() {
+        return pairs().stream().map(Pair::exchange).distinct().toList();
     }
 
     public String quote() {
@@ -154,8 +181,13 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         final Config cell = ConfigFiles.load("cell", deployment.file(), List.of());
         final List<String> lines = new ArrayList<>();
         strategies.forEach(each -> lines.add("strategy    " + each.name() + " on " + pairsOf(each)));
-        lines.add("exchange    " + exchange() + ", with " + pairs().size() + " instruments and shards in "
-                + DerivedCell.FILE);
+        lines.add("exchange    "
+                + usedExchanges().stream().map(exchange()::source).collect(Collectors.joining(", ")) + ", with "
+                + pairs().size() + " instruments and shards in " + DerivedCell.FILE);
+        all(IncludedStrategy.class).stream()
+                .filter(each -> !each.derivedSizes().isEmpty())
+                .forEach(each ->
+                        lines.add("stake       " + each.stake() + " " + quote() + " in each pair of " + each.name()));
         lines.add("order       " + limit(settings, "limits.max-order-notional"));
         lines.add("position    " + limit(settings, "limits.max-position-notional") + " in each pair");
         lines.add("exposure    " + limit(cell, "max-exposure"));
@@ -168,7 +200,9 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
     private String pairsOf(ListedStrategy strategy) {
         final PairRule rule = strategy.pairList();
         return rule == null
-                ? strategy.pairs(quote()).stream().map(Pair::toString).collect(Collectors.joining(", "))
+                ? strategy.pairs(quote()).stream()
+                        .map(usedExchanges().size() > 1 ? Pair::toString : Pair::shortName)
+                        .collect(Collectors.joining(", "))
                 : "the pair list " + rule.summary();
     }
 

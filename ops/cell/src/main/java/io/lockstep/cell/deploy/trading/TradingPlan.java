@@ -13,16 +13,18 @@ import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.MemberFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the section {@code trading}. Code is stored on the members before the log refers to it. */
 final class TradingPlan implements ListedStrategies.Plan {
     private final Trading trading;
     private final @Nullable DerivedCell derived;
+    private final Commands commands;
     private final Directory directory;
     private final OperatorConfig operator;
     private final BotChanges bots;
@@ -32,6 +34,7 @@ final class TradingPlan implements ListedStrategies.Plan {
     TradingPlan(Trading trading, Commands commands, OperatorConfig operator, BotChanges bots, Consumer<String> output)
             throws IOException {
         this.trading = trading;
+        this.commands = commands;
         directory = commands.directory();
         this.operator = operator;
         this.bots = bots;
@@ -41,11 +44,14 @@ final class TradingPlan implements ListedStrategies.Plan {
                 : new DerivedCell(
                         trading,
                         directory.shards().stream()
-                                .map(Directory.Shard::instrumentId)
-                                .collect(Collectors.toSet()),
+                                .collect(Collectors.toMap(
+                                        Directory.Shard::instrumentId, Directory.Shard::accountId, Math::min)),
                         directory.strategies().stream()
                                 .collect(
                                         Collectors.toMap(Directory.Strategy::name, Directory.Strategy::id, Math::min)));
+        if (derived != null) {
+            new ExchangeChecks(trading, directory).require(derived);
+        }
         pairLists = new PairListChanges(trading, commands, derived == null ? List.of() : derived.pairLists());
         for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
             if (trading.deployment().environment() == Mode.LIVE
@@ -72,12 +78,41 @@ final class TradingPlan implements ListedStrategies.Plan {
 
     @Override
     public List<String> changes() {
-        return Stream.concat(
-                        newJars().stream()
-                                .map(jar ->
-                                        jar.name() + ": deploy " + jar.kind().id()),
-                        Stream.concat(pairLists.lines().stream(), bots.lines().stream()))
-                .toList();
+        final List<String> lines = new ArrayList<>();
+        newJars().forEach(jar -> lines.add(jar.name() + ": deploy " + jar.kind().id()));
+        if (derived != null) {
+            if (isOnPaper()) {
+                derived.missingAccounts()
+                        .forEach((id, venue) ->
+                                lines.add("gateway.accounts: add the paper account " + id + " at " + venue));
+            }
+            derived.strategies()
+                    .unsized()
+                    .forEach((name, listed) -> lines.add(name + ": set "
+                            + String.join(" and ", listed.derivedSizes().keySet()) + " from a stake of "
+                            + listed.stake() + " " + trading.quote()));
+        }
+        lines.addAll(pairLists.lines());
+        lines.addAll(bots.lines());
+        return lines;
+    }
+
+    private boolean isOnPaper() {
+        return trading.deployment().environment() == Mode.PAPER;
+    }
+
+    @Override
+    public Map<String, String> parameters(CellConfig.Strategy strategy) throws IOException {
+        final IncludedStrategy listed =
+                derived == null ? null : derived.strategies().unsized().get(strategy.name());
+        if (derived == null || listed == null) {
+            return strategy.parameters();
+        }
+        final Map<String, String> sizes = new StakeSizing(commands).sizes(listed, strategy);
+        sizes.forEach((name, value) -> output.accept(strategy.name() + ": " + name + " is " + value));
+        final Map<String, String> parameters = derived.strategies().setSizes(strategy.name(), sizes);
+        derived.write();
+        return parameters;
     }
 
     @Override
@@ -103,6 +138,13 @@ final class TradingPlan implements ListedStrategies.Plan {
             output.accept("secrets/" + Deployment.BOT_SECRETS + " has a new principal. "
                     + (hasOtherMachines ? "Copy it to the other machines. " : "")
                     + "Under systemd, restart the runner");
+        }
+        if (derived != null && isOnPaper() && !derived.missingAccounts().isEmpty()) {
+            derived.addPaperAccounts();
+            if (hasOtherMachines) {
+                output.accept(
+                        "copy " + trading.deployment().file() + " to the other machines now: it has a new account");
+            }
         }
         if (derived != null && derived.write() && hasOtherMachines) {
             output.accept("copy " + DerivedCell.FILE

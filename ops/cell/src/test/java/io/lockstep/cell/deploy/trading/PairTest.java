@@ -16,12 +16,14 @@ final class PairTest {
         final Random random = new Random(1);
         for (int i = 0; i < 500; i++) {
             final Pair pair = new Pair(
+                    List.of("", "okx", "bybit").get(random.nextInt(3)),
                     Long.toString(random.nextLong(1L << 40), 36).toUpperCase(Locale.ROOT),
                     List.of("USDT", "USDC", "EUR", "BTC").get(random.nextInt(4)),
                     random.nextBoolean());
             final List<String> endings =
                     pair.isPerpetual() ? List.of(":" + pair.quote(), "-SWAP", ".usdm") : List.of("", " ", ".spot");
-            final String text = pair.base()
+            final String text = (pair.exchange().isEmpty() ? "" : pair.exchange() + ":")
+                    + pair.base()
                     + List.of("", "/", "-").get(random.nextInt(3))
                     + pair.quote()
                     + endings.get(random.nextInt(3));

@@ -14,6 +14,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.CommandMain;
+import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.feed.FeedMain;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,6 +115,7 @@ final class TradingTest {
                 "--pairs=BTC/USDT --wallet=0 | positive",
                 "--pairs=BTC/USDT,ETH/BTC | quoted in USDT",
                 "--wallet=5 | needs --pairs",
+                "--pairs=BTCUSDT --exchange=binance,okx | use one of [binance:BTC/USDT, okx:BTC/USDT]",
                 "--pairs=BTC/USDT --name=A | deployment.name"
             })
     void shouldLeaveNothingAfterAMistake(String options, String message) {
@@ -137,7 +138,7 @@ final class TradingTest {
 
     private List<String> derive(String pairs) throws IOException {
         append("trading.strategies.idle.pairs = [" + pairs + "]");
-        new DerivedCell(Trading.load(file()), Set.of(0, 1), Map.of("other", 1)).write();
+        new DerivedCell(Trading.load(file()), Map.of(0, 0, 1, 0), Map.of("other", 1)).write();
         return CellConfig.instruments(file()).stream()
                 .map(each -> each.id() + " " + each.symbol())
                 .toList();
@@ -177,6 +178,16 @@ final class TradingTest {
         append("trading.strategies.idle.pair-list = \"spot USDT; watch ADA/USDT SOL/USDT\"");
         assertThat(new DerivedCell(Trading.load(file())).pairLists().getFirst().shardIds())
                 .containsExactly(0, 2, 1);
+    }
+
+    @Test
+    void shouldNeedNoAccountForPricesOnly() throws IOException {
+        init("--pairs=okx:BTC/USDT,BTCUSDT.linear --exchange=okx,bybit").expect(0);
+        append("trading.strategies.idle.pairs += \"binance:BTC/USDT\"");
+        assertThat(new DerivedCell(Trading.load(file())).missingAccounts()).isEqualTo(Map.of(2, Venue.BINANCE_SPOT));
+        append("trading.prices-only = [BINANCE_SPOT]");
+        new DerivedCell(Trading.load(file())).write();
+        assertThat(Coverage.gaps(Deployment.load(file()))).isEmpty();
     }
 
     @Test

@@ -1,0 +1,201 @@
+"""Cells at several exchanges, from `init` to a reboot. Each exchange is a separate paper venue. Needs Linux."""
+
+import json
+import os
+import signal
+import subprocess
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+from urllib.request import urlopen
+
+import lockstep_wheels as wheels
+import pytest
+
+from demo_cell.running_demo import background, reserve_ports, wait_for
+from test_packages import packaged
+
+pytestmark = pytest.mark.long
+
+WALLET = 10_000
+TIMEOUT_SECONDS = 600
+BOT = """
+from lockstep import Bot
+
+class Hold(Bot):
+    symbols = {symbols}
+    timeframe = "5s"
+    warmup = 500
+
+    def on_bar(self, bar):
+        self.target_weight(bar.symbol, 0.2)
+"""
+
+
+def descendants(pid: int) -> list[int]:
+    children: list[int] = []
+    for file in Path(f"/proc/{pid}/task").glob("*/children"):
+        with suppress(OSError):
+            children += map(int, file.read_text().split())
+    return [each for child in children for each in (child, *descendants(child))]
+
+
+class Machine:
+    """Runs Lockstep in the current folder."""
+
+    def __init__(self, command: list[str], variables: dict[str, str], stack: ExitStack) -> None:
+        self._command, self._variables, self._stack = command, variables, stack
+        self._base = reserve_ports()
+        self._urls: dict[str, str] = {}
+
+    def run(self, arguments: str, answers: str = "", exit_code: int = 0) -> str:
+        words = [*self._command, *arguments.split()]
+        done = subprocess.run(
+            words, input=answers, env=self._variables, capture_output=True, text=True, timeout=TIMEOUT_SECONDS
+        )
+        print("$ lockstep", arguments, "\n", done.stdout, done.stderr)
+        assert done.returncode == exit_code
+        return done.stdout if exit_code == 0 else done.stdout + done.stderr
+
+    def start(self, arguments: str, log: str) -> subprocess.Popen[bytes]:
+        variables = self._variables | ({} if arguments == "up" else {"LOCKSTEP_COMPACT": "1"})
+        return self._stack.enter_context(background([*self._command, *arguments.split()], Path(log), variables))
+
+    def start_exchange(self, name: str) -> str:
+        """It has only this exchange's protocol, and accepts only this exchange's key."""
+        port = self._base + 180 + 2 * len(self._urls)
+        self._urls[name] = f"http://127.0.0.1:{port}"
+        Path(f"{name}.conf").write_text(f"""venue {{
+            port = {port}, http-port = {port + 1}, data-dir = {name}, speed = "0.1", exchanges.{name} {{}}
+            balances {{ USDT = "{WALLET}", BTC = "0", ETH = "0" }}
+            strangers = false, keys = [{{ api-key = {name}-key, secret = {name}-secret, passphrase = phrase }}]
+        }}""")
+        self.start(f"venue-simulator --config={name}.conf", f"{name}.log")
+        return f"{name}:{self._urls[name]}"
+
+    def pay_funding(self) -> None:
+        for index in range(len(self._urls)):
+            urlopen(f"http://127.0.0.1:{self._base + 181 + 2 * index}/admin/event?funding-in=5", b"", 60).close()
+        wait_for(lambda: all(Ledger(name).funding for name in self._urls), TIMEOUT_SECONDS, 1)
+
+    def init(self, options: str) -> None:
+        self.run(f"init --base-port={self._base} --wallet={WALLET} {options}")
+        with Path("lockstep.conf").open("a") as file:
+            file.write('runner.offline = true\nvenue.speed = "0.1"\n')
+            file.writelines(f'network.servers.{name}.testnet = "{url}"\n' for name, url in self._urls.items())
+
+
+@pytest.fixture(params=["clone", pytest.param("wheel", marks=pytest.mark.package)])
+def machine(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Machine]:
+    if request.param == "wheel":
+        user = request.getfixturevalue("user")
+        user.pip("install", user.download(packaged(f"{wheels.stem()}-py3-none-manylinux*.whl")))
+        monkeypatch.chdir(user.home)
+        command, variables = [*user.as_user, "lockstep"], user.variables
+    else:
+        command, variables = [str(request.getfixturevalue("engine").launcher)], dict(os.environ)
+    with ExitStack() as stack:
+        yield Machine(command, variables, stack)
+    print(Path("up.log").read_text())
+
+
+class Ledger:
+    """Sums a paper venue's own record of one instrument."""
+
+    def __init__(self, folder: str) -> None:
+        file = Path(folder, "venue-ledger.jsonl")
+        facts: list[Any] = [json.loads(line) for line in file.read_text().split("\n")[:-1]] if file.exists() else []
+        orders = {each["orderId"]: each for each in facts if each["fact"] == "order"}
+        assert len({each["clientOrderId"] for each in orders.values()}) == len(orders), "an order was sent twice"
+        self.funding = [Decimal(each["amount"]) for each in facts if each["fact"] == "funding"]
+        self.coins, self.cash = Decimal(), sum(self.funding, Decimal(WALLET))
+        for fill in (each for each in facts if each["fact"] == "fill"):
+            bought = Decimal(fill["quantity"]) * (1 if orders[fill["orderId"]]["side"] == "BUY" else -1)
+            self.coins += bought
+            self.cash -= bought * Decimal(fill["price"]) + Decimal(fill["fee"])
+
+
+def await_hedge(first: str, second: str) -> None:
+    """Waits until both legs hold the stake, which is half of the wallet."""
+
+    def is_open() -> bool:
+        one, other = Ledger(first), Ledger(second)
+        return one.coins == -other.coins and 0.47 < abs(one.cash / WALLET - 1) < 0.51
+
+    wait_for(is_open, TIMEOUT_SECONDS, 1)
+
+
+def await_position(*folders: str) -> None:
+    wait_for(lambda: all(Ledger(each).coins for each in folders), TIMEOUT_SECONDS, 1)
+
+
+def key(exchange: str) -> str:
+    return f"{exchange}-key\n{exchange}-secret\nphrase\n"
+
+
+def booked(machine: Machine, kind: str) -> list[Decimal]:
+    """The cell's USDT wallets (asset) or positions (shard), by account."""
+    rows = json.loads(machine.run("command ledger --json"))["balances"]
+    return [Decimal(each["ledger"]) for each in rows if kind in each and each.get("asset", "USDT") == "USDT"]
+
+
+@pytest.mark.parametrize(("first", "second"), [("binance", "okx"), ("okx", "bybit"), ("bybit", "binance")])
+def test_a_pair_goes_live_and_survives_a_reboot(machine: Machine, first: str, second: str) -> None:
+    both = (first, second)
+    exchanges = ",".join(map(machine.start_exchange, both))
+    at_any_edge = "--param=enterPpm=-2% --param=leavePpm=-10%"
+    machine.init(f"--strategy=perp-perp --pairs=BTC/USDT:USDT --exchange={exchanges} {at_any_edge}")
+    up = machine.start("up", "up.log")
+    await_hedge("data/paper/venue", f"data/paper/venue/{second}")
+    assert not any(Ledger(each).coins for each in both)
+
+    settings = Path("lockstep.conf").read_text()
+    assert "unchanged" in machine.run("go-live --testnet", key(first) + key("wrong"), exit_code=1)
+    assert Path("lockstep.conf").read_text() == settings and not list(Path("secrets").glob("testnet/*"))
+    machine.run("go-live --testnet", key(first) + key(second) + "n\nn\ny\ny\n")
+    await_hedge(first, second)
+    machine.pay_funding()
+
+    for pid in (up.pid, *descendants(up.pid)):
+        with suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+    up.wait(TIMEOUT_SECONDS)
+    machine.start("up", "up.log")
+    machine.run("status --wait=8m")
+    contracts_per_coin = {"okx": 100}
+    assert booked(machine, "shard") == [Ledger(each).coins * contracts_per_coin.get(each, 1) for each in both]
+    assert "0 change(s)" in machine.run("apply --dry-run")
+
+    machine.run("command exit perp-perp-btc")
+    wait_for(lambda: not any(Ledger(each).coins for each in both), TIMEOUT_SECONDS, 1)
+    wallets = pytest.approx([Ledger(each).cash for each in both], abs=Decimal("1e-6"))
+    wait_for(lambda: booked(machine, "asset") == wallets, 120, 5)
+    assert not json.loads(machine.run("status --json"))["restrictions"]
+
+
+def test_a_running_bot_gains_exchanges(machine: Machine) -> None:
+    symbols = ["okx:BTC/USDT:USDT", "binance:BTC/USDT:USDT", "bybit:BTC/USDT"]
+    for name in ("okx", "binance", "bybit"):
+        machine.start_exchange(name)
+    bot = Path("hold.py")
+    bot.write_text(BOT.format(symbols=symbols[:1]))
+    machine.init("--bot=hold.py --synthetic --param=capital=5000")
+    machine.start("up", "up.log")
+    await_position("data/paper/venue")
+
+    bot.write_text(BOT.format(symbols=symbols[:2]))
+    assert "add the paper account 3 at BINANCE_USDM" in machine.run("apply --yes")
+    await_position("data/paper/venue/binance")
+
+    without_history = BOT.replace("500", "1")
+    bot.write_text(without_history.format(symbols=symbols[:2]))
+    machine.run("go-live --testnet", key("okx") + key("binance") + "n\nn\ny\ny\n")
+    await_position("okx", "binance")
+
+    bot.write_text(without_history.format(symbols=symbols))
+    assert "lockstep go-live --testnet" in machine.run("apply --yes", exit_code=1)
+    machine.run("go-live --testnet", key("bybit") + "n\ny\n")
+    machine.run("apply --yes")
+    await_position("bybit")

@@ -1,0 +1,92 @@
+package io.lockstep.cell.deploy.trading;
+
+import io.lockstep.codecs.Unit;
+import io.lockstep.commands.cell.CellQueries;
+import io.lockstep.commands.cell.Directory;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Converts the stake of an included strategy to quantities, at the current price of its first leg. */
+record StakeSizing(Commands commands) {
+    private static final long PRICE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** @param lot one lot, in the base asset */
+    record Leg(String name, BigDecimal lot, long stepLots, BigDecimal price) {
+        BigDecimal step() {
+            return lot.multiply(BigDecimal.valueOf(stepLots));
+        }
+    }
+
+    /** Returns the parameters, each with its unit. */
+    Map<String, String> sizes(IncludedStrategy listed, CellConfig.Strategy copy) throws IOException {
+        final List<Leg> legs = new ArrayList<>();
+        for (final int id : copy.shardIds()) {
+            legs.add(awaitPrice(commands.directory().shard(id)));
+        }
+        final Unit unit = commands.directory().shard(copy.shardId()).quantities();
+        final Map<String, String> sizes = new TreeMap<>();
+        for (final Map.Entry<String, Integer> size : listed.derivedSizes().entrySet()) {
+            sizes.put(
+                    size.getKey(),
+                    unit.format(lots(copy.name(), Objects.requireNonNull(listed.stake()), size.getValue(), legs)));
+        }
+        return sizes;
+    }
+
+    /** Rounds down to a quantity that every leg can trade. */
+    static long lots(String strategy, BigDecimal stake, int divisor, List<Leg> legs) throws IOException {
+        final Leg coarsest = Collections.max(legs, Comparator.comparing(Leg::step));
+        final BigDecimal minStake =
+                coarsest.step().multiply(legs.getFirst().price()).multiply(BigDecimal.valueOf(divisor));
+        if (stake.compareTo(minStake) < 0) {
+            throw new IOException("the stake of " + strategy + " must be at least "
+                    + minStake.setScale(0, RoundingMode.UP) + " for the quantity step of " + coarsest.name()
+                    + ", but is " + stake.toPlainString() + ". Raise it in trading.strategies, and run lockstep apply");
+        }
+        return stake.divideToIntegralValue(minStake)
+                .multiply(coarsest.step())
+                .divideToIntegralValue(legs.getFirst().lot())
+                .longValueExact();
+    }
+
+    private static BigDecimal lot(Directory.Shard shard) throws IOException {
+
+        if (!shard.quantities().symbol().equals(shard.baseAsset())) {
+            throw new IOException("the cell has not reported the contract size of " + shard.name()
+                    + ", which a stake needs: run lockstep command upgrade, and apply again");
+        }
+        return BigDecimal.ONE.scaleByPowerOfTen(shard.quantities().exponent());
+    }
+
+    private Leg awaitPrice(Directory.Shard shard) throws IOException {
+        final long deadlineNs = System.nanoTime() + PRICE_TIMEOUT_NS;
+        while (System.nanoTime() - deadlineNs < 0) {
+            final CellQueries.ShardStatus status = commands.status(shard)
+                    .orElseThrow(() ->
+                            new IOException("a stake needs a newer behaviour level: run lockstep command upgrade"));
+            if (status.askTicks() > 0) {
+                return new Leg(
+                        shard.name(),
+                        lot(shard),
+                        status.stepLots(),
+                        new BigDecimal(shard.prices().number(status.askTicks())));
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+        throw new IOException(shard.name()
+                + " has no price, which a stake needs. Check lockstep status, and run lockstep apply again");
+    }
+}
