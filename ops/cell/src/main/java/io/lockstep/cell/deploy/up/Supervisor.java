@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +21,6 @@ final class Supervisor implements AutoCloseable {
     static final String LOCK = "up.lock";
 
     private static final long MAX_LOG_LENGTH = 64 << 20;
-
-    /** In its own session, a child does not receive the terminal's Ctrl-C before its turn. */
-    static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final FileChannel lock;
     private final Map<DeployedProcess, SupervisedProcess> children = new LinkedHashMap<>();
@@ -45,10 +41,7 @@ final class Supervisor implements AutoCloseable {
             if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) {
                 continue;
             }
-            final List<String> command = new ArrayList<>(launcher.of(process));
-            if (Files.isExecutable(SETSID)) {
-                command.addFirst(SETSID.toString());
-            }
+            final List<String> command = Detached.command(launcher.of(process));
             final ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(launcher.workingDirectory().toFile());
             builder.environment().putAll(launcher.environment());

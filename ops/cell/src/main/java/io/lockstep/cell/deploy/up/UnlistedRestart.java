@@ -125,8 +125,7 @@ public final class UnlistedRestart {
     }
 
     private String start(Path directory, Path log) throws IOException {
-        final List<String> command = new ArrayList<>(Launcher.lockstep(successor(arguments)));
-        command.addFirst(Files.isExecutable(Supervisor.SETSID) ? Supervisor.SETSID.toString() : "nohup");
+        final List<String> command = Detached.command(Launcher.lockstep(successor(arguments)));
         final ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectInput(new File("/dev/null"))
