@@ -1,8 +1,11 @@
 package io.lockstep.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.edge.model.Json;
+import io.lockstep.edge.store.HistoryStore;
+import io.lockstep.edge.store.StoreException;
 import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Channel;
 import io.lockstep.edge.view.HistoryKeeper;
@@ -37,6 +40,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.h2.mvstore.DataUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -285,6 +289,24 @@ final class HistoryStoreTest {
             }
             assertThat(rebuilds).containsExactly(StreamStart.BEGINNING);
         }
+    }
+
+    @Test
+    void shouldKeepItsStoreAfterAFullDisk() throws ReflectiveOperationException {
+        runUntil(100);
+        try (Follower edge = new Follower(log, 60).readUntil(200)) {
+            final java.lang.reflect.Field store = HistoryKeeper.class.getDeclaredField("store");
+            store.setAccessible(true);
+            assertThatThrownBy(() -> ((HistoryStore) store.get(edge.keeper)).run(() -> {
+                        throw DataUtils.newMVStoreException(
+                                DataUtils.ERROR_WRITING_FAILED,
+                                "Writing failed",
+                                new IOException("No space left on device"));
+                    }))
+                    .isInstanceOf(StoreException.class);
+            edge.assertSameAnswersAtEnd();
+        }
+        assertThat(rebuilds).singleElement().isNotEqualTo(StreamStart.BEGINNING);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -54,15 +55,19 @@ public final class HistoryStore implements AutoCloseable {
         } catch (RuntimeException e) {
             if (e instanceof MVStoreException cause && cause.getErrorCode() == DataUtils.ERROR_FILE_LOCKED) {
                 throw new IOException("another edge is using it: give each edge its own directory", e);
+            } else if (!new StoreException(e).isDamage()) {
+                throw new IOException(e.getMessage(), e);
             }
             LOG.warn("{} is damaged, and is rebuilt from the log: {}", file, e.toString());
             return create(file);
         }
     }
 
-    /** Replaces a file by an empty store. */
+    /** Replaces a file by an empty store. The old one is kept, because the log may no longer have all that it holds. */
     public static HistoryStore create(Path file) throws IOException {
-        Files.deleteIfExists(file);
+        if (Files.exists(file)) {
+            Files.move(file, file.resolveSibling(file.getFileName() + ".damaged"), StandardCopyOption.REPLACE_EXISTING);
+        }
         try {
             return new HistoryStore(file);
         } catch (RuntimeException e) {

@@ -182,7 +182,7 @@ public final class HistoryKeeper implements EventListener, AutoCloseable {
                 });
     }
 
-    /** Replaces a store that has failed, and starts or ends a rebuild. To be called a few times a second, always on the same thread. */
+    /** Reopens or replaces a store that has failed, and starts or ends a rebuild. To be called a few times a second, always on the same thread. */
     public void poll() {
         final HistoryStore current = store;
         final StoreException failure = current == null ? null : current.failure();
@@ -191,8 +191,12 @@ public final class HistoryKeeper implements EventListener, AutoCloseable {
         } else if (current != null && failure != null) {
             setStore(null);
             current.close();
-            retryLater(file + " has failed, and is rebuilt from the log: " + failure.getMessage());
-            setStore(open(true));
+            if (failure.isDamage()) {
+                retryLater(file + " has failed, and is rebuilt from the log: " + failure.getMessage());
+                setStore(open(true));
+            } else {
+                retryLater(file + " is kept, and opened again later. Check its disk: " + failure.getMessage());
+            }
         } else if (rebuild == null && System.nanoTime() - retryNs >= 0) {
             if (current == null) {
                 setStore(open(false));
