@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 final class LeverageSetter {
     record Request(VenueShard shard, long epoch, long id, boolean isIsolated, int leverage) {}
 
+    private record Rejected(Request request, int tries, int code) {}
+
     private static final Logger LOG = LoggerFactory.getLogger(LeverageSetter.class);
     private static final int MAX_CONCURRENT = 8;
     private static final int MAX_TRIES = 3;
@@ -33,6 +35,7 @@ final class LeverageSetter {
     private final Set<String> busySymbols = new HashSet<>();
     private final Map<Integer, Request> finished = new HashMap<>();
     private final Map<Integer, Long> retryAtNs = new HashMap<>();
+    private final Map<Integer, Rejected> rejected = new HashMap<>();
     private long nowNs;
 
     LeverageSetter(VenueSession session, ReportWriter reports, MarginReporter margins) {
@@ -50,7 +53,12 @@ final class LeverageSetter {
                 && !session.isHeldUp()
                 && busySymbols.size() < MAX_CONCURRENT
                 && busySymbols.add(request.shard.symbol())) {
-            read(request, 0, 0);
+            final Rejected last = rejected.get(shardId);
+            if (last != null && last.request.equals(request)) {
+                read(request, last.tries, last.code);
+            } else {
+                read(request, 0, 0);
+            }
         }
     }
 
@@ -75,9 +83,19 @@ final class LeverageSetter {
         } else if (result instanceof VenueAnswer.Refused<Boolean>(var code, var message)
                 && !VenueSession.isNotSent(code)) {
             LOG.warn("{}: the venue rejects the margin settings: {} {}", request.shard.symbol(), code, message);
-            read(request, tries, code);
+            onRejected(new Rejected(request, tries, code));
         } else {
             postpone(request);
+        }
+    }
+
+    /** The cause can pass: a rate limit, or the last trade's stop, whose cancellation is still on its way. */
+    private void onRejected(Rejected last) {
+        rejected.put(last.request.shard.shardId(), last);
+        if (last.tries == MAX_TRIES) {
+            read(last.request, last.tries, last.code);
+        } else {
+            postpone(last.request);
         }
     }
 

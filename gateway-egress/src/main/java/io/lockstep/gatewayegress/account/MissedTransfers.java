@@ -37,7 +37,8 @@ final class MissedTransfers implements BookingReader.Source {
     /** The history has a low rate limit. */
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(15);
 
-    private static final int MAX_FAILURES = 3;
+    /** With the pauses, this outlasts a rate limit's minute, a clock correction, and a first ban of two minutes. */
+    private static final int MAX_FAILURES = 12;
 
     private final VenueSession session;
     private final BooleanSupplier isTrading;

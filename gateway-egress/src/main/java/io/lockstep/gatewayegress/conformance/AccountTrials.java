@@ -145,6 +145,18 @@ final class AccountTrials {
         CheckEnded.violatedUnless(balance().compareTo(before) == 0, "the wallet changed during the check");
     }
 
+    void delistings() throws CheckEnded {
+        final VenueAnswer<Boolean> answer = probe.ask(session.review()::delistings);
+        if (answer instanceof VenueAnswer.Refused<Boolean>) {
+            balance(); // shows that the key itself is valid
+            throw new CheckEnded(
+                    CheckEnded.Cause.VIOLATED,
+                    "it was " + Probe.describe(answer)
+                            + ", so a delisting would not block entries: follow the exchange's announcements");
+        }
+        CheckEnded.skipUnless(Probe.value("the delistings", answer), "this system has no separate schedule");
+    }
+
     void takeover() throws CheckEnded {
         final long startNs = probe.nowNs();
         probe.<List<VenueTrade>>get("trades", then -> session.trades(probe.nowNs(), shard, 1, then));

@@ -24,7 +24,9 @@ public enum Assumption {
     LEVERAGE("a new leverage can be set and read back"),
     ISOLATED_MARGIN("an isolated position can be opened and closed, and its margin stays in the wallet's balance"),
     KEY_CHECK("the gateway's regular check finds that the API key may trade, and places no order"),
-    TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s");
+    TAKEOVER("the queries that a gateway needs before it trades succeed within 15 s"),
+    DELISTINGS("the schedule of delistings can be read with the API key alone"),
+    OVERSIZED_BACKSTOP("a reduce-only stop that is larger than the position closes it");
 
     private final String statement;
 

@@ -23,6 +23,7 @@ public final class Conformance {
     private static final long TESTS_NS = 210 * Probe.SECOND_NS;
     private static final long CLEANUP_NS = 60 * Probe.SECOND_NS;
     private static final long COUNTDOWN_NS = 10 * Probe.SECOND_NS;
+    private static final long OVERSIZED_NS = 50 * Probe.SECOND_NS;
     private static final int STOP_TRIALS = 3;
 
     private final TestPlan plan;
@@ -35,6 +36,7 @@ public final class Conformance {
     private boolean isCountingDown;
     private boolean isComplete = true;
     private boolean doStopsRest;
+    private boolean doStopsFill;
     private @Nullable Boolean hasStopSurvived;
 
     /** Why no further test can run; empty if they can. */
@@ -101,6 +103,8 @@ public final class Conformance {
                 }
                 case KEY_CHECK -> account.keyCheck();
                 case TAKEOVER -> account.takeover();
+                case DELISTINGS -> account.delistings();
+                case OVERSIZED_BACKSTOP -> oversizedBackstop();
             }
             return new Findings.Finding(assumption, Verdict.HELD, "");
         } catch (CheckEnded e) {
@@ -297,12 +301,13 @@ public final class Conformance {
 
     private void backstopFill() throws CheckEnded {
         skipUnless(doStopsRest, "the backstop test placed no stop");
-        final StopTrial trial = new StopTrial(probe, plan, orders, new ArrayList<>());
+        final StopTrial trial = new StopTrial(probe, plan, orders, 0, new ArrayList<>());
         boolean hasTriggered = false;
         for (int i = 0; i < STOP_TRIALS && !hasTriggered; i++) {
             requireNoForeignOrders();
             hasTriggered = trial.run();
         }
+        doStopsFill = hasTriggered;
         if (trial.rejections().size() == STOP_TRIALS) {
             throw CheckEnded.failed("no stop next to the price was accepted: " + trial.rejections());
         }
@@ -310,6 +315,28 @@ public final class Conformance {
                 hasTriggered,
                 "none of " + STOP_TRIALS + " stops next to the price was triggered: repeat this in a livelier market"
                         + (trial.rejections().isEmpty() ? "" : ". Not accepted: " + trial.rejections()));
+    }
+
+    /** One exchange documents both that it shrinks such an order and that it rejects it. A triggered stop is a market order. */
+    private void oversizedBackstop() throws CheckEnded {
+        skipUnless(!plan.shard().isSpot(), "spot has no reduce-only orders");
+        skipUnless(doStopsRest, "the backstop test placed no stop");
+        skipUnless(
+                probe.nowNs() - plan.startNs() < TESTS_NS - OVERSIZED_NS, "the other tests have left too little time");
+        requireNoForeignOrders();
+        orders.closePosition();
+        final StopTrial trial = new StopTrial(probe, plan, orders, plan.stepLots(), new ArrayList<>());
+        trial.trade(Kind.ENTRY);
+        if (doStopsFill && trial.run()) {
+            return;
+        }
+        final VenueAnswer<VenueOrder> answer = orders.placeLarger(orders.newId(Kind.EXIT), Kind.EXIT, plan.stepLots());
+        violatedUnless(
+                !(answer instanceof VenueAnswer.Refused<VenueOrder>),
+                "such a market order was " + Probe.describe(answer));
+        Probe.value("closing the position", answer);
+        violatedUnless(
+                probe.eventually(() -> orders.gainedLots().signum() == 0), "such a market order left a position");
     }
 
     private void countDown(long lengthNs) throws CheckEnded {

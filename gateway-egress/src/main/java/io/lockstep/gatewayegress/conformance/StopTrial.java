@@ -13,9 +13,10 @@ import java.util.Map;
 /** Places a stop one price step beyond the market, and waits for the market to trigger it. On a derivative, a
  * reduce-only target for the whole position rests beside it.
  *
+ * @param excessLots by which the stop is larger than the position
  * @param rejections collects the venue's reasons, of which one may be that the price has passed the stop
  */
-record StopTrial(Probe probe, TestPlan plan, TestOrders orders, List<String> rejections) {
+record StopTrial(Probe probe, TestPlan plan, TestOrders orders, long excessLots, List<String> rejections) {
     /** Returns false, with the position still open, if the market has not triggered the stop. */
     boolean run() throws CheckEnded {
         orders.cancelOpen();
@@ -27,7 +28,7 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders, List<String> rej
         }
         final AttemptId stop = orders.newId(Kind.STOP);
         orders.moveStopsTo((worstTicks / plan.priceStepTicks() - plan.direction()) * plan.priceStepTicks());
-        final VenueAnswer<VenueOrder> answer = orders.place(stop, Kind.STOP, false);
+        final VenueAnswer<VenueOrder> answer = orders.placeLarger(stop, Kind.STOP, excessLots);
         if (answer instanceof VenueAnswer.Refused<VenueOrder>) {
             rejections.add(Probe.describe(answer));
             return false;
@@ -61,7 +62,7 @@ record StopTrial(Probe probe, TestPlan plan, TestOrders orders, List<String> rej
     }
 
     /** Returns the worst price for the position, signed by its direction, once the holdings show the trade. */
-    private long trade(Kind kind) throws CheckEnded {
+    long trade(Kind kind) throws CheckEnded {
         final String name = orders.name(orders.place(kind));
         probe.await(Probe.SETTLE_NS, () -> probe.events.end(name).isPresent());
         if (!probe.eventually(

@@ -96,11 +96,20 @@ final class TestOrders {
     }
 
     VenueAnswer<VenueOrder> place(AttemptId id, Kind kind, boolean isExpired) throws CheckEnded {
+        return place(id, kind, isExpired, 0);
+    }
+
+    VenueAnswer<VenueOrder> placeLarger(AttemptId id, Kind kind, long excessLots) throws CheckEnded {
+        return place(id, kind, false, excessLots);
+    }
+
+    private VenueAnswer<VenueOrder> place(AttemptId id, Kind kind, boolean isExpired, long excessLots)
+            throws CheckEnded {
         final long lots = kind.closes ? closableLots() : plan.lots();
         if (lots <= 0) {
             throw CheckEnded.failed("there is no test position to close");
         }
-        return probe.ask(then -> send(id, kind, lots, isExpired, then));
+        return probe.ask(then -> send(id, kind, lots + excessLots, isExpired, then));
     }
 
     /** An expired order is young enough for the venues' default window of 5 s, so only its own deadline rejects it. */
@@ -268,6 +277,9 @@ final class TestOrders {
                         && !order.filledQuantity().isEmpty()) {
                     queriedLots.put(id, Decimals.parse(order.filledQuantity(), shard.quantityExponent()));
                 }
+            }
+            if (!shard.isSpot() && ownLots().signum() < 0 && gainedLots().signum() < 0) {
+                throw CheckEnded.failed("a reduce-only order has reversed the position");
             }
             if (ownLots().max(gainedLots().subtract(roundingLots())).longValue() < plan.stepLots()) {
                 return;

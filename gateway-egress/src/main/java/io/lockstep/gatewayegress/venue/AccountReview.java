@@ -61,5 +61,10 @@ public interface AccountReview {
         then.accept(new VenueAnswer.Ok<>(""));
     }
 
+    /** Requests the schedule of delistings with the API key alone, as a feed does. The value is false if the market has none. */
+    default void delistings(Consumer<VenueAnswer<Boolean>> then) {
+        then.accept(new VenueAnswer.Ok<>(false));
+    }
+
     void terms(long nowNs, VenueShard shard, Consumer<VenueAnswer<Terms>> then);
 }

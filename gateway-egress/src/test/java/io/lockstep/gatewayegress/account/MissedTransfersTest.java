@@ -10,11 +10,13 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class MissedTransfersTest {
@@ -91,6 +93,25 @@ final class MissedTransfersTest {
             rig.run(30);
 
             assertThat(rig.transfers).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deposit/hisrec, -1021", "deposit/hisrec, -1003", "startTime, -2015"})
+    void shouldNotTakeAPassingRejectionForAnEmptyHistory(String path, int code) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
+            rig.keepsBookmark = true;
+            rig.lease();
+            rig.restart();
+            transfer(rig, 5);
+            rig.wire.rejections.putAll(Map.of(path, code, "subUserHistory", -12022));
+            rig.reports.clear();
+            rig.lease();
+            rig.run(70);
+            rig.wire.rejections.remove(path);
+
+            rig.await(60, () -> rig.reports.contains("USDT 100000500000000"));
+            assertThat(rig.reports).startsWith("TRANSFER");
         }
     }
 }

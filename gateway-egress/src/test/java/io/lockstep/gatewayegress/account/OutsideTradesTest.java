@@ -3,11 +3,14 @@ package io.lockstep.gatewayegress.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.venue.exchange.listing.Market;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The cell has a shard for the first symbol only. */
@@ -88,5 +91,43 @@ final class OutsideTradesTest {
         trades.onFound(0, "XABUSDT", false);
         assertThat(trades.warnings(3_600 * PaperRig.SECOND_NS)).hasSize(1);
         assertThat(trades.warnings(3_601 * PaperRig.SECOND_NS)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 80", "true, 0"})
+    void shouldSearchOnlyListedPairsAndNoAssetsThatATestnetHasGranted(boolean isTestnet, int requests)
+            throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 81, "limits.spot-weight-1m=6000")) {
+            rig.shards.forEach(shard -> rig.venue
+                    .accounts()
+                    .transfers()
+                    .transfer(PaperRig.KEY, Market.SPOT, shard.baseAsset(), BigDecimal.ONE, true));
+            for (int i = 0; i < 20; i++) {
+                rig.venue.accounts().transfers().transfer(PaperRig.KEY, Market.SPOT, "Y" + i, BigDecimal.ONE, true);
+            }
+            lease(rig);
+            rig.isTestnet = isTestnet;
+            rig.restart();
+            lease(rig);
+            rig.await(60, rig.session::isStatementComplete);
+
+            assertThat(rig.wire.requests)
+                    .filteredOn(each -> each.contains("myTrades") && !each.contains("XAA"))
+                    .hasSize(requests);
+        }
+    }
+
+    @Test
+    void shouldRepeatASearchThatARateLimitHasRejected() throws Exception {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 2)) {
+            lease(rig);
+            rig.restart();
+            rig.buyOutside(1);
+            rig.wire.rejections.put("myTrades?symbol=XAB", -1003);
+            rig.venue.later(5 * PaperRig.SECOND_NS, rig.wire.rejections::clear);
+            lease(rig);
+
+            rig.await(60, () -> rig.transfers.size() == 1);
+        }
     }
 }

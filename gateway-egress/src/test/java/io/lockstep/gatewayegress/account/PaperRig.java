@@ -95,6 +95,7 @@ final class PaperRig implements AutoCloseable {
     long feeUnits;
     long epoch;
     boolean keepsBookmark;
+    boolean isTestnet;
 
     @SuppressWarnings("NullAway.Init")
     AccountGateway gateway;
@@ -220,7 +221,7 @@ final class PaperRig implements AutoCloseable {
         };
         session = VenueAdapter.of(market)
                 .openSession(
-                        new SessionSettings(market, 1, 2 * SECOND_NS, SECOND_NS / 2, true, false),
+                        new SessionSettings(market, 1, 2 * SECOND_NS, SECOND_NS / 2, true, isTestnet),
                         VenueKey.unsigned(KEY),
                         wires,
                         WireJournal.NONE,

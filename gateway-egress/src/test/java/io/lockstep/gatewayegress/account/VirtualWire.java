@@ -19,6 +19,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,9 @@ final class VirtualWire implements VenueWire {
     private record Link(EmbeddedChannel client, EmbeddedChannel server, Consumer<Object> reader) {}
 
     final List<String> requests = new ArrayList<>();
+    /** Error codes by a part of the path. */
+    final Map<String, Integer> rejections = new HashMap<>();
+
     private final PaperRig rig;
     private final Listener session;
     private final List<Link> links = new ArrayList<>();
@@ -127,6 +131,14 @@ final class VirtualWire implements VenueWire {
         requests.add((target + " " + body).strip());
         if (isReplaced(reply -> session.onRest(rig.nowNs, id, RestAnswer.of(200, reply)))) {
             return;
+        }
+        for (final Map.Entry<String, Integer> each : rejections.entrySet()) {
+            if (target.contains(each.getKey())) {
+                final RestAnswer rejection =
+                        RestAnswer.of(400, "{\"code\":" + each.getValue() + ",\"msg\":\"rejected\"}");
+                rig.venue.later(0, () -> session.onRest(rig.nowNs, id, rejection));
+                return;
+            }
         }
         final var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, target);
         headers.forEach(request.headers()::set);

@@ -245,7 +245,8 @@ final class ConformanceTest {
                 .as("%s", findings)
                 .hasSize(Assumption.values().length
                         - (hasSwitch ? 0 : 2)
-                        - (VenueRegistry.isSpot(market) ? 3 : 0)
+                        - (VenueRegistry.isSpot(market) ? 4 : 0)
+                        - (market == Venue.BINANCE_SPOT ? 0 : 1)
                         - (Set.of(Venue.BINANCE_SPOT, Venue.BYBIT_LINEAR).contains(market) ? 1 : 0));
         assertThat(findings.isComplete()).isTrue();
         run.assertClean(findings);
@@ -293,6 +294,19 @@ final class ConformanceTest {
         final Findings findings = run.certify();
         assertThat(findings.with(Verdict.NOT_TESTED)).contains(Assumption.BACKSTOP_FILL);
         assertThat(findings.isComplete()).as("%s", findings).isTrue();
+        run.assertClean(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OKX_SWAP, true", "OKX_SWAP, false", "BINANCE_USDM, true", "BYBIT_LINEAR, true"})
+    void shouldFindThatAnOversizedStopFails(Venue market, boolean isPriceMoving) throws Exception {
+        final Run run = new Run(market);
+        run.isPriceMoving = isPriceMoving;
+        Deviation.REJECTS_OVERSIZED_EXITS.plant(run.exchange);
+
+        final Findings findings = run.certify();
+
+        assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).containsExactly(Assumption.OVERSIZED_BACKSTOP);
         run.assertClean(findings);
     }
 

@@ -22,9 +22,11 @@ import io.lockstep.gatewayegress.venue.protocol.RequestText;
 import io.lockstep.gatewayegress.venue.protocol.VenueClock;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire;
+import io.lockstep.gatewayingress.feed.binance.DelistSchedule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -333,6 +335,34 @@ final class BinanceQueries implements AccountQueries {
             Consumer<VenueAnswer<T>> then,
             BinanceRequests.Reader<T> reader) {
         session.ask(nowNs, Use.QUERY, weight, then, atNs -> send(atNs, path, params, known, then, reader, wire::get));
+    }
+
+    boolean isSpotTestnet() {
+        return dialect == BinanceDialect.SPOT && !session.hasTransferHistory();
+    }
+
+    /** The prices are the shortest list of all symbols. */
+    void spotSymbols(Consumer<VenueAnswer<Set<String>>> then) {
+        unsigned(
+                "/api/v3/ticker/price",
+                4,
+                then,
+                documents -> Set.copyOf(BinanceLists.read(documents, json -> json.text("symbol"))));
+    }
+
+    /** The same request as a feed's. */
+    void delistings(Consumer<VenueAnswer<Boolean>> then) {
+        unsigned(DelistSchedule.path(clock.venueMs(session.nowNs())), 1, then, _ -> true);
+    }
+
+    private <T> void unsigned(
+            String target, int weight, Consumer<VenueAnswer<T>> then, BinanceRequests.Reader<T> reader) {
+        session.ask(
+                session.nowNs(),
+                Use.QUERY,
+                weight,
+                then,
+                atNs -> wire.get(requests.addRest(atNs, then, reader), target, Map.of("X-MBX-APIKEY", key.apiKey())));
     }
 
     private interface Verb {

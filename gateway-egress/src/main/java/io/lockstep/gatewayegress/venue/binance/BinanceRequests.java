@@ -2,11 +2,13 @@ package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueOrder;
+import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.protocol.FieldWatch;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.PendingRequests;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The requests that wait for an answer, and how Binance answers: by status, and in an error by its code. */
@@ -18,6 +20,10 @@ final class BinanceRequests {
 
     private static final int OK = 200;
 
+    /** Server errors, rate limits, maintenance, and a request's timestamp or signature. */
+    private static final Set<Integer> TRANSIENT =
+            Set.of(-1000, -1001, -1003, -1004, -1006, -1007, -1008, -1015, -1016, -1021, -1022);
+
     private final BinanceDialect dialect;
     private final FieldWatch fields;
     private final PendingRequests pending;
@@ -28,6 +34,13 @@ final class BinanceRequests {
         this.dialect = dialect;
         this.fields = fields;
         this.pending = pending;
+    }
+
+    /** Whether Binance has rejected a query, and would reject it again. */
+    static boolean isLastingRejection(VenueAnswer<?> answer) {
+        return answer instanceof VenueAnswer.Refused<?> refused
+                && !VenueSession.isNotSent(refused.code())
+                && !TRANSIENT.contains(refused.code());
     }
 
     /** A request over web socket, about an order. @return its number */

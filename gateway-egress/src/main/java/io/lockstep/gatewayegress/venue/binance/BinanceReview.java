@@ -62,6 +62,15 @@ final class BinanceReview implements AccountReview {
         }
     }
 
+    @Override
+    public void delistings(Consumer<VenueAnswer<Boolean>> then) {
+        if (hasWalletApi) {
+            queries.delistings(then);
+        } else {
+            AccountReview.super.delistings(then);
+        }
+    }
+
     /** Other hosts do not report a key's permissions. A deleted key gets the same code, but cannot read the balances either. */
     private void onTestOrder(long nowNs, VenueAnswer<Boolean> answer, Consumer<VenueAnswer<Rights>> then) {
         if (answer instanceof VenueAnswer.Unknown<Boolean>(var why)) {

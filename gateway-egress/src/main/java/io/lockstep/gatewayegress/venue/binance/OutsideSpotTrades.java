@@ -5,7 +5,6 @@ import io.lockstep.gatewayegress.venue.TradePayment;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.VenueBalance;
 import io.lockstep.gatewayegress.venue.VenueBooking;
-import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
@@ -98,14 +97,31 @@ final class OutsideSpotTrades {
             return;
         }
         final int covered = outages;
-        final Consumer<List<VenueBalance>> onBalances = balances -> {
+        final Consumer<List<Pair>> onPairs = pairs -> {
             outageFromNs = unread.isEmpty() ? fromNs : Math.min(outageFromNs, fromNs);
             outagesListed = covered;
-            unread = guesses(balances);
+            unread = pairs;
             nextBatchNs = 0;
             readBatch(queries, nowNs, joined);
         };
-        queries.balances(nowNs, VenueAnswer.onOk(onBalances, joined));
+        queries.balances(
+                nowNs,
+                VenueAnswer.onOk(
+                        balances -> onlyListed(queries, guesses(balances, queries.isSpotTestnet()), onPairs), joined));
+    }
+
+    /** Most guessed pairs do not exist. If the list cannot be read, each is tried. */
+    private static void onlyListed(BinanceQueries queries, List<Pair> guesses, Consumer<List<Pair>> then) {
+        if (guesses.size() <= BATCH) {
+            then.accept(guesses);
+            return;
+        }
+        queries.spotSymbols(answer -> then.accept(
+                answer instanceof VenueAnswer.Ok<Set<String>>(var listed)
+                        ? guesses.stream()
+                                .filter(pair -> listed.contains(pair.symbol()))
+                                .toList()
+                        : guesses));
     }
 
     private void readBatch(BinanceQueries queries, long nowNs, Consumer<VenueAnswer<List<VenueBooking>>> then) {
@@ -133,9 +149,17 @@ final class OutsideSpotTrades {
                 .map(quote -> new Pair(symbol.substring(0, symbol.length() - quote.length()), quote));
     }
 
-    private List<Pair> guesses(List<VenueBalance> balances) {
+    /** The testnet gives every account hundreds of assets, so holding one is no sign of a trade there. */
+    private List<Pair> guesses(List<VenueBalance> balances, boolean isTestnet) {
         held.addAll(wallets);
-        balances.stream().filter(each -> each.exactWalletUnits().signum() > 0).forEach(each -> held.add(each.asset()));
+        final List<String> assets = balances.stream()
+                .filter(each -> each.exactWalletUnits().signum() > 0)
+                .map(VenueBalance::asset)
+                .toList();
+        final boolean areGranted = isTestnet && assets.size() > BATCH;
+        assets.stream()
+                .filter(asset -> !areGranted || COMMON_QUOTES.contains(asset))
+                .forEach(held::add);
         return allQuotes()
                 .filter(held::contains)
                 .flatMap(quote -> held.stream().map(base -> new Pair(base, quote)))
@@ -173,7 +197,7 @@ final class OutsideSpotTrades {
 
     /** A guessed pair may not exist, and its rejection must not prevent the comparison. */
     private VenueAnswer<List<VenueBooking>> orNone(Pair pair, VenueAnswer<List<VenueBooking>> answer) {
-        if (answer instanceof VenueAnswer.Refused<?> refused && !VenueSession.isNotSent(refused.code())) {
+        if (answer instanceof VenueAnswer.Refused<?> refused && BinanceRequests.isLastingRejection(refused)) {
             if (refused.code() == UNKNOWN_SYMBOL) {
                 skipped.add(pair.symbol());
             }

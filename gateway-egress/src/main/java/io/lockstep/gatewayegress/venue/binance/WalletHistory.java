@@ -1,7 +1,6 @@
 package io.lockstep.gatewayegress.venue.binance;
 
 import io.lockstep.gatewayegress.venue.VenueAnswer;
-import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.AssetNames;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** The lists of what has entered or left the spot wallet without a trade. One page of each is read. */
@@ -55,12 +55,16 @@ enum WalletHistory {
         this.sign = sign;
     }
 
-    /** A rejected list counts as empty: some are only for sub-accounts, and some only for their master. */
+    /**
+     * A list that this account cannot have counts as empty: some are only for sub-accounts, and some only for their master. If all are
+     * rejected, the cause is the key.
+     */
     static void readAll(
             BinanceQueries queries, long nowNs, long fromNs, Consumer<VenueAnswer<List<VenueTransfer>>> then) {
         final Consumer<VenueAnswer<List<VenueTransfer>>> joined = VenueAnswer.joining(values().length, then);
+        final AtomicInteger rejections = new AtomicInteger();
         final Consumer<VenueAnswer<List<VenueTransfer>>> onList = answer -> joined.accept(
-                answer instanceof VenueAnswer.Refused<?> refused && !VenueSession.isNotSent(refused.code())
+                BinanceRequests.isLastingRejection(answer) && rejections.incrementAndGet() < values().length
                         ? new VenueAnswer.Ok<>(List.of())
                         : answer);
         for (final WalletHistory each : values()) {

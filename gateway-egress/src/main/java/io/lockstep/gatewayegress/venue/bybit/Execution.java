@@ -27,9 +27,12 @@ record Execution(VenueTrade trade, long sequence, BigDecimal leaves) {
             .thenComparingLong(Execution::sequence)
             .thenComparing(Execution::leaves, Comparator.reverseOrder());
 
-    /** Funding and session settlement are listed as executions, but change no position. */
+    /**
+     * Funding and session settlement are listed as executions, but change no position. A stock split changes one without a
+     * trade, which the comparison of positions reports.
+     */
     static boolean isFill(FlatJson json, String p) throws IOException {
-        return !List.of("Funding", "Settle").contains(json.text(p + "execType"));
+        return !List.of("Funding", "Settle", "CorporateAction").contains(json.text(p + "execType"));
     }
 
     /** An execution has no position index, so in hedge mode its side and whether it closes something identify the position. */

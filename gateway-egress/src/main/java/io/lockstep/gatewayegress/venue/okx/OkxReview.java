@@ -17,6 +17,7 @@ final class OkxReview implements AccountReview {
     /** The {@code acctLv} of Spot mode, which has no derivatives. */
     private static final int SPOT_MODE = 1;
 
+    private static final int PORTFOLIO_MARGIN = 4;
     private static final String FIRST = "data.0.";
 
     private final OkxDialect dialect;
@@ -46,10 +47,18 @@ final class OkxReview implements AccountReview {
                 "config",
                 Map.of(),
                 then,
-                body -> dialect == OkxDialect.SPOT || body.number(FIRST + "acctLv") != SPOT_MODE
-                        ? ""
-                        : "the account is in Spot mode, which rejects every order on OKX_" + dialect
-                                + " (51010). Set it to Futures mode or a margin mode");
+                body -> dialect == OkxDialect.SPOT ? "" : derivativesProblem(body.number(FIRST + "acctLv")));
+    }
+
+    private String derivativesProblem(long level) {
+        final String remedy = ". Set it to Futures mode or multi-currency margin";
+        if (level == SPOT_MODE) {
+            return "the account is in Spot mode, which rejects every order on OKX_" + dialect + " (51010)" + remedy;
+        }
+        return level == PORTFOLIO_MARGIN
+                ? "the account uses portfolio margin, which has no reduce-only orders, so a stop could open a position"
+                        + remedy
+                : "";
     }
 
     /** An instrument as this account sees it. */

@@ -71,9 +71,10 @@ final class BybitSessionTest {
         assertThat(venue.events).containsExactly("unclear");
     }
 
-    @Test
-    void shouldNotTakeFundingForAFill() {
-        push("execution", fill("a", "Buy", 0, 0).replace("Trade", "Funding"));
+    @ParameterizedTest
+    @CsvSource({"Funding", "CorporateAction"})
+    void shouldNotTakeABookingForAFill(String type) {
+        push("execution", fill("a", "Buy", 0, 0).replace("Trade", type));
         assertThat(venue.events).containsExactly("booked");
     }
 

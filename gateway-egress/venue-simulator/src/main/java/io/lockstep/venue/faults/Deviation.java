@@ -11,6 +11,8 @@ public enum Deviation {
     FORGETS_CANCELLED_ORDERS,
     OMITS_FILLS_FROM_HISTORY,
     DROPS_STOPS,
+    /** A reduce-only order that is larger than the position is rejected instead of shrunk. */
+    REJECTS_OVERSIZED_EXITS,
     /** Only USD-M's countdown. */
     COUNTDOWN_CANCELS_STOPS;
 
@@ -29,6 +31,7 @@ public enum Deviation {
             case OMITS_FILLS_FROM_HISTORY ->
                 venue.listen(event ->
                         venue.later(1, () -> event.order().holding().trades().remove(event.trade())));
+            case REJECTS_OVERSIZED_EXITS -> venue.unified().rejectOversizedExits();
             case DROPS_STOPS -> dropStops(venue);
             case COUNTDOWN_CANCELS_STOPS -> venue.orderRequests().cancelAlgosOnCountdown();
         }

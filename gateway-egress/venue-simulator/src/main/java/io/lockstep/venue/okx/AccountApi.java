@@ -228,6 +228,7 @@ final class AccountApi {
                 throw new Refusal(OkxErrors.ACCOUNT_MODE);
             }
             final String leverage = args.require("lever").replaceFirst("\\.0*$", "");
+            algos.requireNoStop(asker.apiKey(), instrument, args.text("mgnMode"));
             final Parameters parameters = Asker.now(venue);
             parameters.put("symbol", instrument.listing().symbol());
             parameters.put("leverage", leverage);

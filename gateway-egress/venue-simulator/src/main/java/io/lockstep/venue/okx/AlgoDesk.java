@@ -83,6 +83,20 @@ final class AlgoDesk {
         };
     }
 
+    /** The leverage of a margin mode cannot change while a stop rests in it. */
+    void requireNoStop(String account, Instrument instrument, String marginMode) throws Refusal {
+        final List<AlgoOrder> stops = venue.algos()
+                .find(
+                        account,
+                        order -> order.status() == AlgoOrder.Status.NEW && order.listing() == instrument.listing());
+        if (!stops.isEmpty() && marginMode.equals(modes.marginMode(account, instrument.listing()))) {
+            throw new Refusal(new VenueError(
+                    marginMode.equals("cross") ? 59669 : 59668,
+                    "Cancel the stop orders before changing the leverage.",
+                    Outcome.OK));
+        }
+    }
+
     Row status(PaperAccount account, Args args) throws Refusal {
         final long id = args.number("algoId", 0);
         final List<AlgoOrder> found = venue.algos()

@@ -66,7 +66,9 @@ final class RestApi {
 
     private void askWallet(Connection connection, String operation, Request request) {
         final Json.Body history = new WalletHistoryApi(venue).list(operation, request.apiKey, request.parameters);
-        final Json.Body body = history == null ? generalApi.ofWallet(operation) : history;
+        final Json.Body body = operation.equals(DelistScheduleJson.OPERATION)
+                ? DelistScheduleJson.of(venue)
+                : history == null ? generalApi.ofWallet(operation) : history;
         try {
             if (body == null) {
                 throw new Refusal(VenueError.NO_SUCH_PATH);
@@ -77,7 +79,7 @@ final class RestApi {
                                 Market.SPOT,
                                 request.apiKey,
                                 SignedText.of(request.query, request.body, request.parameters)));
-            } else if (venue.keys().isExpired()) {
+            } else if (venue.keys().isExpired() || request.apiKey.isEmpty()) {
                 throw new Refusal(VenueError.API_KEY_REFUSED);
             }
             connection.answer(Outcome.OK, Json.bytes(body));

@@ -43,6 +43,8 @@ public final class OrderEntry {
     /** A deviation from every exchange. */
     boolean acceptsDuplicateIds;
 
+    boolean rejectsOversizedExits;
+
     public OrderEntry(
             VenueTime time,
             Listings listings,
@@ -202,6 +204,9 @@ public final class OrderEntry {
             }
         } else {
             ReduceOnlyRules.check(account, holding, terms);
+            if (rejectsOversizedExits && !ReduceOnlyRules.shrunk(holding, terms).equals(terms)) {
+                throw new Refusal(VenueError.USDM_REDUCE_ONLY);
+            }
             margins.check(account, holding, terms, book.referenceTicks(terms.side()), null);
         }
         if (terms.stop() != null) {

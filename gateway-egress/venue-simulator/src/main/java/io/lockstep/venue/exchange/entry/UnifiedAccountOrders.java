@@ -115,4 +115,8 @@ public final class UnifiedAccountOrders {
     public void acceptDuplicateIds() {
         entry.acceptsDuplicateIds = true;
     }
+
+    public void rejectOversizedExits() {
+        entry.rejectsOversizedExits = true;
+    }
 }
