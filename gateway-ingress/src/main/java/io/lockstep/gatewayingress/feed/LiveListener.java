@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed;
 
 import io.lockstep.codecs.log.Venue;
+import java.util.List;
 
 /** Is told what an exchange sends, beside the market data that a protocol makes of it. */
 public interface LiveListener {
@@ -14,6 +15,9 @@ public interface LiveListener {
      * @param bytes all of them; good until this returns
      */
     default void onFrame(FrameKind kind, Venue venue, String symbol, byte[] bytes, long receiveTimeNs) {}
+
+    /** The responses with a market's trading rules, from a feed that reports no {@link FrameKind#EXCHANGE_INFO}. */
+    default void onRulesPages(Venue venue, List<byte[]> pages) {}
 
     /** The exchange changed an instrument's rules. */
     default void onRules(FeedInstrument instrument) {}

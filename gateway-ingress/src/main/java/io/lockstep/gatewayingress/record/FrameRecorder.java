@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.record;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FrameKind;
 import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.agrona.CloseHelper;
@@ -25,18 +27,10 @@ final class FrameRecorder implements AutoCloseable {
     private static final int NANOS_EXPONENT = 9;
 
     /** The list of instruments that the exchange told last. */
-    private static final class Rules {
-        private final byte[] body;
-        private final long timeNs;
-
-        Rules(byte[] body, long timeNs) {
-            this.body = body;
-            this.timeNs = timeNs;
-        }
-    }
+    private record Rules(List<byte[]> pages, long timeNs) {}
 
     private final Path directory;
-    private final RecordingFormat.Writer format;
+    private final Map<Venue, RecordingFormat.Writer> formats = new EnumMap<>(Venue.class);
     private final Manifest manifest;
     private final Map<String, GrowingFile> files = new HashMap<>();
     private final Map<Venue, Rules> rules = new EnumMap<>(Venue.class);
@@ -44,8 +38,7 @@ final class FrameRecorder implements AutoCloseable {
     private long frames;
 
     /** @throws IOException that says what is wrong with the folder */
-    FrameRecorder(Path directory, RecordingFormat.Writer format) throws IOException {
-        this.format = format;
+    FrameRecorder(Path directory) throws IOException {
         this.directory = directory;
         manifest = new Manifest(directory);
     }
@@ -53,13 +46,11 @@ final class FrameRecorder implements AutoCloseable {
     /** @return whether other files were begun, of a new day: they need a depth snapshot of each book */
     boolean add(FrameKind kind, Venue venue, String symbol, byte[] frame, long timeNs) throws IOException {
         if (kind == FrameKind.EXCHANGE_INFO) {
-            final Rules before = rules.put(venue, new Rules(frame, timeNs));
-            if (before == null) {
-                addRules(venue);
-            }
+            onRules(venue, List.of(frame), timeNs);
             return false;
         }
-        final String of = kind == FrameKind.DEPTH_SNAPSHOT ? symbol : format.symbol(frame);
+        final String of =
+                kind == FrameKind.DEPTH_SNAPSHOT ? symbol : format(venue).symbol(frame);
         if (of.isEmpty()) {
             return false; // an answer to a subscription
         }
@@ -70,8 +61,19 @@ final class FrameRecorder implements AutoCloseable {
         }
         day = today;
         frames++;
-        file(format.framesFile(venue, of, day)).add(timeNs + " ", frame, timeNs);
+        file(format(venue).framesFile(venue, of, day)).add(timeNs + " ", frame, timeNs);
         return isNextDay;
+    }
+
+    void onRules(Venue venue, List<byte[]> pages, long timeNs) throws IOException {
+        if (rules.put(venue, new Rules(pages, timeNs)) == null) {
+            addRules(venue);
+        }
+    }
+
+    private RecordingFormat.Writer format(Venue venue) {
+        return formats.computeIfAbsent(
+                venue, _ -> RecordConfig.writer(VenueRegistry.exchange(venue)).orElseThrow());
     }
 
     /** Writes the list of instruments that came last: the first one, and one by which rules changed. */
@@ -80,7 +82,10 @@ final class FrameRecorder implements AutoCloseable {
         if (last != null) {
             final String seconds =
                     BigDecimal.valueOf(last.timeNs, NANOS_EXPONENT).toPlainString();
-            file(format.rulesFile(venue)).add(format.rulesUrl(venue) + " -> " + seconds + ": ", last.body, last.timeNs);
+            for (final byte[] page : last.pages) {
+                file(format(venue).rulesFile(venue))
+                        .add(format(venue).rulesUrl(venue) + " -> " + seconds + ": ", page, last.timeNs);
+            }
         }
     }
 

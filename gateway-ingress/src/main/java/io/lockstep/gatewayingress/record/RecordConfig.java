@@ -6,7 +6,6 @@ import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
-import io.lockstep.gatewayingress.feed.Symbols;
 import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -22,27 +21,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param durationNs 0 is until it is told to stop
  */
-public record RecordConfig(String source, List<InstrumentKey> symbols, Path to, long durationNs, LiveSettings live) {
+public record RecordConfig(
+        List<String> sources, List<InstrumentKey> symbols, Path to, long durationNs, LiveSettings live) {
     /** @throws RuntimeException that says what is wrong */
     public static RecordConfig load(@Nullable Path file, List<String> settings) {
         final Config config = ConfigFiles.load("record", file, settings);
-        final String source = config.getString("source");
-        final List<InstrumentKey> symbols =
-                Symbols.parse(config.getStringList("symbols"), exchange(source).venues());
+        final List<String> sources = List.of(config.getString("source").strip().split("\\s*,\\s*", -1));
+        final List<Exchange> exchanges =
+                sources.stream().map(RecordConfig::exchange).distinct().toList();
+        if (exchanges.size() < sources.size()) {
+            throw new IllegalArgumentException("source must name each exchange once, but is " + sources
+                    + ". Record other servers into another folder");
+        }
+        final List<InstrumentKey> symbols = RecordedSymbols.parse(config.getStringList("symbols"), exchanges);
         if (symbols.isEmpty()) {
             throw new IllegalArgumentException(
                     "no symbols to record: add, for example, --symbols BTCUSDT,spot:ETHUSDT");
         }
         return new RecordConfig(
-                source,
+                sources,
                 symbols,
                 Path.of(config.getString("to")),
                 config.getDuration("for").toNanos(),
                 LiveSettings.of(config.getConfig("live"), Secrets.of(config)));
     }
 
-    RecordingFormat.Writer format() {
-        return writer(exchange(source)).orElseThrow();
+    List<InstrumentKey> symbolsOf(String source) {
+        return symbols.stream()
+                .filter(key -> exchange(source).venues().contains(key.venue()))
+                .toList();
     }
 
     private static Exchange exchange(String source) {
@@ -58,7 +65,7 @@ public record RecordConfig(String source, List<InstrumentKey> symbols, Path to, 
         return exchange;
     }
 
-    private static Optional<RecordingFormat.Writer> writer(Exchange exchange) {
+    static Optional<RecordingFormat.Writer> writer(Exchange exchange) {
         return Optional.ofNullable(FeedAdapter.of(exchange).recordingFormat()).map(RecordingFormat::writer);
     }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description = {
-            "Records Binance's raw public market data until it is stopped (SIGTERM, Ctrl-C), in one"
+            "Records exchanges' raw public market data until it is stopped (SIGTERM, Ctrl-C), in one"
                     + " compressed file per market and day. After a restart it continues the recording. To play it"
                     + " back:",
             "",
@@ -38,14 +38,16 @@ public final class RecordMain implements Callable<Integer> {
     @Option(
             names = "--source",
             paramLabel = "SOURCE",
-            description = "binance, binance:URL for another server, or http://HOST:PORT, a paper venue; same as --set"
-                    + " source=SOURCE (default: binance).")
+            description =
+                    "Exchanges, separated by commas: binance, okx, bybit, EXCHANGE:URL for another server, or http://HOST:PORT, a paper venue; same as --set"
+                            + " source=SOURCE (default: binance).")
     private @Nullable String source;
 
     @Option(
             names = "--symbols",
             paramLabel = "SYMBOL[,SYMBOL…]",
-            description = "BTCUSDT, or spot:BTCUSDT or usdm:BTCUSDT for one of its markets. There is no default.")
+            description =
+                    "BTCUSDT for spot and perpetual at each exchange; BTCUSDT.spot, BTC/USDT:USDT or okx:BTCUSDT for fewer. There is no default.")
     private @Nullable String symbols;
 
     @Option(

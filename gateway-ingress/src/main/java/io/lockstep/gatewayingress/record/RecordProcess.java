@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameKind;
+import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
 import io.lockstep.gatewayingress.feed.MarketData;
@@ -16,6 +17,8 @@ import io.lockstep.process.WorkLoop;
 import io.lockstep.process.wake.Bell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
@@ -23,7 +26,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A live feed whose frames go into files, and the one thread that drives it. */
+/** A live feed for each exchange, whose frames go into files, and the one thread that drives them. */
 public final class RecordProcess implements WorkLoop.Worker, LiveListener {
     private static final Logger LOG = LoggerFactory.getLogger(RecordProcess.class);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -32,7 +35,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
 
     private final RecordConfig config;
     private final FrameRecorder recorder;
-    private final FeedFactory.Opened opened;
+    private final List<FeedFactory.Opened> feeds = new ArrayList<>();
     private final Bell bell = new Bell();
     private final long startNs = ProcessClock.epochNs();
     private long timerNs;
@@ -52,31 +55,48 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
     /** @param hasRoom whether books stay whole, and need no snapshot after snapshot, when price steps become finer meanwhile */
     private RecordProcess(RecordConfig config, MarketData market, boolean hasRoom) throws IOException {
         this.config = config;
-        recorder = new FrameRecorder(config.to(), config.format());
+        recorder = new FrameRecorder(config.to());
         try {
-            opened = LiveFeeds.open(new LiveFeeds.Plan(
-                    config.source(),
-                    config.live(),
-                    config.symbols(),
-                    FeedSettings.STANDARD,
-                    _ -> market,
-                    this,
-                    bell,
-                    hasRoom ? Units::withRoomIn : UnaryOperator.identity()));
+            for (final String source : config.sources()) {
+                open(source, market, hasRoom ? Units::withRoomIn : UnaryOperator.identity());
+            }
+            if (feeds.stream().allMatch(each -> each.instruments().isEmpty())) {
+                throw new IOException("none of the symbols is listed at " + String.join(", ", config.sources())
+                        + ": check --symbols");
+            }
         } catch (IOException | RuntimeException e) {
+            CloseHelper.quietCloseAll(feeds);
             recorder.close();
             throw e;
         }
-        LOG.info(
-                "recording {} instruments from {} into {}", opened.instruments().size(), config.source(), config.to());
+    }
+
+    private void open(String source, MarketData market, UnaryOperator<FeedInstrument> scale) throws IOException {
+        final List<InstrumentKey> keys = config.symbolsOf(source);
+        feeds.add(LiveFeeds.open(new LiveFeeds.Plan(
+                source, config.live(), keys, FeedSettings.STANDARD, _ -> market, this, bell, scale)));
+        final List<FeedInstrument> listed = feeds.getLast().instruments();
+        keys.stream()
+                .filter(key -> listed.stream().noneMatch(each -> each.instrumentId() == key.instrumentId()))
+                .forEach(key -> LOG.warn("{} is not recorded, because {} does not list it", key.symbol(), key.venue()));
+        LOG.info("recording {} instruments from {} into {}", listed.size(), source, config.to());
     }
 
     @Override
     public void onFrame(FrameKind kind, Venue venue, String symbol, byte[] bytes, long receiveTimeNs) {
         try {
             if (recorder.add(kind, venue, symbol, bytes, receiveTimeNs)) {
-                opened.feed().renewBooks();
+                feeds.forEach(each -> each.feed().renewBooks());
             }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void onRulesPages(Venue venue, List<byte[]> pages) {
+        try {
+            recorder.onRules(venue, pages, ProcessClock.epochNs());
         } catch (IOException e) {
             throw failure(e);
         }
@@ -96,7 +116,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
         final long nowNs = ProcessClock.epochNs();
         if (nowNs - timerNs > TIMER_NS) {
             timerNs = nowNs;
-            opened.protocol().onTimer(nowNs);
+            feeds.forEach(each -> each.protocol().onTimer(nowNs));
         }
         if (nowNs - flushedNs > FLUSH_NS) {
             flushedNs = nowNs;
@@ -105,9 +125,17 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
         if (nowNs - toldNs > TELL_NS) {
             toldNs = nowNs;
             LOG.info(
-                    "{} frames; books: {}", recorder.frames(), opened.protocol().status());
+                    "{} frames; books: {}",
+                    recorder.frames(),
+                    feeds.stream()
+                            .flatMap(each -> each.protocol().status().stream())
+                            .toList());
         }
-        return opened.feed().poll(nowNs, true);
+        int work = 0;
+        for (final FeedFactory.Opened each : feeds) {
+            work += each.feed().poll(nowNs, true);
+        }
+        return work;
     }
 
     private void flush() {
@@ -139,7 +167,7 @@ public final class RecordProcess implements WorkLoop.Worker, LiveListener {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(opened);
+        CloseHelper.quietCloseAll(feeds);
         try {
             recorder.close();
         } catch (IOException e) {

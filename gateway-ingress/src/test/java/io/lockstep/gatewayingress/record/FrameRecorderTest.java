@@ -12,7 +12,6 @@ import io.lockstep.gatewayingress.feed.MarketDataWriter;
 import io.lockstep.gatewayingress.feed.SlowLog;
 import io.lockstep.gatewayingress.feed.binance.BinanceProtocol;
 import io.lockstep.gatewayingress.feed.binance.synthetic.SyntheticMarket;
-import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.log.LogWriter;
 import java.io.IOException;
@@ -29,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What was recorded leads to the same inputs of the cluster as what was heard. */
 final class FrameRecorderTest {
-    private static final RecordingFormat.Writer FORMAT =
-            RecordConfig.load(null, List.of("symbols=[BTCUSDT]")).format();
+
     private static final int FRAMES = 6_000;
 
     /** Ten seconds before a day ends: the market goes on in other files. */
@@ -90,7 +88,7 @@ final class FrameRecorderTest {
     void shouldReplayToTheSameInputs() throws IOException {
         final Inputs heard = new Inputs(FeedFactory.rules("synthetic", FeedFactory.instruments("synthetic")));
         final SyntheticMarket source = new SyntheticMarket(7, START_NS, SyntheticMarket.STANDARD_RATE);
-        FrameRecorder recorder = new FrameRecorder(directory, FORMAT);
+        FrameRecorder recorder = new FrameRecorder(directory);
         long timeNs = START_NS;
         int nextDays = 0;
         for (int i = 0; i < FRAMES; i++) {
@@ -101,7 +99,7 @@ final class FrameRecorderTest {
             nextDays += recorder.add(source.kind(), source.venue(), source.symbol(), frame, timeNs) ? 1 : 0;
             if (i == FRAMES / 3) { // it is stopped and started again
                 recorder.close();
-                recorder = new FrameRecorder(directory, FORMAT);
+                recorder = new FrameRecorder(directory);
             }
         }
         recorder.close();
@@ -116,7 +114,7 @@ final class FrameRecorderTest {
     }
 
     private void record(int from, int to) throws IOException {
-        try (FrameRecorder recorder = new FrameRecorder(directory, FORMAT)) {
+        try (FrameRecorder recorder = new FrameRecorder(directory)) {
             for (int i = from; i < to; i++) {
                 recorder.add(FrameKind.STREAM, Venue.BINANCE_SPOT, "", trade(i), START_NS + i);
             }
@@ -152,8 +150,8 @@ final class FrameRecorderTest {
 
     @Test
     void shouldRecordOnlyOnceIntoAFolder() throws IOException {
-        try (FrameRecorder _ = new FrameRecorder(directory, FORMAT)) {
-            assertThatThrownBy(() -> new FrameRecorder(directory, FORMAT)).hasMessageContaining("another process");
+        try (FrameRecorder _ = new FrameRecorder(directory)) {
+            assertThatThrownBy(() -> new FrameRecorder(directory)).hasMessageContaining("another process");
         }
         record(0, 1);
     }

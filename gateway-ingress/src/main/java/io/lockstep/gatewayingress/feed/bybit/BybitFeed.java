@@ -14,8 +14,11 @@ import io.lockstep.process.net.VenueBodies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** Bybit's public endpoints. */
 final class BybitFeed implements SubscribedFeed.Api {
@@ -24,11 +27,23 @@ final class BybitFeed implements SubscribedFeed.Api {
     private static final int LINEAR_TOPICS_PER_REQUEST = 200;
     private static final int MAX_PONG_BYTES = 200;
 
+    private final SubscribedFeed.RulesPages pages;
+
+    BybitFeed(SubscribedFeed.RulesPages pages) {
+        this.pages = pages;
+    }
+
     @Override
     public List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
             throws IOException {
-        return InstrumentsInfo.load(
-                keys, (venue, path) -> venues.get(settings.hosts(venue).rest(), path));
+        final Map<Venue, List<byte[]>> bodies = new EnumMap<>(Venue.class);
+        final List<FeedInstrument> found = InstrumentsInfo.load(keys, (venue, path) -> {
+            final byte[] body = venues.get(settings.hosts(venue).rest(), path);
+            bodies.computeIfAbsent(venue, _ -> new ArrayList<>()).add(body);
+            return body;
+        });
+        bodies.forEach(pages::accept);
+        return found;
     }
 
     @Override
@@ -63,6 +78,19 @@ final class BybitFeed implements SubscribedFeed.Api {
     public List<String> resubscribeBook(FeedInstrument instrument) {
         final List<String> book = List.of(BOOK + instrument.symbol());
         return List.of(request("unsubscribe", book), request("subscribe", book));
+    }
+
+    /** A ticker is a snapshot followed by changes too. */
+    @Override
+    public List<String> renew(List<FeedInstrument> instruments) {
+        return instruments.stream()
+                .flatMap(each -> (each.venue() == Venue.BYBIT_SPOT
+                                ? Stream.of(BOOK)
+                                : Stream.of(BOOK, Topic.TICKER.prefix))
+                        .map(prefix -> prefix + each.symbol()))
+                .gather(Gatherers.windowFixed(SPOT_TOPICS_PER_REQUEST))
+                .flatMap(some -> Stream.of(request("unsubscribe", some), request("subscribe", some)))
+                .toList();
     }
 
     private static String request(String op, List<String> topics) {

@@ -8,6 +8,7 @@ import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.file.RecordingFormat;
 import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.live.LiveStream;
 import io.lockstep.gatewayingress.feed.live.SubscribedFeed;
@@ -38,11 +39,16 @@ public final class BybitFeedAdapter implements FeedAdapter {
     @Override
     public FeedFactory.Opened open(LiveFeeds.Plan plan, LiveSettings settings, LiveStream.Place place)
             throws IOException {
-        return SubscribedFeed.open(new BybitFeed(), plan, settings, place);
+        return SubscribedFeed.open(new BybitFeed(SubscribedFeed.RulesPages.of(plan, place)), plan, settings, place);
     }
 
     @Override
     public FeedProtocol<?> protocol(List<FeedInstrument> instruments, FeedSettings settings, MarketData out) {
         return new BybitProtocol(instruments, settings, out, _ -> {});
+    }
+
+    @Override
+    public RecordingFormat recordingFormat() {
+        return new BybitRecordingFormat();
     }
 }

@@ -54,6 +54,20 @@ public final class InstrumentsInfo {
         return found;
     }
 
+    /** The rules of those of the instruments that one recorded page lists. */
+    static List<FeedInstrument> parsePage(Venue venue, byte[] body, List<InstrumentKey> wanted) throws RulesException {
+        final InstrumentsInfo page = new InstrumentsInfo();
+        page.readPage(body);
+        final List<FeedInstrument> found = new ArrayList<>();
+        for (final InstrumentKey key : wanted) {
+            final Map<String, String> entry = page.bySymbol.get(key.symbol());
+            if (key.venue() == venue && entry != null) {
+                found.add(instrument(key, new RuleFields(key.symbol(), entry)));
+            }
+        }
+        return found;
+    }
+
     private static InstrumentsInfo loadMarket(Venue venue, Source source) throws IOException {
         final InstrumentsInfo market = new InstrumentsInfo();
         final String path = "/v5/market/instruments-info?category=" + Symbols.market(venue) + "&limit=1000";

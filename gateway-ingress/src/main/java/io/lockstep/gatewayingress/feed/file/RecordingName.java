@@ -36,7 +36,8 @@ public record RecordingName(Venue venue, String symbol, long nsPerTimeUnit) {
 
     static IOException unknown(Path file) {
         return new IOException("a recording must be named spot_<symbol>_<day>.gz or usdm_<symbol>_<day>.gz"
-                + " (.dat.gz for timestamps in microseconds), but this one is " + fileName(file));
+                + " (.dat.gz for timestamps in microseconds), or <exchange>_<market>_<symbol>_<day>.ws.gz, but this one is "
+                + fileName(file));
     }
 
     static String fileName(Path file) {

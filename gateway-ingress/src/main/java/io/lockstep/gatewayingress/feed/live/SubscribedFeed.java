@@ -45,6 +45,13 @@ public final class SubscribedFeed implements Feed {
 
         List<String> resubscribeBook(FeedInstrument instrument);
 
+        /** The requests after which the streams are complete without any earlier frame. */
+        default List<String> renew(List<FeedInstrument> instruments) {
+            return instruments.stream()
+                    .flatMap(each -> resubscribeBook(each).stream())
+                    .toList();
+        }
+
         String ping();
 
         boolean isPong(byte[] frame);
@@ -52,6 +59,17 @@ public final class SubscribedFeed implements Feed {
         /** Whether a frame announces that the exchange will close the connection. */
         default boolean isFarewell(byte[] frame) {
             return false;
+        }
+    }
+
+    /** Takes the responses with a market's trading rules, on any thread. */
+    @FunctionalInterface
+    public interface RulesPages {
+        void accept(Venue venue, List<byte[]> pages);
+
+        /** Passes them to the plan's listener, on the feed's thread. */
+        static RulesPages of(LiveFeeds.Plan plan, LiveStream.Place place) {
+            return (venue, pages) -> place.mailbox().put(() -> plan.listener().onRulesPages(venue, pages));
         }
     }
 
@@ -118,6 +136,10 @@ public final class SubscribedFeed implements Feed {
             link.send(api.ping());
         }
 
+        private void renew() {
+            api.renew(instruments).forEach(this::say);
+        }
+
         private void subscribeAgain(int instrumentId) {
             instruments.stream()
                     .filter(instrument -> instrument.instrumentId() == instrumentId)
@@ -180,6 +202,11 @@ public final class SubscribedFeed implements Feed {
         }
         rules.poll(nowNs);
         return work;
+    }
+
+    @Override
+    public void renewBooks() {
+        streams.forEach(Stream::renew);
     }
 
     @Override

@@ -45,6 +45,10 @@ public final class ExchangeInfo {
 
     /** The texts of each element of a REST body's data. @throws RulesException where it is no good answer */
     static List<Map<String, String>> entries(byte[] body, int length) throws RulesException {
+        return entries(body, length, "data");
+    }
+
+    static List<Map<String, String>> entries(byte[] body, int length, String list) throws RulesException {
         final List<Map<String, String>> entries = new ArrayList<>();
         String code = "";
         try (JsonParser json = Json.EXCHANGE_INFO.createParser(body, 0, length)) {
@@ -54,7 +58,7 @@ public final class ExchangeInfo {
                 final JsonToken value = json.nextToken();
                 if (name.equals("code") && value == JsonToken.VALUE_STRING) {
                     code = json.getText();
-                } else if (name.equals("data") && value == JsonToken.START_ARRAY) {
+                } else if (name.equals(list) && value == JsonToken.START_ARRAY) {
                     readEntries(json, entries);
                 } else {
                     json.skipChildren();

@@ -23,32 +23,46 @@ final class OkxFeed implements SubscribedFeed.Api {
     private static final String FUNDING = "/api/v5/public/funding-rate?instId=";
     private static final byte[] PONG = "pong".getBytes(StandardCharsets.US_ASCII);
 
+    private final SubscribedFeed.RulesPages pages;
+
+    OkxFeed(SubscribedFeed.RulesPages pages) {
+        this.pages = pages;
+    }
+
     @Override
     public List<FeedInstrument> rules(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
             throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
-        for (final FeedInstrument instrument : probe(venues, settings, keys)) {
-
-            found.add(
-                    instrument.venue() == Venue.OKX_SWAP
-                            ? FundingInfo.apply(
-                                    get(venues, settings.hosts(Venue.OKX_SWAP), FUNDING + instrument.symbol()),
-                                    instrument)
-                            : instrument);
+        for (final Venue venue : markets(keys)) {
+            final byte[] body = get(venues, settings.hosts(venue), INSTRUMENTS + Dialect.instType(venue));
+            final boolean hasFunding = venue == Venue.OKX_SWAP;
+            final List<FeedInstrument> listed = new ArrayList<>();
+            for (final FeedInstrument each : ExchangeInfo.parse(venue, body, body.length, keys)) {
+                listed.add(
+                        hasFunding
+                                ? FundingInfo.apply(get(venues, settings.hosts(venue), FUNDING + each.symbol()), each)
+                                : each);
+            }
+            pages.accept(venue, List.of(hasFunding ? FundingInfo.attach(body, listed) : body));
+            found.addAll(listed);
         }
         return found;
+    }
+
+    private static List<Venue> markets(List<InstrumentKey> keys) {
+        return Dialect.VENUES.stream()
+                .filter(venue -> keys.stream().anyMatch(key -> key.venue() == venue))
+                .toList();
     }
 
     @Override
     public List<FeedInstrument> probe(VenueBodies venues, LiveSettings settings, List<InstrumentKey> keys)
             throws IOException {
         final List<FeedInstrument> found = new ArrayList<>();
-        for (final Venue venue : Dialect.VENUES) {
-            if (keys.stream().anyMatch(key -> key.venue() == venue)) {
+        for (final Venue venue : markets(keys)) {
 
-                final byte[] body = get(venues, settings.hosts(venue), INSTRUMENTS + Dialect.instType(venue));
-                found.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
-            }
+            final byte[] body = get(venues, settings.hosts(venue), INSTRUMENTS + Dialect.instType(venue));
+            found.addAll(ExchangeInfo.parse(venue, body, body.length, keys));
         }
         return found;
     }
@@ -76,6 +90,11 @@ final class OkxFeed implements SubscribedFeed.Api {
     @Override
     public List<String> resubscribeBook(FeedInstrument instrument) {
         return Subscriptions.again(instrument);
+    }
+
+    @Override
+    public List<String> renew(List<FeedInstrument> instruments) {
+        return Subscriptions.renew(instruments);
     }
 
     @Override

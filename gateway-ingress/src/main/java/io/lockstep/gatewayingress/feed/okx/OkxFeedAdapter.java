@@ -42,7 +42,7 @@ public final class OkxFeedAdapter implements FeedAdapter {
     @Override
     public FeedFactory.Opened open(LiveFeeds.Plan plan, LiveSettings settings, LiveStream.Place place)
             throws IOException {
-        return SubscribedFeed.open(new OkxFeed(), plan, settings, place);
+        return SubscribedFeed.open(new OkxFeed(SubscribedFeed.RulesPages.of(plan, place)), plan, settings, place);
     }
 
     @Override

@@ -4,28 +4,32 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FrameSource;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
-import io.lockstep.gatewayingress.feed.file.RecordingFormat;
+import io.lockstep.gatewayingress.feed.file.RecordingName;
+import io.lockstep.gatewayingress.feed.file.StreamRecordingFormat;
 import io.lockstep.gatewayingress.feed.protocol.RulesException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** One file for each WebSocket, {@code OKX.ws.1.0.gz}, and the instrument lists in {@code OKX.0.gz}. It is only read. */
-final class OkxRecordingFormat implements RecordingFormat {
+/** Also reads one file for each WebSocket, {@code OKX.ws.1.0.gz}, as other recorders write it. */
+final class OkxRecordingFormat extends StreamRecordingFormat {
     private static final Pattern FRAMES = Pattern.compile("OKX\\.ws\\.\\d+\\.\\d+\\.gz");
     private static final Pattern RULES = Pattern.compile("OKX\\.\\d+\\.gz");
     private static final String RULES_URL = "https://www.okx.com/api/v5/public/instruments?instType=";
 
+    OkxRecordingFormat() {
+        super(Dialect.VENUES, "OKX.0.gz", Pattern.compile("^\\{\"arg\":\\{[^}]{0,100}\"instId\":\"" + SYMBOL + "\""));
+    }
+
     @Override
     public boolean isFramesFile(String fileName) {
-        return FRAMES.matcher(fileName).matches();
+        return super.isFramesFile(fileName) || FRAMES.matcher(fileName).matches();
     }
 
     @Override
     public FrameSource openFrames(Path file) throws IOException {
-        return OkxRecording.open(file);
+        return RecordingName.isMarket(file) ? super.openFrames(file) : OkxRecording.open(file);
     }
 
     @Override
@@ -34,21 +38,13 @@ final class OkxRecordingFormat implements RecordingFormat {
     }
 
     @Override
-    public List<String> rulesFiles() {
-        return List.of("OKX.0.gz");
-    }
-
-    @Override
-    public @Nullable Venue venueOfRulesUrl(String url) {
-        return Dialect.VENUES.stream()
-                .filter(venue -> url.equals(RULES_URL + Dialect.instType(venue)))
-                .findFirst()
-                .orElse(null);
+    public String rulesUrl(Venue venue) {
+        return RULES_URL + Dialect.instType(venue);
     }
 
     @Override
     public List<FeedInstrument> parseRules(Venue venue, byte[] body, int length, List<InstrumentKey> wanted)
             throws RulesException {
-        return ExchangeInfo.parse(venue, body, length, wanted);
+        return FundingInfo.applyAttached(body, length, ExchangeInfo.parse(venue, body, length, wanted));
     }
 }

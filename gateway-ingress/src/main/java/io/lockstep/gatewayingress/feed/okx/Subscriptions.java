@@ -4,6 +4,7 @@ import io.lockstep.gatewayingress.feed.FeedInstrument;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** What is said to OKX so that it tells an instrument's market, and the notice that it is about to go. */
@@ -34,6 +35,17 @@ final class Subscriptions {
     static List<String> again(FeedInstrument instrument) {
         final List<String> book = List.of(channel(StreamKind.DEPTH, instrument));
         return List.of(request("unsubscribe", book), request("subscribe", book));
+    }
+
+    /** In few requests, because a connection has only 480 an hour. Marks are published only once the funding rate is known. */
+    static List<String> renew(List<FeedInstrument> instruments) {
+        return instruments.stream()
+                .flatMap(instrument -> kinds(instrument)
+                        .filter(kind -> kind == StreamKind.DEPTH || kind == StreamKind.FUNDING)
+                        .map(kind -> channel(kind, instrument)))
+                .gather(Gatherers.windowFixed(CHANNELS_PER_REQUEST))
+                .flatMap(some -> Stream.of(request("unsubscribe", some), request("subscribe", some)))
+                .toList();
     }
 
     private static Stream<StreamKind> kinds(FeedInstrument instrument) {

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -14,10 +15,13 @@ import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Recordings of what Binance sends, read by the same protocol core as in a live feed. */
+/** Recordings of what exchanges send, read by the same protocol core as in a live feed. */
 public final class RecordedMarket implements PastMarket {
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -97,19 +101,28 @@ public final class RecordedMarket implements PastMarket {
 
     @Override
     public Playback play(MarketData to) throws IOException {
-        return new Played(MergedSource.open(files), FeedAdapter.playback(instruments, FeedSettings.STANDARD, to));
+        final List<FeedProtocol<?>> protocols = VenueRegistry.EXCHANGES.stream()
+                .map(exchange -> instruments.stream()
+                        .filter(each -> exchange.venues().contains(each.venue()))
+                        .toList())
+                .filter(ofExchange -> !ofExchange.isEmpty())
+                .<FeedProtocol<?>>map(ofExchange -> FeedAdapter.playback(ofExchange, FeedSettings.STANDARD, to))
+                .toList();
+        return new Played(MergedSource.open(files), protocols);
     }
 
     private static final class Played implements Playback {
         private final FrameSource frames;
-        private final FeedProtocol<?> protocol;
+        private final List<FeedProtocol<?>> protocols;
+        private final Map<Venue, FeedProtocol<?>> byVenue = new EnumMap<>(Venue.class);
         private boolean isConnected;
         private long timerNs;
         private long nowNs;
 
-        Played(FrameSource frames, FeedProtocol<?> protocol) {
+        Played(FrameSource frames, List<FeedProtocol<?>> protocols) {
             this.frames = frames;
-            this.protocol = protocol;
+            this.protocols = protocols;
+            protocols.forEach(protocol -> protocol.venues().forEach(venue -> byVenue.put(venue, protocol)));
         }
 
         @Override
@@ -130,13 +143,14 @@ public final class RecordedMarket implements PastMarket {
         public void tell() {
             if (!isConnected) {
                 isConnected = true;
-                protocol.venues().forEach(venue -> protocol.onConnected(venue, nowNs));
+                byVenue.forEach((venue, protocol) -> protocol.onConnected(venue, nowNs));
             }
             if (nowNs - timerNs >= TIMER_NS) {
                 timerNs = nowNs;
-                protocol.onTimer(nowNs);
+                protocols.forEach(protocol -> protocol.onTimer(nowNs));
             }
-            protocol.onFrame(frames.kind(), frames.venue(), frames.symbol(), frames.bytes(), frames.length(), nowNs);
+            Objects.requireNonNull(byVenue.get(frames.venue()))
+                    .onFrame(frames.kind(), frames.venue(), frames.symbol(), frames.bytes(), frames.length(), nowNs);
         }
 
         @Override
