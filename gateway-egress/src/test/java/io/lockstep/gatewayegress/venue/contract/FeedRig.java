@@ -9,6 +9,7 @@ import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.gatewayingress.feed.LiveListener;
 import io.lockstep.gatewayingress.feed.MarketData;
+import io.lockstep.gatewayingress.feed.live.LiveSettings;
 import io.lockstep.gatewayingress.feed.protocol.FeedSettings;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.wake.Bell;
@@ -33,10 +34,14 @@ final class FeedRig implements MarketData, AutoCloseable {
     private @Nullable Quote quote;
 
     FeedRig(TestLoop loop, FeedAdapter adapter, String source, List<InstrumentKey> keys) {
+        this(loop, adapter, source, keys, FeedConfig.load(null, List.of()).live());
+    }
+
+    FeedRig(TestLoop loop, FeedAdapter adapter, String source, List<InstrumentKey> keys, LiveSettings live) {
         this.loop = loop;
         final LiveFeeds.Plan plan = new LiveFeeds.Plan(
                 source,
-                FeedConfig.load(null, List.of()).live(),
+                live,
                 keys,
                 new FeedSettings(TimeUnit.MINUTES.toNanos(1), TimeUnit.SECONDS.toNanos(1)),
                 _ -> this,

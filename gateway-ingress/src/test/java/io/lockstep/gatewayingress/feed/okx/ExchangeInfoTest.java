@@ -135,4 +135,15 @@ final class ExchangeInfoTest {
                         .expiryNs())
                 .isEqualTo(1_800_000_000_000_000_000L);
     }
+
+    @Test
+    void shouldKeepTheFundingIntervalInARecording() throws IOException {
+        final FeedInstrument listed = swap("", "");
+        final FeedInstrument hourly = listed.withTerms(listed.terms().withFundingInterval(TimeUnit.HOURS.toNanos(1)));
+        final byte[] recorded = FundingInfo.attach(
+                ("{\"code\":\"0\",\"data\":[" + SWAP + "]}").getBytes(StandardCharsets.UTF_8), List.of(hourly));
+
+        assertThat(new OkxRecordingFormat().parseRules(Venue.OKX_SWAP, recorded, recorded.length, List.of(KEY)))
+                .containsExactly(hourly);
+    }
 }

@@ -26,7 +26,7 @@ final class OkxRulesFuzzTest {
         try {
             final List<FeedInstrument> found = switch (input.length == 0 ? 0 : input[0]) {
                 case 's' -> ExchangeInfo.parse(Venue.OKX_SPOT, body, body.length, WANTED);
-                case 'd' -> ExchangeInfo.parse(Venue.OKX_SWAP, body, body.length, WANTED);
+                case 'd' -> new OkxRecordingFormat().parseRules(Venue.OKX_SWAP, body, body.length, WANTED);
                 case 'f' -> ExchangeInfo.parse(Venue.OKX_FUTURES, body, body.length, WANTED);
                 default -> List.of(FundingInfo.apply(body, OkxFixture.SWAP));
             };
