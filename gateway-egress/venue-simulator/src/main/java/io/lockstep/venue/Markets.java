@@ -98,10 +98,13 @@ final class Markets implements MarketRouter, AutoCloseable {
         final OpenMarket.FrameOpener frames = played -> SyntheticSource.is(played.source())
                 ? synthetic.frames(
                         number, SyntheticSource.extra(played.source()), played.seed(), ProcessClock.epochNs())
-                : FeedFactory.frames(played.source(), played.seed());
+                : FeedFactory.frames(FeedFactory.ofOneExchange(played.source(), exchange), played.seed());
         final Path directory = directory(exchange, first);
         final MarketSlot slot = new MarketSlot(
-                exchange, config, directory, current -> new OpenMarket(current, directory, frames, epochNs, bell));
+                exchange,
+                config,
+                directory,
+                current -> new OpenMarket(exchange, current, directory, frames, epochNs, bell));
         slots.add(slot);
         return slot;
     }

@@ -13,7 +13,6 @@ import io.lockstep.process.wake.Bell;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.LedgerCheckpoint;
 import io.lockstep.venue.exchange.ledger.VenueLedger;
-import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.faults.FaultPlan;
@@ -55,7 +54,7 @@ final class OpenMarket implements AutoCloseable {
             Thread.ofPlatform().daemon().name("venue-checkpoint").factory());
 
     /** Waits for the trading rules of a live source. */
-    OpenMarket(VenueConfig config, Path directory, FrameOpener frames, LongSupplier epochNs, Bell bell)
+    OpenMarket(String exchange, VenueConfig config, Path directory, FrameOpener frames, LongSupplier epochNs, Bell bell)
             throws IOException {
         this.directory = Files.createDirectories(directory);
         this.epochNs = epochNs;
@@ -67,10 +66,12 @@ final class OpenMarket implements AutoCloseable {
         final KnownInstruments known = new KnownInstruments(directory);
         final FeedFactory.Opened feed =
                 LiveFeeds.isLive(config.source()) ? openFeed(config, known, live, opened) : null;
-        venue = feed == null ? openPlayed(config, known) : opened.get();
+        final List<FeedInstrument> recorded =
+                feed == null ? playedRules(FeedFactory.ofOneExchange(config.source(), exchange), known) : List.of();
+        venue = feed == null ? open(config, known.update(recorded)) : opened.get();
         try {
             handlers = serve(config);
-            player = feed == null ? played(config, frames) : live;
+            player = feed == null ? played(config, frames, recorded) : live;
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(feed, venue);
             throw e;
@@ -120,12 +121,11 @@ final class OpenMarket implements AutoCloseable {
                 known::inFinestUnits));
     }
 
-    private PaperVenue openPlayed(VenueConfig config, KnownInstruments known) throws IOException {
-        final List<FeedInstrument> instruments =
-                FeedFactory.rules(config.source(), FeedFactory.instruments(config.source()));
-        return open(
-                config,
-                known.update(instruments.stream().map(known::inFinestUnits).toList()));
+    /** With the source's own symbols and contracts, which its frames use. */
+    private static List<FeedInstrument> playedRules(String source, KnownInstruments known) throws IOException {
+        return FeedFactory.rules(source, FeedFactory.instruments(source)).stream()
+                .map(known::inFinestUnits)
+                .toList();
     }
 
     private PaperVenue open(VenueConfig config, List<FeedInstrument> instruments) throws IOException {
@@ -146,9 +146,8 @@ final class OpenMarket implements AutoCloseable {
         return venue;
     }
 
-    private MarketPlayer played(VenueConfig config, FrameOpener frames) throws IOException {
-        final List<FeedInstrument> instruments =
-                venue.listings().all().stream().map(Listing::source).toList();
+    private MarketPlayer played(VenueConfig config, FrameOpener frames, List<FeedInstrument> instruments)
+            throws IOException {
         final FeedProtocol<?> books = FeedAdapter.playback(instruments, FeedSettings.STANDARD, venue.marketData());
         final MarketPlayer made =
                 new MarketPlayer(frames.open(config), books, handlers.marketStreams(), config.speed());

@@ -108,6 +108,43 @@ public final class FeedFactory {
         return found;
     }
 
+    /** The exchanges whose recordings a source has; none if it is live or synthetic. */
+    public static List<Exchange> recordedExchanges(String source) throws IOException {
+        return source.startsWith(FILE)
+                ? instruments(source).stream()
+                        .map(key -> VenueRegistry.exchange(key.venue()))
+                        .distinct()
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Narrows recordings of several exchanges to those of one, for a single paper market. Any other source stays as it is.
+     *
+     * @throws IOException if there are several, and this is not one of them
+     */
+    public static String ofOneExchange(String source, String exchange) throws IOException {
+        final List<String> recorded =
+                recordedExchanges(source).stream().map(Exchange::name).toList();
+        if (recorded.size() <= 1) {
+            return source;
+        } else if (!recorded.contains(exchange)) {
+            throw new IOException(
+                    source + " has recordings of " + recorded
+                            + ", but a paper market plays one exchange. List these in venue.exchanges, or name the files of one");
+        }
+        final List<String> files = new ArrayList<>();
+        for (final Path path : paths(source)) {
+            if (RecordingName.isExchangeInfo(path)
+                    || VenueRegistry.exchange(RecordingName.of(path).venue())
+                            .name()
+                            .equals(exchange)) {
+                files.add(path.toString());
+            }
+        }
+        return FILE + String.join(",", files);
+    }
+
     private static Set<String> symbols(String source, Venue venue) throws IOException {
         if (SyntheticSource.is(source)) {
             return SyntheticSource.load().symbols(SyntheticSource.extra(source));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which of the cell's instruments a source has, and the cell that trades just those. */
 record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments) {
@@ -49,8 +50,9 @@ record CellInstruments(CellConfig cell, List<CellConfig.Instrument> instruments)
         final List<InstrumentKey> inSource = FeedFactory.instruments(source);
         return cell.instruments().stream()
                 .filter(instrument -> inSource.stream()
-                        .anyMatch(key -> key.venue() == played(instrument).venue()
-                                && key.symbol().equals(played(instrument).symbol())))
+                        .anyMatch(key -> Stream.of(instrument.key(), played(instrument))
+                                .anyMatch(own -> key.venue() == own.venue()
+                                        && key.symbol().equals(own.symbol()))))
                 .toList();
     }
 

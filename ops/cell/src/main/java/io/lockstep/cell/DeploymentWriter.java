@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.Principals;
 import io.lockstep.gatewayingress.command.PrincipalsMain;
+import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
@@ -78,7 +79,10 @@ public final class DeploymentWriter {
         set(
                 "venue",
                 List.of(
-                        "source=" + plan.market().source(),
+                        "source="
+                                + FeedFactory.ofOneExchange(
+                                        plan.market().source(),
+                                        instruments.exchange().name()),
                         "speed=" + plan.market().speed(),
                         "seed=" + plan.market().seed(),
                         "symbols="

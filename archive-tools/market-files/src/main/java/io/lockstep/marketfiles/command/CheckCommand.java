@@ -1,6 +1,7 @@
 package io.lockstep.marketfiles.command;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.gatewayingress.feed.file.RecordingName;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.check.Check;
 import io.lockstep.marketfiles.events.EventSource;
@@ -55,8 +56,13 @@ final class CheckCommand implements Callable<Integer> {
         final PrintWriter out = spec.commandLine().getOut();
         int exitCode = 0;
         try {
-            for (final Path path : MarketFiles.paths(names)) {
-                exitCode = Math.max(exitCode, check(path, out));
+            final List<Path> paths = MarketFiles.paths(names);
+            final boolean hasRecordings = paths.stream().anyMatch(RecordingName::isMarket);
+            for (final Path path : paths) {
+                // A recording's trading rules are checked with it.
+                if (!hasRecordings || !RecordingName.isExchangeInfo(path)) {
+                    exitCode = Math.max(exitCode, check(path, out));
+                }
             }
         } catch (IOException e) {
             exitCode = fail(e);

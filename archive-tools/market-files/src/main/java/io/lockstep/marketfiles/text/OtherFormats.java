@@ -41,8 +41,8 @@ final class OtherFormats {
                     "the JSON is preceded by other text: remove the first line"),
             new Known(
                     "[^\\n]*\\{\"",
-                    "this looks like a WebSocket recording; recordings are supported for Binance spot and USD-M,"
-                            + " under names such as spot_btcusdt_20240808.gz or usdm_btcusdt_20240808.gz"),
+                    "this looks like a WebSocket recording; recordings are supported as lockstep record writes them,"
+                            + " under names such as spot_btcusdt_20240808.gz or bybit_linear_btcusdt_20240808.ws.gz"),
             new Known(".*\\x00", "unknown binary format: convert the file to CSV, JSON, Parquet or Feather"));
 
     private OtherFormats() {}

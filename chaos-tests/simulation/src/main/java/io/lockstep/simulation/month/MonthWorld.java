@@ -2,6 +2,7 @@ package io.lockstep.simulation.month;
 
 import static io.lockstep.simulation.month.MonthCell.require;
 
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.AcceptBalances;
 import io.lockstep.commands.AdoptHolding;
@@ -282,8 +283,23 @@ final class MonthWorld {
         return leverage;
     }
 
+    /** Where a resting stop locks the leverage, the request must fail with that cause, and the stop must still work. */
+    private void unlockLeverage() {
+        if (exchange.market == Venue.OKX_SWAP) {
+            cell.command(new SetLeverage(Integer.toString(id), mode, "1", false));
+            final int code = mode == MarginMode.CROSS ? -59_669 : -59_668;
+            cell.await(
+                    30,
+                    "the rejection of a leverage beside a backstop",
+                    () -> cell.shard(id).leverageRequest().code() == code);
+            triggerStop();
+            awaitExit();
+        }
+    }
+
     /** The gateway dies at some point of the request. */
     private void newLeverage() {
+        unlockLeverage();
         final int leverage = requestLeverage(id);
         final long failNs = cell.time.nowNs() + random.nextLong(MonthCell.SECOND);
         cell.await(2, "the failover", () -> cell.time.nowNs() >= failNs);
@@ -311,6 +327,7 @@ final class MonthWorld {
         require(
                 cell.buy(id, StrictExchange.COIN) == RejectReason.LEVERAGE_DIFFERS,
                 "another leverage did not block an entry");
+        unlockLeverage();
         requestLeverage(id);
     }
 

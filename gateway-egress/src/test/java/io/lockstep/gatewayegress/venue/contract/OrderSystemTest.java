@@ -12,6 +12,7 @@ import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.VenueProcess;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,13 +105,15 @@ final class OrderSystemTest {
     @Test
     void shouldAskForTheDemoRulesOnAHostThatBothSystemsShare() throws IOException {
         final List<Boolean> areDemo = new CopyOnWriteArrayList<>();
-        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", request -> {
-            try (request) {
-                areDemo.add("1".equals(request.getRequestHeaders().getFirst("x-simulated-trading")));
-                request.sendResponseHeaders(200, 0);
-                request.getResponseBody().write("{\"code\":\"0\",\"data\":[]}".getBytes(StandardCharsets.UTF_8));
-            }
-        });
+        final HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", request -> {
+                    try (request) {
+                        areDemo.add("1".equals(request.getRequestHeaders().getFirst("x-simulated-trading")));
+                        request.sendResponseHeaders(200, 0);
+                        request.getResponseBody()
+                                .write("{\"code\":\"0\",\"data\":[]}".getBytes(StandardCharsets.UTF_8));
+                    }
+                });
         server.start();
         try {
             final int port = server.getAddress().getPort();

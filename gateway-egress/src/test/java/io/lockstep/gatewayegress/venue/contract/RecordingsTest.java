@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.venue.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
@@ -86,6 +87,25 @@ final class RecordingsTest {
             play("file:" + folder, exchange, collector(played));
         }
         assertThat(played).isEqualTo(live);
+        assertPlaysAtThePaperVenue("source=file:" + folder);
+    }
+
+    private void assertPlaysAtThePaperVenue(String source) throws IOException {
+        assertThatThrownBy(() -> TestVenue.paper(directory.resolve("single"), source))
+                .hasMessageContaining("venue.exchanges");
+        try (TestVenue venue = TestVenue.paper(
+                        directory.resolve("several"), source, "start=listener", "exchanges={okx {}, bybit {}}");
+                TestLoop loop = new TestLoop()) {
+            loop.add(venue::poll);
+            for (final Venue market : List.of(Venue.OKX_SWAP, Venue.BYBIT_SPOT)) {
+                final InstrumentKey key = new InstrumentKey(
+                        0, market, VenueRegistry.market(market).symbol("BTC", "USDT"));
+                try (FeedRig feed =
+                        new FeedRig(loop, FeedAdapter.of(market), venue.url().toString(), List.of(key))) {
+                    feed.awaitSynced();
+                }
+            }
+        }
     }
 
     private static void play(String source, Exchange exchange, MarketData to) throws IOException {

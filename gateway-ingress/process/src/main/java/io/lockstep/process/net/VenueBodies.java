@@ -126,7 +126,8 @@ public final class VenueBodies {
         return switch (failure.status()) {
             case FORBIDDEN ->
                 told + ". This can be a temporary ban for too many requests. If it lasts, the exchange " + blocked;
-            case BLOCKED_REGION -> told + ". The exchange " + blocked;
+            case BLOCKED_REGION ->
+                told + ". The exchange " + blocked + ". Regional sites and market data hosts: ops/config/network.conf";
             default -> told;
         };
     }

@@ -53,7 +53,7 @@ public final class RecordedMarket implements PastMarket {
         final RecordedMarket market = new RecordedMarket(new ArrayList<>());
         if (others > 0) {
             market.notes.add("skipped " + others + (others == 1 ? " file" : " files")
-                    + ": recordings of Binance spot or USD-M cannot be combined with other data");
+                    + ": WebSocket recordings cannot be combined with other data");
         }
         final List<InstrumentKey> keys = new ArrayList<>();
         for (final Path file : files) {

@@ -24,7 +24,6 @@ final class SourcesTest {
         assertThat(market.instruments())
                 .singleElement()
                 .satisfies(one -> assertThat(one.symbol()).isEqualTo("BTCUSDT"));
-        assertThat(market.notes())
-                .contains("skipped 1 file: recordings of Binance spot or USD-M cannot be combined with other data");
+        assertThat(market.notes()).contains("skipped 1 file: WebSocket recordings cannot be combined with other data");
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.cell.OwnStrategies;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.gatewayingress.feed.FeedFactory;
 import io.lockstep.gatewayingress.feed.LiveFeeds;
 import io.lockstep.history.command.CacheOption;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -266,7 +268,10 @@ public final class DemoMain implements Callable<Integer> {
 
     /** The exchange whose protocol the paper venue uses. Any but the default has its own cell-NAME.conf. */
     private Exchange exchange() throws IOException {
-        final Exchange ofSource = Objects.requireNonNullElse(LiveFeeds.exchange(source), VenueRegistry.DEFAULT);
+        final Exchange recorded = FeedFactory.recordedExchanges(source).stream()
+                .min(Comparator.comparing(each -> !each.name().equals(venue)))
+                .orElse(VenueRegistry.DEFAULT);
+        final Exchange ofSource = Objects.requireNonNullElse(LiveFeeds.exchange(source), recorded);
         final Exchange exchange = venue == null ? ofSource : VenueRegistry.find(venue);
         if (exchange == null) {
             throw new IOException("--venue must be one of " + VenueRegistry.names() + ", but is \"" + venue + "\"");
