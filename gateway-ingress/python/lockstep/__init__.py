@@ -9,6 +9,7 @@ from lockstep.bars import History
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning, BotWarning, LockstepError, LookAheadError
 from lockstep.events import Bar, Fill, FilledOrder, Order, OrderBook, Position, Quote, Rejection, Timer, Trade
+from lockstep.hedging import HedgedPosition, HedgeSettings
 from lockstep.instrument import Instrument
 from lockstep.limit import Limit
 from lockstep.pair_list import PairList
@@ -34,6 +35,8 @@ __all__ = [
     "Client",
     "Fill",
     "FilledOrder",
+    "HedgeSettings",
+    "HedgedPosition",
     "History",
     "Instrument",
     "Limit",

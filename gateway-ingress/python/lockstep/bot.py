@@ -11,6 +11,7 @@ from lockstep.bars import History
 from lockstep.bridge.context import Context
 from lockstep.bridge.intents import Reasons
 from lockstep.events import Bar, Fill, Order, OrderBook, Position, Quote, Rejection, Timer, Trade, time_of
+from lockstep.hedging import HedgedPosition, HedgeSettings
 from lockstep.instrument import Instrument
 from lockstep.limit import Limit
 from lockstep.pair_list import PairList
@@ -151,6 +152,18 @@ class Bot:
         """Returns the fraction of its value that a long position pays at the next funding time; 0 on spot."""
         return self._lockstep.portfolio().funding_rate(self.instrument(symbol))
 
+    def funding_interval(self, symbol: str) -> timedelta:
+        """Returns the period of `funding_rate`: 8 hours if the venue states none, and zero on spot."""
+        return self._lockstep.portfolio().funding_interval(self.instrument(symbol))
+
+    def next_funding_time(self, symbol: str) -> datetime | None:
+        """Returns when funding is paid next; None on spot, and until a rate has arrived."""
+        return self._lockstep.portfolio().next_funding_time(self.instrument(symbol))
+
+    def hedged_position(self, symbol: str) -> HedgedPosition | None:
+        """Returns the hedged position of which this is either leg, without the requests of the current callback."""
+        return self._lockstep.portfolio().hedged_position(self.instrument(symbol), self._lockstep.market.instruments)
+
     def position(self, symbol: str) -> Position:
         """Returns the bot's own position. Orders of the current callback are not part of it."""
         context = self._lockstep
@@ -203,6 +216,30 @@ class Bot:
         self._lockstep.intents.target_weight(symbol, weight, because)
         if limit is not None:
             self._lockstep.intents.limit_target(symbol, limit)
+
+    def target_hedged(
+        self,
+        first: str,
+        second: str,
+        quantity: Number,
+        *,
+        because: Reasons = None,
+        settings: HedgeSettings | None = None,
+    ) -> None:
+        """Moves `first` to this position in slices, and hedges each on `second`, another market of the same coin.
+
+        The engine keeps it hedged, also while the bot is down. It adopts what both hold, and 0 closes both.
+        """
+        self._lockstep.intents.target_hedged(first, second, quantity, because)
+        self._lockstep.intents.hedge_settings(first, second, settings)
+
+    def hedge_fills(self, first: str, second: str, *, settings: HedgeSettings | None = None) -> None:
+        """Hedges the position in `first`, and each further fill, on `second`, until `target_hedged` is called.
+
+        Orders that could not be hedged are rejected or cancelled.
+        """
+        self._lockstep.intents.hedge_fills(first, second)
+        self._lockstep.intents.hedge_settings(first, second, settings)
 
     def close(self, symbol: str, *, fraction: Number = 1, because: Reasons = None, limit: Limit | None = None) -> None:
         """Cancels the limit orders, and closes the position, or a fraction of it. Exits follow its size."""

@@ -77,6 +77,9 @@
             <validValue name="LIMIT_OR_CANCEL" description="value: ticks; key: the timeout in ns; follows a target, PARTIAL_EXIT or RESIZE">20</validValue>
             <validValue name="LIMIT_OR_MARKET" description="The same, but the rest is traded at market after the timeout.">21</validValue>
             <validValue name="REPRICE" description="value: the new ticks of the target's limit, or -1 for the best bid, or -2 for the best ask">22</validValue>
+            <validValue name="HEDGE_TARGET" description="value: the lots of this shard, the first leg of a hedged position; key: the second leg's shard">23</validValue>
+            <validValue name="HEDGE_FILLS" description="key: the shard that hedges each fill of this one">24</validValue>
+            <validValue name="HEDGE_SETTING" description="value: that of the setting with the index priceTicks; key: the second leg's shard; follows HEDGE_TARGET or HEDGE_FILLS">25</validValue>
         </enum>
         <enum name="DecisionEnd" encodingType="uint8" description="What follows one message of a bot's decision.">
             <validValue name="MORE" description="The decision continues in the next message. Nothing takes effect yet.">1</validValue>

@@ -18,6 +18,7 @@ from lockstep.bridge.market import Market
 from lockstep.bridge.mistakes import Mistakes
 from lockstep.bridge.protocol import text, words
 from lockstep.events import Side
+from lockstep.hedging import HedgeSettings
 from lockstep.instrument import Instrument
 from lockstep.limit import Limit
 from lockstep.trade_rules import TradeRules
@@ -120,6 +121,36 @@ class Intents:
         instrument = self._instrument(symbol)
         ppb = instrument.weight_ppb(weight)
         return instrument.leg, _TARGET(protocol.TARGET_WEIGHT if ppb else protocol.TARGET_LOTS, instrument.leg, ppb)
+
+    def target_hedged(self, first: str, second: str, quantity: Number, because: Reasons) -> None:
+        leading, hedging = self._instrument(first), self._instrument(second)
+        lots = leading.position_lots(quantity)
+        if lots > 0 and not hedging.can_short:
+            raise ValueError(f"{second} cannot hedge a long position of {quantity}: spot cannot be sold short")
+        self.explain(leading.leg, because)
+        self._hedge(protocol.HEDGE_TARGET, first, second, lots)
+        if lots:
+            self.invested[leading.leg] = self.invested[hedging.leg] = True
+            self.trades.append((leading.leg, self._clock()))
+
+    def hedge_fills(self, first: str, second: str) -> None:
+        self._hedge(protocol.HEDGE_FILLS, first, second, 0)
+
+    def hedge_settings(self, first: str, second: str, settings: HedgeSettings | None) -> None:
+        if settings is None:
+            return
+        if not isinstance(settings, HedgeSettings):
+            raise TypeError(f"settings must have the form HedgeSettings(slices=2), but is {settings!r:.60}")
+        tolerance = None if settings.tolerance is None else self._instrument(first).position_lots(settings.tolerance)
+        for index, value in enumerate((tolerance, *settings.values)):
+            if value is not None:
+                self._hedge(protocol.HEDGE_SETTING, first, second, value, index)
+
+    def _hedge(self, kind: int, first: str, second: str, value: int, setting: int = 0) -> None:
+        legs = self._instrument(first).leg, self._instrument(second).leg
+        if legs[0] == legs[1]:
+            raise ValueError(f"{first} cannot hedge itself: choose another market of the same coin")
+        self._add(words(protocol.HEDGE, kind, *legs, value, setting))
 
     def exit_price(self, symbol: str, kind: str, price: Number | None) -> None:
         instrument = self._instrument(symbol)

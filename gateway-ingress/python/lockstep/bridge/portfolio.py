@@ -5,12 +5,25 @@ from __future__ import annotations
 import math
 from collections.abc import Callable
 from dataclasses import astuple
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from lockstep.amounts import Amount, amount
-from lockstep.bridge.protocol import DEPTH, LEG, OPEN_TRADE, RANKS, TAG_WORDS, TRADE_HISTORY, UNKNOWN_AMOUNT, words
+from lockstep.bridge.protocol import (
+    DEPTH,
+    FUNDING,
+    HEDGED_POSITION,
+    LEG,
+    OPEN_TRADE,
+    RANKS,
+    TAG_WORDS,
+    TRADE_HISTORY,
+    UNKNOWN_AMOUNT,
+    read_text,
+    words,
+)
 from lockstep.events import FilledOrder, OrderBook, Position, Quote, Side, time_of
+from lockstep.hedging import HedgedPosition
 from lockstep.instrument import Instrument
 
 
@@ -47,6 +60,19 @@ class HistoryView(NamedTuple):
     exits: int
 
 
+class HedgeView(NamedTuple):
+    """The fields of the record HEDGED_POSITION, which the obstacle's name follows."""
+
+    first: int
+    second: int
+    target_lots: int
+    imbalance_units: int
+    is_flat: int
+    is_paused: int
+    obstacle: int
+
+
+_HEDGE_FIELDS = len(HedgeView._fields)
 _HISTORY_FIELDS = len(HistoryView._fields)
 _ORDER_COUNT = HistoryView._fields.index("orders")
 _ORDER_FIELDS = 4
@@ -79,6 +105,8 @@ class Portfolio:
         self.books = [[0, 1]] * legs
         self.ranks = [[legs, *range(1, legs + 1)]]
         self.histories = [[0] * _HISTORY_FIELDS] * legs
+        self.funding = [[0, 0]] * legs
+        self.hedges = [[0] * _HEDGE_FIELDS] * legs
         self.equity_units = UNKNOWN_AMOUNT
         self.cash_units = UNKNOWN_AMOUNT
 
@@ -95,6 +123,10 @@ class Portfolio:
                 rows, end = self.books if frame[at] == DEPTH else self.ranks, at + 3 + frame[at + 2]
             elif frame[at] == TRADE_HISTORY:
                 rows, end = self.histories, at + 2 + _HISTORY_FIELDS + _ORDER_FIELDS * frame[at + 2 + _ORDER_COUNT]
+            elif frame[at] == FUNDING:
+                rows, end = self.funding, at + 4
+            elif frame[at] == HEDGED_POSITION:
+                rows, end = self.hedges, read_text(frame, at + 2 + _HEDGE_FIELDS)[1]
             else:
                 break
             rows[frame[at + 1]] = frame[at + 2 : end]
@@ -124,6 +156,28 @@ class Portfolio:
 
     def funding_rate(self, instrument: Instrument) -> Amount:
         return amount(LegView(*self.legs[instrument.leg]).funding_ppb, -9)
+
+    def funding_interval(self, instrument: Instrument) -> timedelta:
+        return timedelta(microseconds=self.funding[instrument.leg][0] // 1000)
+
+    def next_funding_time(self, instrument: Instrument) -> datetime | None:
+        time_ns = self.funding[instrument.leg][1]
+        return time_of(time_ns) if time_ns else None
+
+    def hedged_position(self, instrument: Instrument, instruments: list[Instrument]) -> HedgedPosition | None:
+        record = self.hedges[instrument.leg]
+        view = HedgeView(*record[:_HEDGE_FIELDS])
+        if view.first == view.second:
+            return None
+        return HedgedPosition(
+            first=instruments[view.first].symbol,
+            second=instruments[view.second].symbol,
+            target=instruments[view.first].quantity(view.target_lots),
+            imbalance=amount(view.imbalance_units),
+            is_flat=bool(view.is_flat),
+            is_paused=bool(view.is_paused),
+            obstacle=read_text(record, _HEDGE_FIELDS)[0] or None,
+        )
 
     def side(self, instrument: Instrument) -> int:
         return self.legs[instrument.leg][_SIDE]

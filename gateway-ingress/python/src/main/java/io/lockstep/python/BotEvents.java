@@ -4,6 +4,7 @@ import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
@@ -194,7 +195,7 @@ public final class BotEvents {
     private RecordWriter putOrder(PortfolioLeg leg, SyntheticOrder order, long key) {
         final int cause = switch (order.terms().type()) {
             case MARKET -> 0;
-            case LIMIT -> 1;
+            case LIMIT -> order.hedgeRole() == HedgeRole.NONE ? 1 : 0;
             case STOP_MARKET, STOP_LIMIT -> 2;
             case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> 3;
             case TRAILING_STOP -> 4;

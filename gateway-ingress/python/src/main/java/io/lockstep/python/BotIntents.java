@@ -1,5 +1,6 @@
 package io.lockstep.python;
 
+import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.Target;
@@ -20,6 +21,9 @@ public interface BotIntents {
     void limit(int leg, long key, Side side, long lots, long ticks);
 
     void manage(int leg, TradeRequest request, long value, long key);
+
+    /** @param setting the index of a {@code HEDGE_SETTING} */
+    void hedge(IntentKind kind, int firstLeg, int secondLeg, long value, long setting);
 
     void cancel(long key);
 

@@ -1,5 +1,6 @@
 package io.lockstep.python;
 
+import io.lockstep.statemachine.engine.bot.IntentKind;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.Target;
@@ -9,6 +10,9 @@ import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 public final class BotResponse {
     private static final ExitKind[] EXITS = ExitKind.values();
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
+    private static final IntentKind[] HEDGES = {
+        IntentKind.HEDGE_TARGET, IntentKind.HEDGE_FILLS, IntentKind.HEDGE_SETTING
+    };
     private static final int LAST_LEG = Protocol.MAX_LEGS - 1;
 
     private final RecordReader records;
@@ -35,7 +39,7 @@ public final class BotResponse {
     public void deliver(BotIntents to) throws BotException {
         stepsBeforeView--;
         while (records.hasRemaining()) {
-            final int type = records.within("a record's type", Protocol.STEP, Protocol.SKIP_BARS);
+            final int type = records.within("a record's type", Protocol.STEP, Protocol.HEDGE);
             switch (type) {
                 case Protocol.TARGET_LOTS -> to.target(leg(0), Target.Kind.LOTS, records.word());
                 case Protocol.TARGET_WEIGHT -> to.target(leg(0), Target.Kind.WEIGHT, records.word());
@@ -62,6 +66,13 @@ public final class BotResponse {
                     to.leverage(leg(0), records.within("a leverage in ppm", 1_000_000, 125_000_000) / 1e6);
                 case Protocol.EXIT_TAG -> to.exitTag(leg(0), records.text());
                 case Protocol.SKIP_BARS -> to.skipBars(records.word());
+                case Protocol.HEDGE ->
+                    to.hedge(
+                            HEDGES[records.within("a hedge request", 0, HEDGES.length - 1)],
+                            leg(0),
+                            leg(0),
+                            records.word(),
+                            records.word());
                 default -> {
                     return;
                 }

@@ -1,27 +1,33 @@
 package io.lockstep.python;
 
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Book;
-import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.OpenTrade;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHedges;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.TradeHistory;
 import java.util.Arrays;
 
 /**
- * Writes the records FUNDS, LEG, OPEN_TRADE and TRADE_HISTORY: a portfolio's money, and the prices and positions that have changed since they were last
+ * Writes the record FUNDS and those of each leg: a portfolio's money, and the prices and positions that have changed since they were last
  * sent.
  */
 final class BotView {
     private static final int FIELDS = 14;
     private static final int TRADE_FIELDS = 3 + OpenTrade.TAG_WORDS;
     private static final int HISTORY_FIELDS = 7;
+    private static final int FUNDING_FIELDS = 2;
+    private static final int HEDGE_FIELDS = 7;
 
     private final StrategyPortfolio portfolio;
     private final long[][] sent;
     private final long[][] sentTrades;
     private final long[][] sentHistories;
+    private final long[][] sentFunding;
+    private final long[][] sentHedges;
     private final int protocol;
     private final long[] current = new long[FIELDS];
 
@@ -31,6 +37,8 @@ final class BotView {
         sent = new long[portfolio.legs().length][FIELDS];
         sentTrades = new long[sent.length][TRADE_FIELDS];
         sentHistories = new long[sent.length][HISTORY_FIELDS];
+        sentFunding = new long[sent.length][FUNDING_FIELDS];
+        sentHedges = new long[sent.length][HEDGE_FIELDS];
     }
 
     void write(RecordWriter out) {
@@ -46,6 +54,12 @@ final class BotView {
             }
             if (protocol >= Protocol.HISTORY_VERSION) {
                 writeHistory(out, leg);
+            }
+            if (protocol >= Protocol.HEDGE_VERSION) {
+                current[0] = leg.shard().instrument().fundingPeriodNs();
+                current[1] = leg.shard().book().nextFundingNs();
+                writeIfChanged(out, Protocol.FUNDING, leg, sentFunding[leg.index()]);
+                writeHedge(out, leg);
             }
         }
     }
@@ -69,6 +83,33 @@ final class BotView {
                         .put(history.units(i))
                         .put(history.valueUnits(i));
             }
+        }
+    }
+
+    /** In the order of {@code HedgeView} in portfolio.py. Without a position, all fields are 0. */
+    private void writeHedge(RecordWriter out, PortfolioLeg leg) {
+        final HedgedPosition position = leg.hedge();
+        final PortfolioLeg first =
+                position == null ? null : position.first().shard().owners().find(leg.strategyId());
+        final PortfolioLeg second =
+                position == null ? null : position.second().shard().owners().find(leg.strategyId());
+        if (position == null || first == null || second == null) {
+            Arrays.fill(current, 0);
+        } else {
+            int at = 0;
+            current[at++] = first.index();
+            current[at++] = second.index();
+            current[at++] = position.targetLots();
+            current[at++] = PortfolioHedges.imbalanceUnits(position);
+            current[at++] = position.isFlat() ? 1 : 0;
+            current[at++] = position.isPaused() ? 1 : 0;
+            current[at] = position.obstacle().ordinal();
+        }
+        if (writeIfChanged(out, Protocol.HEDGED_POSITION, leg, sentHedges[leg.index()])) {
+            out.putText(
+                    position == null || position.obstacle() == RejectReason.NONE
+                            ? ""
+                            : position.obstacle().name());
         }
     }
 
@@ -111,14 +152,6 @@ final class BotView {
         current[at++] = leg.position().valueUnits(leg.priceTicks());
         current[at++] = leg.pnlUnits();
         current[at++] = leg.exits().level(ExitKind.STOP_LOSS);
-        current[at] = openOrders(leg);
-    }
-
-    private static int openOrders(PortfolioLeg leg) {
-        int count = 0;
-        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
-            count += order.leavesLots() > 0 ? 1 : 0; // during a fill, a filled order has not ended yet
-        }
-        return count;
+        current[at] = leg.openOrders();
     }
 }

@@ -9,7 +9,7 @@ package io.lockstep.python;
  */
 final class Protocol {
     /** Raised with every change of a record. */
-    static final int VERSION = 3;
+    static final int VERSION = 4;
 
     /** The oldest package that is still served. It knows no request after READ_AHEAD. */
     static final int FIRST_VERSION = 1;
@@ -19,6 +19,8 @@ final class Protocol {
 
     /** The first that reads TRADE_HISTORY. */
     static final int HISTORY_VERSION = 3;
+    /** The first that reads FUNDING and HEDGED_POSITION. */
+    static final int HEDGE_VERSION = 4;
 
     /** The limit of a backtest. A live cell has a lower one. */
     static final int MAX_LEGS = 1_000;
@@ -84,6 +86,10 @@ final class Protocol {
     static final int RANKS = 30;
     /** Part of the view, as a leg, a count and that many words: its order book. */
     static final int DEPTH = 31;
+    /** Part of the view: a leg, its funding interval and its next funding time. */
+    static final int FUNDING = 32;
+    /** Part of the view: a leg, the fields of its hedged position, and the name of the obstacle. */
+    static final int HEDGED_POSITION = 33;
 
     // Responses. Their fields are the arguments of BotIntents.
     static final int TARGET_LOTS = 1;
@@ -100,6 +106,7 @@ final class Protocol {
     static final int LEVERAGE = 12;
     static final int EXIT_TAG = 13;
     static final int SKIP_BARS = 14;
+    static final int HEDGE = 15;
 
     private Protocol() {}
 }

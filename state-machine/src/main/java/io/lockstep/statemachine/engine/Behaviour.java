@@ -307,6 +307,10 @@ public enum Behaviour {
             10,
             "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",
             "Dropping a pair shifted the loss limit, and a bracket lost its stop after a sale of the holder's coins."),
+    TICK_CALCULATIONS(
+            10,
+            "A tick strategy can request a calculation from the Python workers.",
+            "Only portfolio strategies could."),
     HEDGED_POSITIONS(
             10,
             "The engine stores and executes hedged positions, and the included pairs only set their targets.",

@@ -157,7 +157,7 @@ public final class Engine implements Inputs {
                 new ConfigurationHandler(state(), validator, leases, retirements, strategies, changes, policies);
 
         ledgerDesk = new LedgerDesk(state(), leases, reconciliation, tolerances, corrections, out, changes);
-        bots = new BotDesk(strategies, sessions, out);
+        bots = new BotDesk(strategies, sessions, levels, out);
         budgets = new BudgetDesk(state(), configuration, out);
         final var parts =
                 new ExitParts(state(), strategies, desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);

@@ -7,12 +7,10 @@ import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.strategyapi.Calculation;
 import io.lockstep.strategyapi.Instrument;
 import java.time.Duration;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the API's {@link Calculation} on the engine's. */
 final class HostedCalculation implements Calculation {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,31}");
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
     private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
@@ -24,11 +22,7 @@ final class HostedCalculation implements Calculation {
 
     HostedCalculation(
             HostedPortfolio portfolio, Calculations engine, String name, @Nullable HostedInstrument instrument) {
-        if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "a calculation's name must be up to 32 letters, digits and underscores, starting with a letter, but is \""
-                            + name + '"');
-        }
+        Calculations.requireName(name);
         this.portfolio = portfolio;
         this.engine = engine;
         this.instrument = instrument;

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.hosting;
 
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.strategyapi.Fill;
@@ -21,7 +22,7 @@ final class HostedFill implements Fill {
         instrument = traded;
         cause = switch (order.terms().type()) {
             case MARKET -> Cause.TARGET;
-            case LIMIT -> Cause.LIMIT;
+            case LIMIT -> order.hedgeRole() == HedgeRole.NONE ? Cause.LIMIT : Cause.TARGET;
             case STOP_MARKET, STOP_LIMIT -> Cause.STOP_LOSS;
             case TAKE_PROFIT_MARKET, TAKE_PROFIT_LIMIT -> Cause.TAKE_PROFIT;
             case TRAILING_STOP -> Cause.TRAILING_STOP;

@@ -9,6 +9,7 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.OpenTrade;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHedges;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
@@ -16,6 +17,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyContext;
 import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.strategyapi.Bars;
 import io.lockstep.strategyapi.Calculation;
+import io.lockstep.strategyapi.Hedge;
 import io.lockstep.strategyapi.Instrument;
 import io.lockstep.strategyapi.Timeframe;
 import io.lockstep.strategyapi.Trade;
@@ -39,12 +41,16 @@ final class HostedInstrument implements Instrument {
     private final String nameWithMarket;
     private final String name;
     private final Trade history;
+    private final Hedge hedge;
+    private final Hedge skippedHedge;
 
     HostedInstrument(HostedPortfolio portfolio, StrategyContext context, PortfolioLeg leg) {
         this.portfolio = portfolio;
         this.context = context;
         this.leg = leg;
         shard = leg.shard();
+        hedge = new HostedHedge(portfolio, this, false);
+        skippedHedge = new HostedHedge(portfolio, this, true);
         history = new HostedTrade(leg.trade().history());
         scale = new Scale(shard.instrument().priceExponent(), shard.instrument().unitsPerLot());
         nameWithMarket = VenueRegistry.instrumentName(
@@ -141,6 +147,18 @@ final class HostedInstrument implements Instrument {
     }
 
     @Override
+    public Duration fundingInterval() {
+        portfolio.requireCallback("fundingInterval");
+        return Duration.ofNanos(shard.instrument().fundingPeriodNs());
+    }
+
+    @Override
+    public @Nullable Instant nextFundingTime() {
+        portfolio.requireCallback("nextFundingTime");
+        return TradeValues.time(shard.book().nextFundingNs());
+    }
+
+    @Override
     public double position() {
         portfolio.requireCallback("position");
         return scale.quantity(leg.lots());
@@ -183,6 +201,29 @@ final class HostedInstrument implements Instrument {
     public void targetWeight(double weight) {
         require("targetWeight", "weight", weight, canShort() ? -MAX_WEIGHT : 0, MAX_WEIGHT);
         leg.requestTarget(Target.Kind.WEIGHT, Math.round(weight * PPB));
+    }
+
+    @Override
+    public Hedge targetHedged(Instrument second, double quantity) {
+        final double max = scale.maxQuantity();
+        require("targetHedged", "quantity", quantity, canShort() ? -max : 0, second.canShort() ? max : 0);
+        final PortfolioLeg other = ((HostedInstrument) second).leg;
+        if (!context.host().portfolioHedges().requestTarget(leg, other, scale.lots(quantity))) {
+            log("hedged target not traded: " + PortfolioHedges.LEG_IN_USE);
+        }
+        return PortfolioHedges.find(leg, other) == null ? skippedHedge : hedge;
+    }
+
+    @Override
+    public Hedge hedgeFills(Instrument second) {
+        portfolio.requireCallback("hedgeFills");
+        context.host().portfolioHedges().requestFillHedging(leg, ((HostedInstrument) second).leg);
+        return hedge;
+    }
+
+    @Override
+    public Hedge hedge() {
+        return hedge;
     }
 
     @Override
@@ -345,21 +386,17 @@ final class HostedInstrument implements Instrument {
     @Override
     public int openOrders() {
         portfolio.requireCallback("openOrders");
-        int count = 0;
-        for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {
-            count += order.leavesLots() > 0 ? 1 : 0; // during onFill, a filled order has not ended yet
-        }
-        return count;
+        return leg.openOrders();
     }
 
-    private void require(String method, String argument, double value, double min, double max) {
+    void require(String method, String argument, double value, double min, double max) {
         portfolio.requireCallback(method);
         if (value >= min && value <= max) {
             return;
         }
         final String remedy = Double.isNaN(value)
                 ? ". An indicator is NaN until it has enough bars, and equity until the balances are known"
-                : value < 0 && !canShort() && method.startsWith("target")
+                : (value < 0 ? !canShort() : max == 0) && method.startsWith("target")
                         ? ". Spot cannot be sold short: check canShort()"
                         : "";
         throw new IllegalArgumentException(method + "() on " + symbol() + ": the " + argument + " must be from "

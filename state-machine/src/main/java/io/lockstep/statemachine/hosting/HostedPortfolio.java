@@ -80,7 +80,7 @@ final class HostedPortfolio implements Portfolio {
         }
         instruments = List.<Instrument>of(all);
         ranking = new Ranking(all);
-        calculations = context.host().openCalculations(engine, listener);
+        calculations = context.host().openCalculations(engine.blocks(), listener);
     }
 
     void endDeclarations() {

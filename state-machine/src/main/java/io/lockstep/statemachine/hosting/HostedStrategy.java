@@ -102,7 +102,6 @@ public final class HostedStrategy implements Strategy {
     @Override
     public void onStart() {
         phase[0] = WARMING_UP;
-        portfolio.calculations().abandonAll();
         for (Schedule schedule : portfolio.schedules()) {
             schedule.restart(context.nowNs());
         }

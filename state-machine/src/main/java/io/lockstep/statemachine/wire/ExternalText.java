@@ -18,6 +18,7 @@ import io.lockstep.codecs.outbox.LeaseBudgetDecoder;
 import io.lockstep.statemachine.engine.bot.DecisionEnd;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.bot.IntentKind;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
 import io.lockstep.statemachine.engine.portfolio.TradeRequest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -87,6 +88,10 @@ final class ExternalText {
         final long value = m.value(i);
         final String on = " on " + names.shard(shard);
         return switch (m.kind(i)) {
+            case HEDGE_TARGET ->
+                "hedged target " + names.quantity(shard, value) + on + " against " + names.shard((int) m.key(i));
+            case HEDGE_FILLS -> "hedge fills" + on + " with " + names.shard((int) m.key(i));
+            case HEDGE_SETTING -> "hedge setting " + hedgeSetting(m.priceTicks(i)) + " " + value + on;
             case TARGET_LOTS -> "target " + names.quantity(shard, value) + on;
             case TARGET_WEIGHT -> "target weight " + Decimals.plain(value, -9) + on;
             case STOP_LOSS -> "stop-loss " + names.price(shard, value) + on;
@@ -221,5 +226,10 @@ final class ExternalText {
                         m.shardId(),
                         LogLine.NO_ORDER,
                         "anomaly " + m.kind() + " of " + names.strategy((int) m.first()) + ": " + detail);
+    }
+
+    private static String hedgeSetting(long index) {
+        final HedgeSetting[] all = HedgeSetting.values();
+        return index >= 0 && index < all.length ? all[(int) index].parameterName() : Long.toString(index);
     }
 }

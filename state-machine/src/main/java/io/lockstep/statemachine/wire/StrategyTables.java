@@ -8,6 +8,8 @@ import io.lockstep.codecs.snapshot.StrategyRowEncoder;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.calculation.Calculations;
+import io.lockstep.statemachine.engine.portfolio.StateBlocks;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.Calculation;
 import io.lockstep.statemachine.engine.strategy.Memory;
@@ -44,9 +46,16 @@ final class StrategyTables {
                     int remembered = 0;
                     do {
                         remembered = row(slot, remembered);
-                    } while (remembered < slot.context().memory().size());
+                    } while (remembered
+                            < slot.context().memory().size() + requests(slot).size());
                 }
             }
+        }
+
+        /** The state of a tick strategy's calculation requests, which follows its memory. */
+        private static StateBlocks requests(StrategySlot slot) {
+            final Calculations calculations = slot.context().host().calculations();
+            return calculations == null || slot.portfolio() != null ? new StateBlocks() : calculations.blocks();
         }
 
         /** @return up to where it has told what the strategy remembers: as much as a row has room for */
@@ -69,10 +78,11 @@ final class StrategyTables {
             final int calculationCount = from == 0 ? context.calculations().end() : 0;
             final int room = rows.room(row) - COUNTS - calculationCount * CALCULATION;
             final Memory memory = context.memory();
-            final int to = Math.min(memory.size(), from + Math.max(1, room / Long.BYTES));
+            final StateBlocks requests = requests(slot);
+            final int to = Math.min(memory.size() + requests.size(), from + Math.max(1, room / Long.BYTES));
             final StrategyRowEncoder.VariablesEncoder variables = row.variablesCount(to - from);
             for (int i = from; i < to; i++) {
-                variables.next().value(memory.get(i));
+                variables.next().value(i < memory.size() ? memory.get(i) : requests.get(i - memory.size()));
             }
             final StrategyRowEncoder.CalculationsEncoder calculations = row.calculationsCount(calculationCount);
             for (int i = 0; i < calculationCount; i++) {
@@ -114,7 +124,7 @@ final class StrategyTables {
             latestId = slot.strategyId();
             final StrategyRowDecoder.VariablesDecoder variables = row.variables();
             while (variables.hasNext()) {
-                context.memory().restore(remembered++, variables.next().value());
+                context.restoreValue(remembered++, variables.next().value());
             }
             final StrategyRowDecoder.CalculationsDecoder calculations = row.calculations();
             for (int i = 0; calculations.hasNext(); i++) {

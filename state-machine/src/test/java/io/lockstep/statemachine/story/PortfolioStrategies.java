@@ -35,6 +35,13 @@ public final class PortfolioStrategies implements StrategyFactory {
             case "averages@2" -> new HostedStrategy(context, portfolio -> new Averages(portfolio, true));
             case "asks-a-model" -> new HostedStrategy(context, AsksAModel::new);
             case "sells-on-a-trade" -> new SellsOnATrade(context);
+            case "hedger@1", "hedger@2" -> new HostedStrategy(context, HedgingStrategies.OfPortfolio::new);
+            case "tick-hedger@1", "tick-hedger@2" -> new HedgingStrategies.OfTicks(context);
+            case "hedges-too-early" -> {
+                context.hedge().hedgeFills();
+                yield new HedgingStrategies.OfTicks(context);
+            }
+            case "tick-model@1", "tick-model@2" -> new TickModel(context, context.calculation("priceTicks", 1, 200));
             case "stops-itself" -> new StopsItself(context);
             default -> released.create(kind, context);
         };
@@ -129,6 +136,24 @@ public final class PortfolioStrategies implements StrategyFactory {
         public void onCalculation(Calculation size) {
             if (size.status() == Calculation.Status.OK) {
                 size.instrument().targetPosition(size.get());
+            }
+        }
+    }
+
+    /** Sends each bid to a model, and bids the price and quantity of its response. It offers one lot after a failure. */
+    private record TickModel(StrategyContext context, io.lockstep.statemachine.engine.strategy.Calculation price)
+            implements Strategy {
+        @Override
+        public void onQuote(Shard shard) {
+            price.request(100_000_000, shard.book().bidTicks());
+        }
+
+        @Override
+        public void onCalculation(io.lockstep.statemachine.engine.strategy.Calculation result) {
+            if (result.size() > 0) {
+                context.buy(result.get(1)).limit(result.get());
+            } else {
+                context.sell(1).limit(result.get() + 5);
             }
         }
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Finds out from its bytecode whether a strategy accesses a second leg. */
 final class SecondLeg {
-    private static final Set<String> ACCESSORS = Set.of("otherShard", "otherHolding");
+    private static final Set<String> ACCESSORS = Set.of("otherShard", "otherHolding", "hedge");
 
     private SecondLeg() {}
 

@@ -4,7 +4,7 @@ package io.lockstep.strategyapi;
 public interface Fill {
     /** What an order was placed for. */
     enum Cause {
-        /** {@link Instrument#targetPosition}, {@link Instrument#targetWeight} or {@link Instrument#close}. */
+        /** {@link Instrument#targetPosition}, {@link Instrument#targetWeight}, {@link Instrument#close}, or a {@link Hedge}. */
         TARGET,
         /** {@link Instrument#buyLimit}, {@link Instrument#sellLimit} or {@link Instrument#atLimit}. */
         LIMIT,

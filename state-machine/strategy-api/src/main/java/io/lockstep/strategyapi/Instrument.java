@@ -65,6 +65,16 @@ public interface Instrument extends Explainer {
     /** {@return the fraction of its value that a long position pays at the next funding time; 0 on spot} */
     double fundingRate();
 
+    /** {@return the period of {@link #fundingRate}: 8 hours if the venue states none, and zero on spot} */
+    default Duration fundingInterval() {
+        throw new UnsupportedOperationException("this implementation of Instrument has no funding interval");
+    }
+
+    /** {@return when funding is paid next; null on spot, and until a rate has arrived} */
+    default @Nullable Instant nextFundingTime() {
+        return null;
+    }
+
     /** {@return the position in whole lots; negative if short} */
     double position();
 
@@ -110,6 +120,34 @@ public interface Instrument extends Explainer {
      * @param weight 0.25 is 25 %; negative for a short position; at most 100 either way
      */
     void targetWeight(double weight);
+
+    /**
+     * Moves this instrument to a position in slices, and hedges each on another. It adopts what both hold, and ends {@link #hedgeFills}.
+     * The request is skipped while either belongs to another hedged position that is not flat.
+     *
+     * @param second another market of the same coin
+     * @param quantity negative for a short position; 0 closes both legs
+     * @return the hedged position, for its settings; it has no legs if the request did not open one
+     */
+    default Hedge targetHedged(Instrument second, double quantity) {
+        throw new UnsupportedOperationException("this implementation of Instrument cannot hedge");
+    }
+
+    /**
+     * Hedges this instrument's position, and each further fill, on another. Orders that could not be hedged are rejected or cancelled.
+     *
+     * @param second another market of the same coin
+     * @return the hedged position, for its settings
+     * @throws IllegalStateException if either belongs to another hedged position
+     */
+    default Hedge hedgeFills(Instrument second) {
+        throw new UnsupportedOperationException("this implementation of Instrument cannot hedge");
+    }
+
+    /** {@return the hedged position of which this is either leg; it has no legs if there is none} */
+    default Hedge hedge() {
+        throw new UnsupportedOperationException("this implementation of Instrument cannot hedge");
+    }
 
     /** Cancels the exits and limit orders, and closes the position at market. If that fails, the exits are restored. */
     void close();

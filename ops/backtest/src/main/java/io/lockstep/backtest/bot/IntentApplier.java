@@ -62,6 +62,11 @@ final class IntentApplier implements BotIntents {
     }
 
     @Override
+    public void hedge(IntentKind kind, int firstLeg, int secondLeg, long value, long setting) {
+        execute(kind, firstLeg, value, setting, shardId(secondLeg));
+    }
+
+    @Override
     public void cancel(long key) {
         executor.cancel(key);
     }

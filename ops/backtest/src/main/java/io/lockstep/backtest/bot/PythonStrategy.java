@@ -66,7 +66,7 @@ final class PythonStrategy implements Strategy, PortfolioListener, BarsOnly, Tra
     }
 
     private void onIntentRejected(PortfolioLeg leg, long key, String reason, String explanation) {
-        intents.log(leg.index(), "limit " + explanation);
+        intents.log(leg.index(), key == 0 ? explanation : "limit " + explanation);
         if (events.wants(BotSpec.Callback.REJECTED)) {
             rejections.add(new Rejection(leg, key, reason));
         }

@@ -149,6 +149,8 @@ public final class ForkedCell {
         final StrategyPortfolio to = simulated.slot().portfolio();
         if (from != null && to != null) {
             PortfolioCopy.copy(from, to);
+            PortfolioCopy.copyHedges(
+                    from, simulated.slot().context().host(), cell.engine().shards());
         } else if (from != null || to != null) {
             throw new IllegalArgumentException(
                     "a portfolio strategy and a tick strategy cannot replace each other: use the API of the live version");

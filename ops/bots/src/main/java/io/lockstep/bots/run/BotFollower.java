@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.bot.BotListener;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHost;
 import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.LeverageDesk;
@@ -257,6 +258,10 @@ final class BotFollower implements Observer.Listener {
                 && attached != null
                 && !attached.bot().portfolio().rules().canAdjustTrades()) {
             throw new BotException(TradeRules.CANNOT_ADJUST);
+        } else if (collector.hedges()
+                && attached != null
+                && !attached.bot().portfolio().rules().canHedge()) {
+            throw new BotException(PortfolioHost.CANNOT_HEDGE);
         }
         if (collector.intentCount() > DecisionPart.MAX_INTENTS) {
             throw new BotException(definition.name() + " made " + collector.intentCount()

@@ -27,6 +27,7 @@ final class DecisionCollector implements BotIntents {
     private boolean managesTrades;
     private boolean setsLeverage;
     private boolean adjustsTrades;
+    private boolean hedges;
     private byte @Nullable [] checkpoint;
     private BotRestriction restriction = BotRestriction.NONE;
     private long wakeNs = Long.MAX_VALUE;
@@ -125,6 +126,18 @@ final class DecisionCollector implements BotIntents {
     }
 
     @Override
+    public void hedge(
+            io.lockstep.statemachine.engine.bot.IntentKind kind,
+            int firstLeg,
+            int secondLeg,
+            long value,
+            long setting) {
+        hedges = true;
+        intents.add(new Decision.Intent(
+                IntentKind.valueOf(kind.name()), shardIds.get(firstLeg), value, setting, shardIds.get(secondLeg)));
+    }
+
+    @Override
     public void cancel(long key) {
         intents.add(new Decision.Intent(IntentKind.CANCEL, Shard.NONE, 0, 0, key));
     }
@@ -167,5 +180,9 @@ final class DecisionCollector implements BotIntents {
 
     boolean setsLeverage() {
         return setsLeverage;
+    }
+
+    boolean hedges() {
+        return hedges;
     }
 }

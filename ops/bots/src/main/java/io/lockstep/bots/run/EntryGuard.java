@@ -5,6 +5,7 @@ import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.python.BotSpec;
 import io.lockstep.statemachine.engine.bot.BotListener;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHedges;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import java.util.ArrayList;
@@ -78,6 +79,10 @@ final class EntryGuard {
         final List<Decision.Intent> allowed = new ArrayList<>();
         final Set<Integer> rejectedShards = new HashSet<>();
         for (final Decision.Intent intent : intents) {
+            if (intent.kind() == IntentKind.HEDGE_TARGET) {
+                filterHedge(intent, allowed);
+                continue;
+            }
             final PortfolioLeg leg = restrictedLeg(intent.shardId());
             if (leg == null || !addsRisk(intent, leg, allowed)) {
                 allowed.add(intent);
@@ -89,13 +94,40 @@ final class EntryGuard {
             if (leg.side() == 0) {
                 rejectedShards.add(intent.shardId());
             }
-            listener.onRejected(
-                    leg,
-                    intent.key(),
-                    leg.index() >= listedLegs ? "SYMBOL_REMOVED" : isDryRun ? "DRY_RUN" : "NO_SELECTION");
+            listener.onRejected(leg, intent.key(), reason(leg));
         }
         allowed.removeIf(intent -> rejectedShards.contains(intent.shardId()) && FOLLOW_ENTRY.contains(intent.kind()));
         return allowed;
+    }
+
+    private String reason(PortfolioLeg leg) {
+        return leg.index() >= listedLegs ? "SYMBOL_REMOVED" : isDryRun ? "DRY_RUN" : "NO_SELECTION";
+    }
+
+    /** Either leg restricts a hedged target. */
+    private void filterHedge(Decision.Intent intent, List<Decision.Intent> allowed) {
+        final PortfolioLeg first = leg(intent.shardId());
+        final PortfolioLeg second = leg(intent.key());
+        final PortfolioLeg restricted =
+                restrictedLeg(intent.shardId()) != null ? first : restrictedLeg((int) intent.key());
+        if (first == null
+                || second == null
+                || restricted == null
+                || PortfolioHedges.isReduction(first, second, intent.value())) {
+            allowed.add(intent);
+            return;
+        }
+        if (PortfolioHedges.isReversal(first, second, intent.value())) {
+            allowed.add(new Decision.Intent(intent.kind(), intent.shardId(), 0, 0, intent.key()));
+        }
+        listener.onRejected(restricted, 0, reason(restricted));
+    }
+
+    private @Nullable PortfolioLeg leg(long shardId) {
+        return legs.stream()
+                .filter(leg -> leg.shard().shardId() == shardId)
+                .findFirst()
+                .orElse(null);
     }
 
     /** An unknown environment counts as live, because the engine retries a target until a gateway connects. */

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.bot;
 
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.session.Sessions;
@@ -13,9 +14,11 @@ import io.lockstep.statemachine.engine.strategy.StrategyTrace;
 public final class BotDesk {
     private final StrategyRuntime strategies;
     private final Sessions sessions;
+    private final Levels levels;
     private final Outputs out;
 
-    public BotDesk(StrategyRuntime strategies, Sessions sessions, Outputs out) {
+    public BotDesk(StrategyRuntime strategies, Sessions sessions, Levels levels, Outputs out) {
+        this.levels = levels;
         this.strategies = strategies;
         this.sessions = sessions;
         this.out = out;
@@ -51,6 +54,11 @@ public final class BotDesk {
 
     /** A message of another epoch or out of sequence changes nothing; the response shows the sender where the lease stands. */
     public RejectReason onDecision(long sessionId, DecisionPart part) {
+        for (int i = 0; i < part.intentCount() && !levels.has(Behaviour.HEDGED_POSITIONS); i++) {
+            if (part.kind(i).hedges()) {
+                return RejectReason.MALFORMED; // as on a member with an older build
+            }
+        }
         final StrategySlot slot = strategies.find(part.strategyId());
         final BotStrategy bot = BotStrategy.of(slot);
         if (slot == null || bot == null) {

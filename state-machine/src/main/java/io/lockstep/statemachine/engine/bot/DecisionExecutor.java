@@ -1,7 +1,9 @@
 package io.lockstep.statemachine.engine.bot;
 
 import io.lockstep.statemachine.engine.Behaviour;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHedges;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -28,6 +30,9 @@ final class DecisionExecutor {
     /** @throws IllegalArgumentException if an intent is invalid; none has been executed then */
     void validate() {
         for (int i = 0; i < decision.size(); i++) {
+            if (decision.kind(i).hedges()) {
+                secondLeg(i);
+            }
             if (decision.kind(i) != IntentKind.CANCEL) {
                 IntentExecutor.validate(
                         decision.kind(i),
@@ -40,7 +45,7 @@ final class DecisionExecutor {
     }
 
     /**
-     * Of a stale decision, only cancels, exits and reductions are executed, because they protect. An exit is dropped with the
+     * Of a stale decision, only cancels, exits, reductions and fill hedging are executed, because they protect. An exit is dropped with the
      * signal that it belongs to, unless it {@link #addsProtection}.
      *
      * @return whether a stale signal was dropped
@@ -61,17 +66,16 @@ final class DecisionExecutor {
             }
             final PortfolioLeg leg = bot.leg(decision.shardId(i));
             if (isDropped[i]) {
-                if (isLateTarget(i) && kind != IntentKind.RESIZE && Long.signum(decision.value(i)) * leg.lots() < 0) {
-                    leg.requestTarget(Target.Kind.LOTS, 0); // the closing half of a reversal
-                }
                 hasDropped = true;
-                bot.reject(leg, decision.key(i), "STALE_SIGNAL", "signal not traded: it is older than maxSignalAgeNs");
+                drop(i, leg);
             } else if (repricesNewTarget(i)) {
                 if (!dropsSignalOn(decision.shardId(i))) {
                     execute(i, leg);
                 }
             } else if (!isStale
                     || kind == IntentKind.CANCEL_ALL
+                    || kind == IntentKind.HEDGE_FILLS
+                    || (kind == IntentKind.HEDGE_SETTING && hedgesFills(leg))
                     || kind.trades()
                     || isProtecting[i]
                     || (kind.managesTrades() && !kind.request().followsSignal())
@@ -80,6 +84,37 @@ final class DecisionExecutor {
             }
         }
         return hasDropped;
+    }
+
+    /** The closing half of a reversal is still executed. */
+    private void drop(int intent, PortfolioLeg leg) {
+        final IntentKind kind = decision.kind(intent);
+        final long value = decision.value(intent);
+        if (isLateTarget(intent) && kind != IntentKind.RESIZE && Long.signum(value) * leg.lots() < 0) {
+            leg.requestTarget(Target.Kind.LOTS, 0);
+        } else if (kind.hedges() && PortfolioHedges.isReversal(leg, secondLeg(intent), value)) {
+            intents.execute(kind, leg, 0, 0, decision.key(intent));
+        }
+        bot.reject(
+                leg,
+                kind.hedges() ? 0 : decision.key(intent),
+                "STALE_SIGNAL",
+                "signal not traded: it is older than maxSignalAgeNs");
+    }
+
+    private PortfolioLeg secondLeg(int intent) {
+        return intents.secondLeg(bot.leg(decision.shardId(intent)), decision.key(intent));
+    }
+
+    private static boolean hedgesFills(PortfolioLeg leg) {
+        final HedgedPosition position = leg.hedge();
+        return position != null && position.hedgesFills();
+    }
+
+    /** The sign that an intent gives either leg of a hedged position; 0 for other intents and shards. */
+    private int hedgedSide(int intent, int shardId) {
+        final int side = decision.kind(intent) == IntentKind.HEDGE_TARGET ? Long.signum(decision.value(intent)) : 0;
+        return decision.shardId(intent) == shardId ? side : decision.key(intent) == shardId ? -side : 0;
     }
 
     /** Such an intent is a part of its target, and no signal of its own. */
@@ -98,7 +133,10 @@ final class DecisionExecutor {
 
     /** Whether a target lies between zero and the position, also after an earlier target has been reached. */
     private boolean isReduction(int intent) {
-        if (!isLateTarget(intent)) {
+        if (decision.kind(intent).hedges()) {
+            return PortfolioHedges.isReduction(
+                    bot.leg(decision.shardId(intent)), secondLeg(intent), decision.value(intent));
+        } else if (!isLateTarget(intent)) {
             return false;
         }
         final PortfolioLeg leg = bot.leg(decision.shardId(intent));
@@ -126,7 +164,7 @@ final class DecisionExecutor {
             return false;
         }
         final PortfolioLeg leg = bot.leg(decision.shardId(intent));
-        final int side = leg.side() == 0 ? Long.signum(leg.target().value()) : leg.side();
+        final int side = leg.side() == 0 ? leg.targetSide() : leg.side();
         final long value = decision.value(intent);
         if (side == 0 || value == 0 || leg.target().isClosingOut() || isReversed(leg, side)) {
             return false;
@@ -137,8 +175,9 @@ final class DecisionExecutor {
 
     /** Whether the pending target or one of this decision is on the other side, so that the exits belong to that position. */
     private boolean isReversed(PortfolioLeg leg, int side) {
-        boolean isReversed = Long.signum(leg.target().value()) == -side;
+        boolean isReversed = leg.targetSide() == -side;
         for (int i = 0; i < decision.size(); i++) {
+            isReversed |= hedgedSide(i, leg.shard().shardId()) == -side;
             isReversed |= decision.kind(i).isTarget()
                     && decision.shardId(i) == leg.shard().shardId()
                     && Long.signum(decision.value(i)) == -side;
@@ -148,7 +187,7 @@ final class DecisionExecutor {
 
     private boolean dropsSignalOn(int shardId) {
         for (int i = 0; i < decision.size(); i++) {
-            if (isDropped[i] && decision.shardId(i) == shardId) {
+            if (isDropped[i] && (decision.shardId(i) == shardId || hedgedSide(i, shardId) != 0)) {
                 return true;
             }
         }

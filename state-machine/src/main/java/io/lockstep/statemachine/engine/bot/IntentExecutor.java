@@ -1,10 +1,14 @@
 package io.lockstep.statemachine.engine.bot;
 
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.PortfolioHedges;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.strategy.Proposal;
@@ -12,7 +16,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyContext;
 
 /** Turns one intent into a target, exit or limit order of a bot's portfolio, in a live cell and in a backtest. */
 public final class IntentExecutor {
-    /** Receives the limit orders that are rejected before the risk checks. */
+    /** Receives the limit orders and hedged targets that are rejected before the risk checks. */
     @FunctionalInterface
     public interface Rejections {
         void onRejected(PortfolioLeg leg, long key, String reason, String explanation);
@@ -22,6 +26,7 @@ public final class IntentExecutor {
     private static final long MAX_UNITS = 9 * MAX_TICKS;
     private static final long MAX_WEIGHT_PPB = 100_000_000_000L;
     private static final long MAX_TRAIL_PPM = 500_000;
+    private static final HedgeSetting[] HEDGE_SETTINGS = HedgeSetting.values();
 
     private final StrategyContext context;
     private final OrderKeys keys;
@@ -47,12 +52,14 @@ public final class IntentExecutor {
         final long maxLots = MAX_UNITS / instrument.unitsPerLot();
         final long minSign = instrument.kind().isSpot() ? 0 : -1;
         return switch (kind) {
-            case TARGET_LOTS, RESIZE -> isWithin(value, minSign * maxLots, maxLots);
+            case TARGET_LOTS, RESIZE, HEDGE_TARGET -> isWithin(value, minSign * maxLots, maxLots);
             case TARGET_WEIGHT -> isWithin(value, minSign * MAX_WEIGHT_PPB, MAX_WEIGHT_PPB);
             case STOP_LOSS, TAKE_PROFIT -> isWithin(value, 0, MAX_TICKS);
             case TRAILING_STOP -> isWithin(value, 0, MAX_TRAIL_PPM);
             case BUY_LIMIT, SELL_LIMIT -> isWithin(value, 0, maxLots) && isWithin(priceTicks, 0, MAX_TICKS) && key > 0;
-            case CANCEL, CANCEL_ALL -> true;
+            case CANCEL, CANCEL_ALL, HEDGE_FILLS -> true;
+            case HEDGE_SETTING ->
+                isWithin(priceTicks, 0, HEDGE_SETTINGS.length - 1) && HEDGE_SETTINGS[(int) priceTicks].permits(value);
             default -> kind.request().accepts(value, key);
         };
     }
@@ -72,8 +79,40 @@ public final class IntentExecutor {
             case BUY_LIMIT -> placeLimit(leg, Side.BUY, value, priceTicks, key);
             case SELL_LIMIT -> placeLimit(leg, Side.SELL, value, priceTicks, key);
             case CANCEL_ALL -> leg.requestCancelAll();
+            case HEDGE_TARGET -> targetHedged(leg, secondLeg(leg, key), value);
+            case HEDGE_FILLS -> context.host().portfolioHedges().requestFillHedging(leg, secondLeg(leg, key));
+            case HEDGE_SETTING -> {
+                final HedgedPosition position = PortfolioHedges.find(leg, secondLeg(leg, key));
+                if (position != null) {
+                    position.set(HEDGE_SETTINGS[(int) priceTicks], value);
+                }
+            }
             case CANCEL -> throw new IllegalStateException("a cancel has no shard");
             default -> kind.request().apply(leg, value, key);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the bot does not trade that shard, or it cannot hedge the first leg */
+    PortfolioLeg secondLeg(PortfolioLeg first, long shardId) {
+        for (int i = 0; i < context.host().shards().end(); i++) {
+            final Shard shard = context.host().shards().get(i);
+            final PortfolioLeg second =
+                    shard.shardId() == shardId ? shard.owners().find(first.strategyId()) : null;
+            if (second != null) {
+                context.host().requireHedgeable(first.shard(), shard);
+                return second;
+            }
+        }
+        throw new IllegalArgumentException("the bot does not trade shard " + shardId);
+    }
+
+    private void targetHedged(PortfolioLeg first, PortfolioLeg second, long lots) {
+        if (!context.host().portfolioHedges().requestTarget(first, second, lots)) {
+            rejections.onRejected(
+                    first,
+                    0,
+                    RejectReason.HEDGED_LEG.name(),
+                    "hedged target not traded: " + PortfolioHedges.LEG_IN_USE);
         }
     }
 

@@ -28,7 +28,10 @@ public enum IntentKind {
     RESIZE,
     LIMIT_OR_CANCEL,
     LIMIT_OR_MARKET,
-    REPRICE;
+    REPRICE,
+    HEDGE_TARGET,
+    HEDGE_FILLS,
+    HEDGE_SETTING;
 
     private static final TradeRequest[] REQUESTS = TradeRequest.values();
 
@@ -49,7 +52,12 @@ public enum IntentKind {
     }
 
     boolean managesTrades() {
-        return compareTo(CLEAR_RULES) >= 0;
+        return compareTo(CLEAR_RULES) >= 0 && !hedges();
+    }
+
+    /** Whether its key is the shard of a second leg. */
+    boolean hedges() {
+        return compareTo(HEDGE_TARGET) >= 0;
     }
 
     /** The namesake of a kind that {@link #managesTrades}. */
@@ -59,7 +67,7 @@ public enum IntentKind {
 
     /** Whether it is a signal to trade, which expires. */
     boolean trades() {
-        return isTarget() || this == BUY_LIMIT || this == SELL_LIMIT || this == REPRICE;
+        return isTarget() || this == BUY_LIMIT || this == SELL_LIMIT || this == REPRICE || this == HEDGE_TARGET;
     }
 
     boolean isTarget() {

@@ -66,7 +66,11 @@ final class StagedDecision {
     void retain(Slots<PortfolioLeg> legsByShard) {
         int kept = 0;
         for (int i = 0; i < size(); i++) {
-            if (kind(i) == IntentKind.CANCEL || legsByShard.find(shardId(i)) != null) {
+            // Fill hedging without its second leg stays and faults the bot, whose orders would otherwise be unhedged.
+            final boolean lacksSecondLeg = kind(i).hedges()
+                    && kind(i) != IntentKind.HEDGE_FILLS
+                    && legsByShard.find(Math.clamp(key(i), 0, Integer.MAX_VALUE)) == null;
+            if (kind(i) == IntentKind.CANCEL || (legsByShard.find(shardId(i)) != null && !lacksSecondLeg)) {
                 System.arraycopy(intents, FIELDS * i, intents, FIELDS * kept++, FIELDS);
             }
         }

@@ -5,7 +5,6 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.portfolio.PortfolioAgenda;
 import io.lockstep.statemachine.engine.portfolio.StateBlocks;
-import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /** The calculations of one strategy. Each request ends exactly once: with the first response, or at its deadline. */
@@ -14,9 +13,14 @@ public final class Calculations {
     @FunctionalInterface
     public interface Listener {
         void onEnded(CalculationSlot calculation);
+
+        /** Whether a finite first result is usable. */
+        default boolean accepts(CalculationSlot calculation, long bits) {
+            return true;
+        }
     }
 
-    private static final int MAX_CALCULATIONS = 1_000;
+    public static final int MAX_CALCULATIONS = 1_000;
 
     /** All exponent bits are set in a NaN and in an infinity. */
     private static final long EXPONENT_BITS = 0x7FF0_0000_0000_0000L;
@@ -33,9 +37,14 @@ public final class Calculations {
     private long[] lastRequestId = new long[0];
 
     public Calculations(
-            StrategyPortfolio portfolio, EngineClock clock, PortfolioAgenda agenda, Outputs out, Listener listener) {
-        strategyId = portfolio.strategyId();
-        blocks = portfolio.blocks();
+            int strategyId,
+            StateBlocks blocks,
+            EngineClock clock,
+            PortfolioAgenda agenda,
+            Outputs out,
+            Listener listener) {
+        this.strategyId = strategyId;
+        this.blocks = blocks;
         this.clock = clock;
         this.agenda = agenda;
         this.out = out;
@@ -66,7 +75,8 @@ public final class Calculations {
     public void onAnswer(int index, long requestId, CalculationStatus reported, long[] bits, int count) {
         final CalculationSlot slot = slots.find(index);
         if (slot != null && slot.isPending() && slot.requestId() == requestId) {
-            final boolean isUsable = reported == CalculationStatus.OK && areFinite(bits, count);
+            final boolean isUsable =
+                    reported == CalculationStatus.OK && areFinite(bits, count) && listener.accepts(slot, bits[0]);
             final CalculationStatus failure =
                     reported == CalculationStatus.FAILED ? reported : CalculationStatus.INVALID;
             end(slot, isUsable ? CalculationStatus.OK : failure);
@@ -120,6 +130,28 @@ public final class Calculations {
     public void abandonAll() {
         for (int i = 0; i < slots.end(); i++) {
             slots.get(i).abandon();
+        }
+    }
+
+    /** Makes the next request's id larger than this one. At least one calculation must be declared. */
+    public void continueAfter(long requestId) {
+        lastRequestId[0] = requestId;
+    }
+
+    public CalculationSlot slot(int index) {
+        return slots.get(index);
+    }
+
+    public StateBlocks blocks() {
+        return blocks;
+    }
+
+    /** @throws IllegalArgumentException unless a worker's function can have this name */
+    public static void requireName(String name) {
+        if (!name.matches("[A-Za-z][A-Za-z0-9_]{0,31}")) {
+            throw new IllegalArgumentException(
+                    "a calculation's name must be up to 32 letters, digits and underscores, starting with a letter, but is \""
+                            + name + '"');
         }
     }
 }

@@ -115,7 +115,7 @@ final class PortfolioExits extends ExitOrders {
         }
         final Exits exits = leg.exits();
         final int side = protectedSide(leg);
-        final int targetSide = Long.signum(leg.target().value());
+        final int targetSide = leg.targetSide();
         final SyntheticOrder working = orders.findOpen(leg.target().orderId());
         final SyntheticOrder entry =
                 working != null ? working : orders.findOpen(leg.target().limit().orderId());

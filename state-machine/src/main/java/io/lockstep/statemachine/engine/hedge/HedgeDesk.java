@@ -69,7 +69,11 @@ public final class HedgeDesk {
         final boolean hasLostLeg = slot == null
                 || !slot.trades(position.first().shard())
                 || !slot.trades(position.second().shard());
-        if (hasLostLeg && position.isFlat()) {
+        // A release would let the owner's next fills go unhedged.
+        final boolean guardsFills = position.hedgesFills
+                && slot != null
+                && slot.trades(position.first().shard());
+        if (hasLostLeg && position.isFlat() && !guardsFills) {
             hedges.release(position.ownerId(), position.first().shard());
             return;
         }
@@ -105,6 +109,7 @@ public final class HedgeDesk {
                 isNearLiquidation(position, position.first()) || isNearLiquidation(position, position.second());
         if (position.isLeaving && position.isFlat()) {
             position.isLeaving = false;
+            position.wakeOwner();
         } else if (position.isNearLiquidation && !position.isFlat()) {
             leave(position);
             position.coolDown();
@@ -196,6 +201,7 @@ public final class HedgeDesk {
         if (action == StrategyAction.START) {
             position.isLeaving = false;
             position.growAtNs = 0;
+            position.hedgesFills &= !position.isFlat(); // the new start requests it again, if it still wants it
         } else if (action != StrategyAction.RESUME) {
             leave(position);
         }

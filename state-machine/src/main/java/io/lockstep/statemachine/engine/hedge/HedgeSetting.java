@@ -36,6 +36,11 @@ public enum HedgeSetting {
         return value >= min && value <= max;
     }
 
+    /** The range of its values, for an error message. */
+    public String range() {
+        return max == Long.MAX_VALUE / 4 ? "at least " + min + " and below 2^61" : "from " + min + " to " + max;
+    }
+
     /** The name of the included pairs' parameter, such as {@code giveUpNs}. */
     public String parameterName() {
         final StringBuilder text = new StringBuilder();

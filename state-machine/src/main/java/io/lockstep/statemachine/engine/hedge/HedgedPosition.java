@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.hedge;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.time.Timers;
 
 /** Two legs of one owner that must offset each other: see {@code ops/docs/trading/hedging.md}. Requests take effect after the callback. */
@@ -108,7 +109,8 @@ public final class HedgedPosition {
     /** @throws IllegalArgumentException if the setting does not permit the value */
     public void set(HedgeSetting setting, long value) {
         if (!setting.permits(value)) {
-            throw new IllegalArgumentException(setting.parameterName() + " cannot be " + value);
+            throw new IllegalArgumentException(
+                    setting.parameterName() + " must be " + setting.range() + ", but is " + value);
         }
         if (get(setting) != value) {
             settings[setting.ordinal()] = value;
@@ -124,7 +126,23 @@ public final class HedgedPosition {
         all.add(this);
     }
 
+    /** A portfolio's stops and its exit wait for the position, also while it has no order. */
+    void wakeOwner() {
+        wakeOwner(first);
+        wakeOwner(second);
+    }
+
+    private void wakeOwner(HedgeLeg leg) {
+        final PortfolioLeg owner = leg.shard().owners().find(ownerId);
+        if (owner != null) {
+            owner.markChanged();
+        }
+    }
+
     void retarget(long units) {
+        if (Long.signum(units) != Long.signum(targetUnits)) {
+            wakeOwner();
+        }
         targetUnits = units;
         sliceUnits = 0;
         sliceNs = 0;

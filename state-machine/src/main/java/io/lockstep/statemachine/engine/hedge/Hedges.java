@@ -90,6 +90,7 @@ public final class Hedges {
             position.first().shard().owners().get(ownerId).setHedge(null);
             position.second().shard().owners().get(ownerId).setHedge(null);
             timers.cancel(position.timerId);
+            position.wakeOwner();
             position.isDue = false;
             count--;
         }

@@ -9,6 +9,8 @@ import io.lockstep.statemachine.engine.Money;
  * the base asset is negative, so that PnL is always the current value less the entry value.
  */
 public final class Instrument {
+    private static final long USUAL_FUNDING_INTERVAL_NS = 8 * 3_600_000_000_000L;
+
     /** Amounts of every asset are in 10 to the power of this. */
     public static final int UNIT_EXPONENT = -8;
 
@@ -255,6 +257,11 @@ public final class Instrument {
 
     public long fundingIntervalNs() {
         return terms.fundingIntervalNs();
+    }
+
+    /** The period of its funding rate: 8 hours if the venue states none, and 0 on spot. */
+    public long fundingPeriodNs() {
+        return kind().isSpot() ? 0 : fundingIntervalNs() == 0 ? USUAL_FUNDING_INTERVAL_NS : fundingIntervalNs();
     }
 
     public long expiryNs() {

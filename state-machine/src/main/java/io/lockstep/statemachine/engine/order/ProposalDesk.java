@@ -177,6 +177,9 @@ public final class ProposalDesk {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
+        if (order.hedgeRole() != HedgeRole.NONE && proposal.strategyId() != SyntheticOrder.NO_STRATEGY) {
+            return RejectReason.HEDGED_LEG;
+        }
         if (proposal.kind() == Proposal.Kind.REPLACE) {
             return desk.replace(order, proposal.priceTicks(), proposal.quantityLots());
         }

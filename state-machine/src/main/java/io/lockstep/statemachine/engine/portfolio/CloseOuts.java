@@ -11,7 +11,7 @@ final class CloseOuts {
 
     static boolean isClosingOut(StrategyPortfolio portfolio) {
         for (PortfolioLeg leg : portfolio.legs()) {
-            if (leg.target().isClosingOut()) {
+            if (leg.target().isClosingOut() || leg.shard().owners().isLeftAsHedge(leg.strategyId())) {
                 return true;
             }
         }

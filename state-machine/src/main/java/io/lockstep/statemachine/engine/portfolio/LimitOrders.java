@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.risk.ExitRules;
@@ -25,6 +26,7 @@ final class LimitOrders {
         while (order != null) {
             final SyntheticOrder next = leg.nextLimitOrder(order);
             final boolean isDeselected = (!order.isHeld() || order == TargetLimits.waiting(leg))
+                    && order.hedgeRole() == HedgeRole.NONE
                     && leg.portfolio().rules().pairs().forbidsEntry(leg);
             if ((isDeselected || leg.target().supersedes(order)) && order.goal() != SyntheticOrder.Goal.CANCEL) {
                 desk.cancel(order);

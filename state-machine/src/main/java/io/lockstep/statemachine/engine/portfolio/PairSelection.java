@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 
 /**
  * The legs that a pair list has selected. The others get no new trade, but an open one is managed as before. Without a pair list, all
@@ -67,6 +68,9 @@ public final class PairSelection {
         state[TIME_NS] = exists() ? nowNs : 0;
         for (PortfolioLeg leg : legs) {
             ranks[leg.index()][0] = rankIn(selected, leg);
+            if (forbidsEntry(leg)) {
+                PortfolioHedges.cancelEntry(leg.hedge());
+            }
             if (forbidsEntry(leg) && leg.firstLimitOrder() != null) {
                 leg.markChanged();
             }
@@ -128,7 +132,9 @@ public final class PairSelection {
         final boolean awaitsExit = leg.reliesOnStop()
                 || (leg.trade().hasRemainder()
                         && !leg.shard().instrument().kind().isSpot());
+        final HedgedPosition hedge = leg.hedge();
         return leg.side() != 0
+                || (hedge != null && !hedge.isFlat())
                 || leg.holdsLimitOrders()
                 || leg.firstLimitOrder() != null
                 || (awaitsExit && leg.lots() != 0 && leg.shard().owners().areSeparate());

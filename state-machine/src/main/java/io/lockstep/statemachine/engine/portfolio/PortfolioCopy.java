@@ -1,10 +1,35 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 
 /** Copies a portfolio into a simulated engine with the same time, shard ids and units. No log input reaches this class. */
 public final class PortfolioCopy {
     private PortfolioCopy() {}
+
+    /** To be called after {@link #copy}. */
+    public static void copyHedges(StrategyPortfolio from, PortfolioHost to, Slots<Shard> shards) {
+        for (PortfolioLeg leg : from.legs()) {
+            final HedgedPosition original = leg.hedge();
+            final Shard second = original == null
+                    ? null
+                    : shards.find(original.second().shard().shardId());
+            if (original != null && second != null && original.first().shard() == leg.shard()) {
+                final HedgedPosition copy = to.openHedge(shards.get(leg.shard().shardId()), second);
+                for (HedgeSetting setting : HedgeSetting.values()) {
+                    copy.set(setting, original.get(setting));
+                }
+                if (original.hedgesFills()) {
+                    copy.requestFillHedging();
+                } else {
+                    copy.requestTarget(original.targetLots());
+                }
+            }
+        }
+    }
 
     /** Takes over what an upgrade does. Orders are not copied: the rebalancer places those of targets and exits again. */
     public static void copy(StrategyPortfolio from, StrategyPortfolio to) {

@@ -1,7 +1,9 @@
 package io.lockstep.statemachine.engine.portfolio;
 
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.calculation.Calculations;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the host of a strategy's code needs to make it a portfolio strategy. */
 public final class PortfolioHost {
+    public static final String CANNOT_HEDGE = "hedged positions need behaviour level "
+            + Behaviour.HEDGED_POSITIONS.level() + ": run lockstep command upgrade";
+
     private final int strategyId;
     private final Slots<Shard> shards;
     private final Levels levels;
@@ -26,6 +31,7 @@ public final class PortfolioHost {
     private final StrategyTraces traces;
     private final Outputs out;
     private final Hedges hedges;
+    private final PortfolioHedges portfolioHedges = new PortfolioHedges(this);
     private @Nullable StrategyPortfolio portfolio;
     private @Nullable Calculations calculations;
 
@@ -75,13 +81,13 @@ public final class PortfolioHost {
         return traces.trace();
     }
 
-    /** To be called once, while the strategy is constructed. */
-    public Calculations openCalculations(StrategyPortfolio opened, Calculations.Listener listener) {
-        calculations = new Calculations(opened, clock, agenda, out, listener);
+    /** To be called once. */
+    public Calculations openCalculations(StateBlocks blocks, Calculations.Listener listener) {
+        calculations = new Calculations(strategyId, blocks, clock, agenda, out, listener);
         return calculations;
     }
 
-    /** Null for a strategy that cannot request any. */
+    /** Null for a strategy that cannot request any, and for a tick strategy until its first request. */
     public @Nullable Calculations calculations() {
         return calculations;
     }
@@ -93,6 +99,22 @@ public final class PortfolioHost {
 
     public Hedges hedges() {
         return hedges;
+    }
+
+    public PortfolioHedges portfolioHedges() {
+        return portfolioHedges;
+    }
+
+    /** @throws RuntimeException below the behaviour level, or if the legs cannot offset each other */
+    public void requireHedgeable(Shard first, Shard second) {
+        final RejectReason reason = hedges.check(strategyId, first, second);
+        if (reason == RejectReason.WRONG_STATE) {
+            throw new IllegalStateException(CANNOT_HEDGE);
+        } else if (reason == RejectReason.INVALID_VALUE) {
+            throw new IllegalArgumentException(second.instrument().symbol() + " cannot hedge "
+                    + first.instrument().symbol()
+                    + ": choose two different markets of the same coin, and no inverse contract");
+        }
     }
 
     /** See {@link Hedges#open}. */

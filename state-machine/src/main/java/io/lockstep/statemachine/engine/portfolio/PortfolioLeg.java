@@ -1,7 +1,9 @@
 package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Book;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.OrderType;
@@ -39,6 +41,9 @@ public final class PortfolioLeg {
 
     /** @param value lots, or for a weight parts per billion of equity */
     public void requestTarget(Target.Kind kind, long value) {
+        if (value == 0) {
+            PortfolioHedges.cancelEntry(hedge());
+        }
         if (value == 0
                 && position.units() == 0
                 && !target.isPending()
@@ -213,10 +218,16 @@ public final class PortfolioLeg {
         return lots != 0 && OrderSizes.isTradable(shard, -lots) ? Long.signum(lots) : 0;
     }
 
+    /** The sign of its own target, or of its part in a hedged target while it is flat. */
+    public int targetSide() {
+        final int hedgedSide = PortfolioHedges.targetSide(this);
+        return hedgedSide == 0 || target.isPending() || side() != 0 ? Long.signum(target.value()) : hedgedSide;
+    }
+
     /** Whether it will have a position once its target is reached. */
     public boolean isInvested() {
         final boolean mayStay = !target.isPending() || target.limit().isSet();
-        return target.value() != 0 || (mayStay && !target.isClosingOut() && side() != 0);
+        return targetSide() != 0 || (mayStay && !target.isClosingOut() && side() != 0);
     }
 
     /** Whether a stop is set for the position, or a triggered exit is still closing it. */
@@ -336,6 +347,15 @@ public final class PortfolioLeg {
         return skipOthers(shard.orders().first());
     }
 
+    /** The number of limit orders that the strategy has placed itself, and that can still fill. */
+    public int openOrders() {
+        int count = 0;
+        for (SyntheticOrder order = firstLimitOrder(); order != null; order = nextLimitOrder(order)) {
+            count += order.leavesLots() > 0 && order.hedgeRole() == HedgeRole.NONE ? 1 : 0;
+        }
+        return count;
+    }
+
     /** @param order must still be open */
     public @Nullable SyntheticOrder nextLimitOrder(SyntheticOrder order) {
         return skipOthers(order.nextInShard());
@@ -422,5 +442,10 @@ public final class PortfolioLeg {
 
     public OpenTrade trade() {
         return trade;
+    }
+
+    /** Null unless it is a leg of a hedged position. */
+    public @Nullable HedgedPosition hedge() {
+        return shard.owners().hedge(strategyId());
     }
 }

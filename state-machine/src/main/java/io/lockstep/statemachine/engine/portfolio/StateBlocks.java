@@ -79,4 +79,29 @@ public final class StateBlocks {
         }
         return true;
     }
+
+    /** The length of all blocks together. */
+    public int size() {
+        return totalValues;
+    }
+
+    /** @param index into all blocks together */
+    public long get(int index) {
+        int block = 0;
+        int at = index;
+        while (at >= values(block).length) {
+            at -= values(block++).length;
+        }
+        return values(block)[at];
+    }
+
+    /** @param index into all blocks together */
+    public void restore(int index, long value) {
+        int block = 0;
+        int at = index;
+        while (at >= values(block).length) {
+            at -= values(block++).length;
+        }
+        values(block)[at] = value;
+    }
 }

@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.EngineCandle;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
@@ -125,6 +126,10 @@ public final class StrategyPortfolio {
             for (PortfolioLeg old : previous.legs) {
                 if (indexOf(old.shard()) < 0) {
                     previous.listener.onRemoved(old);
+                    final HedgedPosition hedge = old.hedge();
+                    if (hedge != null) {
+                        hedge.markChanged();
+                    }
                 }
             }
             blocks.inherit(previous.blocks);

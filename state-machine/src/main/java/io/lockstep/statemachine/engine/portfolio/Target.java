@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 
 /** The position that a strategy wants on one leg, and the progress toward it. */
@@ -123,6 +124,9 @@ public final class Target {
 
     /** Whether a limit order is to be cancelled. */
     boolean supersedes(SyntheticOrder order) {
+        if (order.hedgeRole() != HedgeRole.NONE) { // the engine's orders give way only to a trade of this leg
+            return order.orderId() < state[CANCEL_BELOW_ID] && (isPending() || isClosingOut());
+        }
         final boolean isOwn = order.orderId() == limit.orderId() && owns(order.orderId()) && limit.isSet();
         return (order.orderId() < state[CANCEL_BELOW_ID] && !isOwn) || isClosingOut();
     }

@@ -55,6 +55,10 @@ public final class TradeRules {
         return levels.has(Behaviour.VENUE_EVENTS);
     }
 
+    public boolean canHedge() {
+        return levels.has(Behaviour.HEDGED_POSITIONS);
+    }
+
     public boolean canAdjustTrades() {
         return levels.has(Behaviour.ADJUSTABLE_TRADES);
     }
@@ -141,6 +145,17 @@ public final class TradeRules {
     /** Why a leg must not open a position now; null if it may, or already has one. */
     @Nullable
     String entryRefusal(PortfolioLeg leg) {
+        return entryRefusal(leg, 0);
+    }
+
+    /** The same for both legs of a hedged position, which count as two positions. */
+    @Nullable
+    String entryRefusal(PortfolioLeg first, PortfolioLeg second) {
+        final String refusal = entryRefusal(first, 0);
+        return refusal != null ? refusal : entryRefusal(second, isOccupied(first) ? 0 : 1);
+    }
+
+    private @Nullable String entryRefusal(PortfolioLeg leg, int otherEntries) {
         if (pairs.forbidsEntry(leg)) {
             return "entry skipped: the pair list has not selected the instrument";
         } else if (leg.trade().isPaused(state[COOLDOWN_NS]) && leg.side() == 0) {
@@ -148,7 +163,7 @@ public final class TradeRules {
         } else if (state[MAX_POSITIONS] == 0 || isOccupied(leg)) {
             return null;
         }
-        int occupied = 0;
+        int occupied = otherEntries;
         for (PortfolioLeg each : legs) {
             occupied += isOccupied(each) ? 1 : 0;
         }
@@ -156,7 +171,10 @@ public final class TradeRules {
     }
 
     private static boolean isOccupied(PortfolioLeg leg) {
-        if (leg.side() != 0 || leg.target().orderId() != SyntheticOrder.NONE || TargetLimits.isUnderWay(leg)) {
+        if (leg.side() != 0
+                || leg.target().orderId() != SyntheticOrder.NONE
+                || TargetLimits.isUnderWay(leg)
+                || PortfolioHedges.targetSide(leg) != 0) {
             return true;
         }
         for (SyntheticOrder order = leg.firstLimitOrder(); order != null; order = leg.nextLimitOrder(order)) {

@@ -84,10 +84,11 @@ public final class CandleInputs {
                 book.instrument().instrumentId(), MarketEvent.CLOSING_TRADE, aggressor, priceTicks, volumeLots);
     }
 
-    /** Counts a closing quote in the trace, in place of publishing it to strategies that would ignore it. */
+    /** Passes a closing quote to the trace and to hedged positions, in place of publishing it to strategies that would ignore it. */
     public void traceQuote(int instrumentId) {
         final Subscriptions subscriptions = strategies.subscriptions(instrumentId);
         for (int i = 0; subscriptions != null && i < subscriptions.size(); i++) {
+            strategies.hedges().touch(subscriptions.strategy(i).strategyId(), subscriptions.shard(i));
             strategies.traces().market(subscriptions.strategy(i), subscriptions.shard(i));
         }
     }

@@ -35,7 +35,7 @@ public interface Strategy {
     /** Called when the mark price or funding rate of one of its instruments changes. */
     default void onMark(Shard shard) {}
 
-    /** Called when an external calculation has a new result. */
+    /** Called when an external calculation has a new result, or a request for one has failed. */
     default void onCalculation(Calculation calculation) {}
 
     /** Called when one of its orders changes. An order that fails the risk checks goes to {@link #onRejected} instead. */

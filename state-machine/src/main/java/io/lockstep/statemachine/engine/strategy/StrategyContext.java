@@ -49,6 +49,9 @@ public final class StrategyContext {
     private final Memory memory = new Memory();
     private final BarList bars;
     private final Slots<Calculation> calculations = new Slots<>();
+    private final Hedging hedging = new Hedging(this);
+    private final CalculationRequests requests = new CalculationRequests(this);
+    private @Nullable StrategySlot slot;
     private int generation;
 
     StrategyContext(
@@ -95,9 +98,9 @@ public final class StrategyContext {
         return parameter;
     }
 
-    /** Declares a value that is calculated outside the engine. */
+    /** Declares a value that is calculated outside the engine, by the Python function of this name, with its inclusive range. */
     public Calculation calculation(String name, long min, long max) {
-        final Calculation calculation = new Calculation(name, min, max);
+        final Calculation calculation = new Calculation(requests, calculations.end(), name, min, max);
         calculations.add(calculation);
         return calculation;
     }
@@ -316,6 +319,11 @@ public final class StrategyContext {
         host.requestLeverage(on, isolated ? MarginMode.ISOLATED : MarginMode.CROSS, leverage);
     }
 
+    /** The hedged position on its two legs: {@code hedge().target(lots)} or {@code hedge().hedgeFills()}. */
+    public Hedging hedge() {
+        return hedging;
+    }
+
     /** Stops the strategy after its earlier proposals have been carried out, and cancels its entries. Its closes and exits go on. */
     public void exited() {
         proposals.next(Proposal.Kind.EXIT, strategyId, SyntheticOrder.NONE, shard, Side.BUY, 0);
@@ -345,6 +353,23 @@ public final class StrategyContext {
         return host;
     }
 
+    void install(StrategySlot installed) {
+        slot = installed;
+    }
+
+    /** @throws IllegalStateException while the strategy is being constructed */
+    StrategySlot slot(String action) {
+        if (slot == null) {
+            throw new IllegalStateException("a constructor cannot " + action
+                    + ", because it runs again whenever a member starts: use onStart or a later callback");
+        }
+        return slot;
+    }
+
+    CalculationRequests requests() {
+        return requests;
+    }
+
     BarList bars() {
         return bars;
     }
@@ -366,6 +391,15 @@ public final class StrategyContext {
         }
         generation = before.generation;
         forget();
+    }
+
+    /** In a snapshot, the state of its calculation requests follows its memory. */
+    public void restoreValue(int index, long value) {
+        if (index < memory.size() || calculations.end() == 0) {
+            memory.restore(index, value);
+        } else {
+            requests.open().blocks().restore(index - memory.size(), value);
+        }
     }
 
     public void restoreGeneration(int newGeneration) {

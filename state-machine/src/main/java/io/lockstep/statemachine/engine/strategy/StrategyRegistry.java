@@ -155,6 +155,7 @@ public final class StrategyRegistry {
 
     private void install(StrategySlot slot, @Nullable StrategySlot known) {
         strategies.put(slot.strategyId(), slot);
+        slot.context().install(slot);
         if (known != null) {
             slot.context().inherit(known.context());
         }

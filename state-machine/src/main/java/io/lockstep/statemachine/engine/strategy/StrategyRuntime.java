@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.calculation.Calculations;
 import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.order.OrderListener;
 import io.lockstep.statemachine.engine.order.Side;
@@ -172,6 +173,7 @@ public final class StrategyRuntime implements OrderListener {
                 portfolio.advance(dueNs, slot.isActive());
             } else if (slot.isActive()) {
                 agenda.expect(slot.context().bars().tell(slot.strategy(), dueNs));
+                agenda.expect(slot.context().requests().expire(dueNs));
             }
             calls.leave();
         } catch (RuntimeException | LinkageError e) {
@@ -331,6 +333,10 @@ public final class StrategyRuntime implements OrderListener {
     }
 
     private void start(StrategySlot slot) {
+        final Calculations calculations = slot.context().host().calculations();
+        if (calculations != null) {
+            calculations.abandonAll();
+        }
         slot.context().bars().begin();
         agenda.expect(0);
         call(slot, slot, 0, 0, (to, _, _, _) -> to.onStart());

@@ -37,6 +37,7 @@ final class EngineCalls {
         final boolean isForHosts = owner.startsWith(ENGINE + "portfolio.")
                 || owner.startsWith(ENGINE + "exit.")
                 || owner.startsWith(ENGINE + "legacy.")
+                || (owner.startsWith(ENGINE + "hedge.") && !type.isEnum())
                 || name.equals("host")
                 || name.equals("owners");
         final boolean isPromised = owner.startsWith(STRATEGIES)

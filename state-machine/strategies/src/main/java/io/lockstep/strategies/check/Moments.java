@@ -3,6 +3,8 @@ package io.lockstep.strategies.check;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
+import io.lockstep.statemachine.engine.strategy.Calculation;
+import io.lockstep.statemachine.engine.strategy.Hedging;
 import io.lockstep.statemachine.engine.strategy.Holding;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
@@ -102,6 +104,10 @@ final class Moments {
     }
 
     private static boolean isOfItsTime(String owner, Call call) {
+        if (owner.equals(Hedging.class.getName())
+                || (owner.equals(Calculation.class.getName()) && call.name.equals("request"))) {
+            return true;
+        }
         return owner.equals(CONTEXT) ? ACT.contains(call.name) : CHANGING.contains(owner) && call.givesNumber;
     }
 

@@ -8,7 +8,6 @@ import io.lockstep.statemachine.engine.strategy.StrategyContext;
 /** Which price counts, which funding rate, and how old they may be. */
 final class PriceSource {
     private static final long HOUR_NS = 3_600_000_000_000L;
-    private static final long USUAL_INTERVAL_NS = 8 * HOUR_NS;
     private static final long PPB = 1_000_000_000;
 
     private final StrategyContext context;
@@ -45,8 +44,7 @@ final class PriceSource {
         }
         final Book book = leg.shard().book();
         final long ratePpb = book.markTicks() == 0 ? assumedFundingPpb.get() : book.fundingRatePpb();
-        final long intervalNs = leg.shard().instrument().fundingIntervalNs();
-        return Money.multiplyDivide(ratePpb, HOUR_NS, intervalNs == 0 ? USUAL_INTERVAL_NS : intervalNs);
+        return Money.multiplyDivide(ratePpb, HOUR_NS, leg.shard().instrument().fundingPeriodNs());
     }
 
     /** What a position is worth now, at the mark, or at the middle where there is none; the sign is the position's. */
