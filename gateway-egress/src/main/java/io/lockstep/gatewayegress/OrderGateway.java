@@ -1,6 +1,5 @@
 package io.lockstep.gatewayegress;
 
-import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
@@ -122,7 +121,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
 
     /** @param latest the current settings, whose new accounts are opened too */
     OrderGateway(GatewayConfig config, Supplier<GatewayConfig> latest) throws IOException {
-        final Principals.Principal principal = config.principals().read().require(config.principal());
+        keys = new KeyRotation(config.keyRefresh());
+        final StartSecrets secrets = StartSecrets.read(config, keys);
         final CellPin cell = CellPin.storedIn(config.dataDir(), config.cluster().cellIdentity());
         journal = new SendJournal(config.dataDir(), config.id());
         final FreeSpace free = FreeSpace.of(config.dataDir());
@@ -138,13 +138,12 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         elections = new Elections(config.elections(), config.cell(), config.id());
         recording = driver.driveWhile(() ->
                 new WireRecording(runtime, driver.directory(), config.dataDir(), config.wireJournalMaxBytes(), free));
-        keys = new KeyRotation(config.keyRefresh());
         added = new AddedAccounts(config, latest, keys);
         sessions = new VenueSessions(config, group, mailbox);
-        for (GatewayConfig.Account account : config.accounts()) {
-            accounts.add(open(AddedAccounts.Added.read(config, account, keys)));
+        for (AddedAccounts.Added account : secrets.accounts()) {
+            accounts.add(open(account));
         }
-        link = new ClusterLink(config.cluster(), principal, cell, driver, this);
+        link = new ClusterLink(config.cluster(), secrets.principal(), cell, driver, this);
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.httpPort(),

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -8,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
+import io.lockstep.process.NotThereYetException;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.services.Await;
 import io.lockstep.services.Server;
@@ -59,9 +61,16 @@ final class KeyRotationTest {
         logger.setLevel(Level.INFO);
         try (VaultServer vault = new VaultServer()) {
             vault.start();
+            final GatewayConfig config = gatewayConfig(vault);
+            assertThatThrownBy(() -> new OrderGateway(config))
+                    .hasMessageContaining("does not exist")
+                    .isNotInstanceOf(NotThereYetException.class);
             store(vault, FIRST);
+            vault.seal();
+            assertThatThrownBy(() -> new OrderGateway(config)).isInstanceOf(NotThereYetException.class);
+            vault.unseal();
             final FutureTask<Boolean> venue = run(() -> new VenueProcess(venueConfig()));
-            final FutureTask<Boolean> gateway = run(() -> new OrderGateway(gatewayConfig(vault)));
+            final FutureTask<Boolean> gateway = run(() -> new OrderGateway(config));
             final String pages;
             try {
                 pages = rotate(vault);

@@ -13,9 +13,9 @@ import io.lockstep.history.download.Downloader;
 import io.lockstep.history.download.HistorySettings;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The latest candles of an instrument, for a strategy's warm-up. It first downloads what the cache lacks, unless it is offline. */
 public final class RecentCandles {
@@ -25,7 +25,7 @@ public final class RecentCandles {
     private final Clock clock;
     private final DownloadListener listener;
     /** One for each venue, so that rate limits hold across instruments. */
-    private final Map<String, Downloader> downloaders = new HashMap<>();
+    private final Map<String, Downloader> downloaders = new ConcurrentHashMap<>();
 
     public RecentCandles(HistorySettings settings, boolean isOffline, Clock clock, DownloadListener listener) {
         this.settings = settings;

@@ -122,7 +122,7 @@ public final class VenueMain implements Callable<Integer> {
         settings.set("seed", seed);
         settings.set("start", start);
         faults.forEach(fault -> settings.add("faults.ppm." + fault));
-        return settings.run((file, all) -> {
+        return settings.runService((file, all) -> {
             final VenueConfig config = VenueConfig.load(file, all);
             if (file != null && SettingsFile.read(file).isDeployment()) {
                 final Deployment deployment = Deployment.load(file);

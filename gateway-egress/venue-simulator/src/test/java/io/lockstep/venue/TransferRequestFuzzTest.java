@@ -7,6 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.lockstep.venue.exchange.listing.Market;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,11 +47,27 @@ final class TransferRequestFuzzTest {
         }
     }
 
+    @Test
+    void shouldFindTheExchangeAtAnyPosition() {
+        final Random random = new Random(1);
+        for (int i = 0; i < 100; i++) {
+            final List<String> parts = new ArrayList<>(
+                    random.ints(random.nextInt(4)).mapToObj(n -> "amount=" + n).toList());
+            final AdminQuery expected = new AdminQuery("okx", String.join("&", parts));
+            parts.add(random.nextInt(parts.size() + 1), "exchange=okx");
+            final String query = String.join("&", parts);
+
+            assertThat(AdminQuery.parse(query)).isEqualTo(expected);
+            assertThatIllegalArgumentException().isThrownBy(() -> AdminQuery.parse(query + "&exchange=bybit"));
+        }
+    }
+
     @FuzzTest
     void shouldAcceptOnlyPositiveDeposits(byte[] query) {
         final TransferRequest request;
         try {
-            request = TransferRequest.parse(new String(query, StandardCharsets.UTF_8), false);
+            request = TransferRequest.parse(
+                    AdminQuery.parse(new String(query, StandardCharsets.UTF_8)).rest(), false);
         } catch (IllegalArgumentException e) {
             assertThat(e.getMessage()).isNotBlank();
             return;

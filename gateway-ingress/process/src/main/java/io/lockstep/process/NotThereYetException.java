@@ -27,6 +27,16 @@ public final class NotThereYetException extends IOException {
         return new NotThereYetException(message, cause, true);
     }
 
+    /** Whether a failure goes back to one of these. */
+    public static boolean isCauseOf(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof NotThereYetException || isCauseOf(failure.getCause()));
+    }
+
+    /** Makes a failure with a transient cause retryable. The caller must have nothing open. */
+    public static IOException ifTransient(IOException failure) {
+        return isCauseOf(failure) ? new NotThereYetException(String.valueOf(failure.getMessage()), failure) : failure;
+    }
+
     public boolean isRejection() {
         return isRejection;
     }

@@ -117,8 +117,7 @@ public final class BotRegistry {
 
     /** Writes the history that the bot lacks into the log, and returns lines for the user. */
     public List<String> warmUp(CellConfig.Strategy bot, HistorySource history) throws IOException {
-        return new WarmUp(commands, history)
-                .supply(bot).stream().map(String::strip).toList();
+        return WarmUp.run(commands, history, bot).stream().map(String::strip).toList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.DefineStrategy;
@@ -20,6 +21,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +45,7 @@ public final class CellApply {
     private final Desk desk;
     private final Commands commands;
     private final WarmUp warmUp;
+    private final Map<CellConfig.Strategy, WarmUp.Pending> warmingUp = new LinkedHashMap<>();
     private final CellConfig cell;
     private final long instrumentTimeoutNs;
     private final List<String> notes = new ArrayList<>();
@@ -51,6 +54,7 @@ public final class CellApply {
     private final Map<Integer, String> missing = new TreeMap<>();
 
     private Step afterShards = () -> {};
+    private Step afterStrategies = () -> {};
     private ParameterSource parameters = CellConfig.Strategy::parameters;
 
     /** @param instrumentTimeoutNs how long a feed may take to define the instruments */
@@ -68,12 +72,22 @@ public final class CellApply {
         this.cell = cell;
         desk = commands.desk();
         this.instrumentTimeoutNs = instrumentTimeoutNs;
-        warmUp = new WarmUp(commands, history);
+        final long exchanges = cell.instruments().stream()
+                .map(each -> VenueRegistry.exchange(each.venue()))
+                .distinct()
+                .count();
+        warmUp = new WarmUp(commands, history, exchanges > 1 && !history.equals(HistorySource.NONE));
     }
 
     /** Sets what to do between shards and strategies, such as waiting for the shards' gateway. */
     public CellApply afterShards(Step action) {
         afterShards = action;
+        return this;
+    }
+
+    /** Sets what to do last, also if instruments were skipped. */
+    CellApply afterStrategies(Step action) {
+        afterStrategies = action;
         return this;
     }
 
@@ -118,24 +132,45 @@ public final class CellApply {
                     .forEach(line -> notes.add("\n" + line));
         }
         afterShards.run();
-        int strategies = 0;
+        final List<CellConfig.Strategy> strategies =
+                cell.strategies().stream().filter(this::isKnown).toList();
         int started = 0;
-        for (CellConfig.Strategy strategy : cell.strategies()) {
-            if (isKnown(strategy)) {
-                strategies++;
+        try (warmUp) {
+            for (CellConfig.Strategy strategy : strategies) {
                 define(strategy, kinds.getOrDefault(strategy.name(), strategy.kind()));
+                warmingUp.put(strategy, warmUp.begin(strategy));
+                started += startWarmedUp(before, startsStopped);
+            }
+            while (!warmingUp.isEmpty()) {
+                desk.poll();
+                LockSupport.parkNanos(ClusterQueries.RETRY_NS);
+                started += startWarmedUp(before, startsStopped);
+            }
+        }
+        afterStrategies.run();
+        final String applied = "applied: " + known().size() + " shards, " + strategies.size() + " strategies, "
+                + started + " of them started now" + String.join("", notes);
+        if (!missing.isEmpty()) {
+            throw new IOException("no feed has defined " + String.join(", ", missing.values())
+                    + ", so its shards and strategies were skipped. Check that the venue still lists it, and the feed's log."
+                    + " Then apply again. The rest was " + applied);
+        }
+        return applied;
+    }
+
+    /** A strategy waits only for its own history. Returns the number of those that were started. */
+    private int startWarmedUp(Directory before, boolean startsStopped) throws IOException {
+        int started = 0;
+        for (final var each : List.copyOf(warmingUp.entrySet())) {
+            final CellConfig.Strategy strategy = each.getKey();
+            if (each.getValue().poll()) {
+                notes.addAll(each.getValue().report());
+                warmingUp.remove(strategy);
                 started +=
                         strategy.start() && start(strategy, before.findStrategy(strategy.id()), startsStopped) ? 1 : 0;
             }
         }
-        final String applied = "applied: " + known().size() + " shards, " + strategies + " strategies, " + started
-                + " of them started now" + String.join("", notes);
-        if (!missing.isEmpty()) {
-            throw new IOException("no feed has defined " + String.join(", ", missing.values())
-                    + ", so its shards and strategies were skipped. Check that the venue still lists it, and the feed's log."
-                    + " The rest was " + applied);
-        }
-        return applied;
+        return started;
     }
 
     /** The shards whose instruments are defined. */
@@ -327,7 +362,6 @@ public final class CellApply {
         for (Map.Entry<String, String> parameter : values.entrySet()) {
             execute(place, new SetParameter(reference, parameter.getKey(), parameter.getValue()));
         }
-        notes.addAll(warmUp.supply(strategy));
     }
 
     private static DefineStrategy definition(CellConfig.Strategy strategy, String kind, List<Integer> shardIds) {

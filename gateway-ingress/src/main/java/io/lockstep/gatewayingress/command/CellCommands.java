@@ -184,18 +184,16 @@ final class CellCommands {
             warn(call, Coverage::gaps);
             // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
             final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
-            final String summary;
             try {
-                summary = new CellApply(commands, listed.cell(), timeoutNs, history)
+                return new CellApply(commands, listed.cell(), timeoutNs, history)
                         .afterShards(listed::afterShards)
+                        .afterStrategies(listed::finish)
                         .parametersFrom(listed::parameters)
                         .apply(prune, startsStopped);
             } catch (IOException e) {
                 warn(call, Coverage::unserved);
                 throw e;
             }
-            listed.finish();
-            return summary;
         }
 
         private void warn(Dispatch.Call call, Function<Deployment, List<?>> check) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the candles with which a portfolio strategy warms up. */
+/** Supplies the candles with which a portfolio strategy warms up. Different exchanges may be read concurrently. */
 @FunctionalInterface
 public interface HistorySource {
     /** Has no candles, so strategies warm up from live bars. */

@@ -1,7 +1,10 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.log.HistorySuppliedEncoder;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.RejectReason;
+import io.lockstep.codecs.venue.Exchange;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.statemachine.engine.bot.BotKind;
 import java.io.IOException;
@@ -9,15 +12,21 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /** Sends the history that a portfolio strategy lacks into the log, so that members and replays need no other source. */
-final class WarmUp {
+final class WarmUp implements AutoCloseable {
     /** With 40 bytes each, this many fit into one input. */
     private static final int BARS_PER_MESSAGE = 25;
 
@@ -27,29 +36,106 @@ final class WarmUp {
     /** In ticks and lots. */
     private record Bar(long open, long high, long low, long close, long lots) {}
 
-    private final Commands commands;
-    private final HistorySource source;
+    private record Request(
+            LegStatus leg,
+            LegStatus.Series series,
+            DirectoryReader.Instrument instrument,
+            FutureTask<List<HistorySource.Candle>> candles) {}
 
-    WarmUp(Commands commands, HistorySource source) {
-        this.commands = commands;
-        this.source = source;
+    /** The warm-up of one strategy. */
+    final class Pending {
+        private final CellConfig.Strategy strategy;
+        private final List<Request> requests;
+        private final boolean wasWarm;
+        private final Set<String> problems = new LinkedHashSet<>();
+        private int supplied;
+
+        private Pending(CellConfig.Strategy strategy, List<Request> requests) {
+            this.strategy = strategy;
+            this.requests = requests;
+            wasWarm = requests.isEmpty();
+        }
+
+        /** Sends the candles that have arrived, and returns whether that was all. */
+        boolean poll() throws IOException {
+            for (final Iterator<Request> open = requests.iterator(); open.hasNext(); ) {
+                final Request request = open.next();
+                if (!isConcurrent) {
+                    request.candles.run();
+                }
+                if (request.candles.isDone()) {
+                    supplied += supply(strategy.id(), request, problems);
+                    open.remove();
+                }
+            }
+            return requests.isEmpty();
+        }
+
+        /** Lines for the user, each with a leading line break. History that is missing delays trading, but is no error. */
+        List<String> report() throws IOException {
+            return wasWarm ? List.of() : describe(strategy, supplied, problems);
+        }
     }
 
-    /** Returns lines for the user, each with a leading line break. History that is missing delays trading, but is no error. */
-    List<String> supply(CellConfig.Strategy strategy) throws IOException {
+    private final Commands commands;
+    private final HistorySource source;
+    private final boolean isConcurrent;
+    private final Map<Exchange, ExecutorService> threads = new HashMap<>();
+
+    /** @param isConcurrent whether each exchange is read on a thread of its own, so that a slow one delays no other */
+    WarmUp(Commands commands, HistorySource source, boolean isConcurrent) {
+        this.commands = commands;
+        this.source = source;
+        this.isConcurrent = isConcurrent;
+    }
+
+    /** Warms up one strategy on the calling thread, and returns its report. */
+    static List<String> run(Commands commands, HistorySource source, CellConfig.Strategy strategy) throws IOException {
+        final Pending pending = new WarmUp(commands, source, false).begin(strategy);
+        pending.poll();
+        return pending.report();
+    }
+
+    Pending begin(CellConfig.Strategy strategy) throws IOException {
         final Directory.Strategy defined = commands.directory().findStrategy(strategy.id());
-        if (defined == null || !commands.query(queries -> queries.isPortfolio(defined))) {
-            return List.of();
-        }
-        final Set<String> problems = new LinkedHashSet<>();
-        int supplied = 0;
-        for (final LegStatus leg : legs(strategy)) {
-            for (final LegStatus.Series series : leg.series()) {
-                if (series.isCold()) {
-                    supplied += supply(strategy.id(), leg, series, problems);
+        final List<Request> requests = new ArrayList<>();
+        if (defined != null && commands.query(queries -> queries.isPortfolio(defined))) {
+            for (final LegStatus leg : legs(strategy)) {
+                for (final LegStatus.Series series : leg.series()) {
+                    if (series.isCold()) {
+                        requests.add(request(leg, series));
+                    }
                 }
             }
         }
+        return new Pending(strategy, requests);
+    }
+
+    private Request request(LegStatus leg, LegStatus.Series series) throws IOException {
+        final int instrumentId = commands.directory().shard(leg.shardId()).instrumentId();
+        final DirectoryReader.Instrument instrument =
+                commands.query(queries -> queries.findInstrument(instrumentId)).orElseThrow();
+        final Venue venue = Venue.valueOf(instrument.venue().name());
+        final FutureTask<List<HistorySource.Candle>> candles =
+                new FutureTask<>(() -> source.latest(venue, instrument.symbol(), series.lengthNs(), series.kept()));
+        if (isConcurrent) {
+            threads.computeIfAbsent(
+                            VenueRegistry.exchange(venue),
+                            exchange -> Executors.newSingleThreadExecutor(Thread.ofPlatform()
+                                    .daemon()
+                                    .name("warm-up-" + exchange.name())
+                                    .factory()))
+                    .execute(candles);
+        }
+        return new Request(leg, series, instrument, candles);
+    }
+
+    @Override
+    public void close() {
+        threads.values().forEach(ExecutorService::shutdownNow);
+    }
+
+    private List<String> describe(CellConfig.Strategy strategy, int supplied, Set<String> problems) throws IOException {
         final List<String> lines = new ArrayList<>();
         if (supplied > 0) {
             lines.add(strategy.name() + " received " + supplied + " bars of history");
@@ -82,22 +168,19 @@ final class WarmUp {
     }
 
     /** Returns the number of bars that the engine accepted. */
-    private int supply(int strategyId, LegStatus leg, LegStatus.Series series, Set<String> problems)
-            throws IOException {
+    private int supply(int strategyId, Request request, Set<String> problems) throws IOException {
+        final LegStatus leg = request.leg;
+        final LegStatus.Series series = request.series;
         final Directory.Shard shard = commands.directory().shard(leg.shardId());
-        final DirectoryReader.Instrument instrument = commands.query(
-                        queries -> queries.findInstrument(shard.instrumentId()))
-                .orElseThrow();
+        if (request.candles.state() == Future.State.FAILED) {
+            problems.add("no history for " + shard.name() + ": "
+                    + request.candles.exceptionNow().getMessage());
+            return 0;
+        }
         final NavigableMap<Long, Bar> bars;
         try {
-            final var venue =
-                    io.lockstep.codecs.log.Venue.valueOf(instrument.venue().name());
-            bars = gapless(
-                    source.latest(venue, instrument.symbol(), series.lengthNs(), series.kept()),
-                    series,
-                    instrument,
-                    leg);
-        } catch (IOException | ArithmeticException e) {
+            bars = gapless(request.candles.resultNow(), series, request.instrument, leg);
+        } catch (ArithmeticException e) {
             problems.add("no history for " + shard.name() + ": " + e.getMessage());
             return 0;
         }

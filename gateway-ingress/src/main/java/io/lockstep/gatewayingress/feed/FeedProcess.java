@@ -5,6 +5,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.protocol.FeedProtocol;
+import io.lockstep.process.NotThereYetException;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
 import io.lockstep.process.RuntimeDirectory;
@@ -65,7 +66,12 @@ public final class FeedProcess implements ClusterLink.Listener, LiveListener, Wo
 
     /** @param isLive whether a live account trades on the prices, so that only exchanges are accepted as sources */
     FeedProcess(FeedConfig config, CellSubscriptions.Inputs inputs, boolean isLive) throws IOException {
-        final Principals.Principal principal = config.principals().read().require(config.principal());
+        final Principals.Principal principal;
+        try {
+            principal = config.principals().read().require(config.principal());
+        } catch (IOException e) {
+            throw NotThereYetException.ifTransient(e);
+        }
         writer = new LogWriter(config.sourceId(), WriterId.draw(), config.windowLength());
         final List<InstrumentKey> keys = inputs.instruments().get();
         market = new MarketDataWriter(writer);

@@ -92,7 +92,9 @@ public final class LiveFeeds {
     /** The addresses that a live source connects to. */
     static LiveSettings settings(String source, LiveSettings live) {
         final String address = source.startsWith(HTTP) ? source : source.substring(source.indexOf(':') + 1);
-        return address.equals(source) && !source.startsWith(HTTP) ? live : live.at(address);
+        final LiveSettings addressed = address.equals(source) && !source.startsWith(HTTP) ? live : live.at(address);
+        final Exchange exchange = exchange(source);
+        return exchange == null ? addressed : addressed.withBansOf(exchange);
     }
 
     /**

@@ -138,6 +138,17 @@ final class CellSubscriptionsTest {
     }
 
     @Test
+    void shouldNotApplyOneExchangesBanToAnotherAtTheSameHost() throws IOException {
+        responses.put("/api/v3", new Response(418, "{}"));
+        assertThatThrownBy(() -> open(config(url), url, List.of(BINANCE))).hasMessageContaining("418");
+        assertThatThrownBy(() -> open(config(url), url, List.of(BINANCE))).hasMessageContaining("banned");
+
+        try (FeedFactory.Opened other = open(config(url), "bybit:" + url, List.of(BYBIT))) {
+            assertThat(other.instruments()).hasSize(1);
+        }
+    }
+
+    @Test
     void shouldAddAnExchangeWithItsOwnOrigin() throws Exception {
         final String later = sources;
         sources = "sources={}";

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.process.HostPort;
+import io.lockstep.process.NotThereYetException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -237,8 +238,10 @@ public final class DerivedSettings {
         Optional<String> address = LocalHost.addressTowards(members);
         while (address.isEmpty() && isService) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalArgumentException("none of the members' hosts " + members
-                        + " resolves and has a route from this machine. Check the network, or set egress-host");
+                throw new IllegalArgumentException(
+                        "none of the members' hosts " + members
+                                + " resolves and has a route from this machine. Check the network, or set egress-host",
+                        new NotThereYetException("no DNS response or route", null));
             }
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             address = LocalHost.addressTowards(members);

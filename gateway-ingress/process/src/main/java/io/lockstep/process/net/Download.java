@@ -94,15 +94,15 @@ public final class Download {
         final Channel channel = connecting.channel();
         connecting.addListener(future -> {
             if (future.isSuccess()) {
+                channel.closeFuture()
+                        .addListener(_ -> end(Answer.none(
+                                new Failure(0, -1, "the server closed the connection without a response"))));
                 channel.writeAndFlush(request(uri), channel.voidPromise());
                 final var _ = channel.eventLoop().schedule(() -> channel.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } else {
                 end(Answer.none(Failure.of(future.cause())));
             }
         });
-        channel.closeFuture()
-                .addListener(_ ->
-                        end(Answer.none(new Failure(0, -1, "the server closed the connection without a response"))));
     }
 
     private DefaultFullHttpRequest request(URI uri) {

@@ -108,7 +108,7 @@ public record Route(Trust trust, @Nullable Proxy proxy) {
                     }
                 });
         return between == null
-                ? bootstrap.connect(host, port)
+                ? bootstrap.resolver(BackgroundResolver.SYSTEM).connect(host, port)
                 // The proxy finds the host: this machine may not know its name.
                 : bootstrap
                         .resolver(NoopAddressResolverGroup.INSTANCE)

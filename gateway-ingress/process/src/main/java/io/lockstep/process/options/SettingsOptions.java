@@ -1,5 +1,6 @@
 package io.lockstep.process.options;
 
+import io.lockstep.process.NotThereYetException;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -79,9 +82,32 @@ public final class SettingsOptions {
         return process.getAsInt();
     }
 
-    /** As {@link #run}, and keeps the process registered for service discovery and announced for {@code kill}. */
-    public int runRegistered(ServiceKind kind, Preparation preparation) {
+    /** As {@link #run}, but waits while the settings need something that is unavailable, such as Vault or DNS. */
+    public int runService(Preparation preparation) {
         return run((chosen, all) -> {
+            String reported = "";
+            while (true) {
+                try {
+                    return preparation.prepare(chosen, all);
+                } catch (RuntimeException e) {
+                    if (!NotThereYetException.isCauseOf(e)
+                            || Thread.currentThread().isInterrupted()) {
+                        throw e;
+                    }
+                    if (!reported.equals(e.toString())) {
+                        System.err.println(
+                                (command == null ? "lockstep" : command.name()) + " is waiting: " + e.getMessage());
+                    }
+                    reported = e.toString();
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+                }
+            }
+        });
+    }
+
+    /** As {@link #runService}, and keeps the process registered for service discovery and announced for {@code kill}. */
+    public int runRegistered(ServiceKind kind, Preparation preparation) {
+        return runService((chosen, all) -> {
             final IntSupplier process = Registration.during(
                     kind,
                     chosen != null && kind.isFirmWide() ? Firm.homeOf(chosen) : chosen,

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValueFactory;
+import io.lockstep.process.NotThereYetException;
 import io.lockstep.process.net.HttpCall;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
@@ -23,6 +24,8 @@ final class VaultApi {
     static final int NOT_FOUND = 404;
 
     private static final int OK = 200;
+    private static final int TOO_MANY = 429;
+    private static final int FIRST_SERVER_ERROR = 500;
     private static final int SEALED = 503;
     private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
@@ -31,7 +34,11 @@ final class VaultApi {
         private final int status;
 
         private StatusException(int status, String message) {
-            super(message);
+            super(
+                    message,
+                    status >= FIRST_SERVER_ERROR || status == TOO_MANY
+                            ? new NotThereYetException(message, null)
+                            : null);
             this.status = status;
         }
 
@@ -97,10 +104,10 @@ final class VaultApi {
         try {
             return HttpCall.send(toVault, request, settings.timeout(), MAX_RESPONSE_BYTES);
         } catch (TimeoutException e) {
-            throw new IOException(
+            throw new NotThereYetException(
                     vault + " did not respond within " + settings.timeout().toMillis() + " ms", e);
         } catch (IOException e) {
-            throw new IOException(vault + " is unreachable: " + e, e);
+            throw new NotThereYetException(vault + " is unreachable: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + vault);

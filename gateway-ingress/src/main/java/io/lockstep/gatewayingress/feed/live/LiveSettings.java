@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.feed.live;
 
 import com.typesafe.config.Config;
+import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +101,18 @@ public record LiveSettings(
         final Map<Venue, Hosts> replaced = new EnumMap<>(hosts);
         replaced.replaceAll((_, _) -> Hosts.at(url));
         return new LiveSettings(replaced, proxy, certificates, rulesRefreshNs, bans, delistings);
+    }
+
+    /** Bans are recorded by host. A relay or paper venue can serve several exchanges on one, so each then has its own record. */
+    public LiveSettings withBansOf(Exchange exchange) {
+        final String host = String.valueOf(
+                        hosts(exchange.venues().getFirst()).rest().getHost())
+                .toLowerCase(Locale.ROOT);
+        return exchange.equals(VenueRegistry.DEFAULT)
+                        || FeedAdapter.of(exchange).origin(host) != MarketOrigin.UNKNOWN
+                ? this
+                : new LiveSettings(
+                        hosts, proxy, certificates, rulesRefreshNs, bans.resolve("_" + exchange.name()), delistings);
     }
 
     /** @throws IOException if the certificates are needed and cannot be read */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,37 @@ final class WarmUpTest {
                             new BigDecimal("1.5"));
                 })
                 .toList();
+    }
+
+    @Test
+    void shouldStartOneExchangesStrategyWhileAnotherWaitsForItsHistory() throws IOException {
+        final List<FeedInstrument> two =
+                List.of(TrialCell.instrument(0, "okx:BTC/USDT"), TrialCell.instrument(1, "ETHUSDT"));
+        final CompletableFuture<Boolean> firstStart = new CompletableFuture<>();
+        final PaperCell cell = TrialCell.construct(
+                two,
+                1,
+                (_, context) -> new HostedStrategy(context, portfolio -> {
+                    portfolio.timeframe("1h", 60);
+                    return new PortfolioStrategy() {
+                        @Override
+                        public void onStart() {
+                            firstStart.complete(true);
+                        }
+                    };
+                }));
+        final CellConfig config =
+                PlainCell.of(two, TrialCell.STRATEGY, TrialCell.STRATEGY, 1, TimeUnit.MILLISECONDS.toNanos(100));
+
+        final String report = new CellApply(cell.desk(), config, HOUR_NS, (_, symbol, _, count) -> {
+                    if (symbol.equals("BTC-USDT")) {
+                        firstStart.orTimeout(30, TimeUnit.SECONDS).join();
+                    }
+                    return candles(count + 20, 0);
+                })
+                .apply(false, true);
+
+        assertThat(report).containsSubsequence("2 of them started", "tested-1 received 61", "tested-0 received 61");
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -188,11 +189,15 @@ public record CellStatus(
                                         .sum());
             case FEED ->
                 count(status.path("books"), "phase", "SYNCED") + " of "
-                        + status.path("books").size() + " books in sync";
+                        + (status.path("books").size() + status.path("unserved").size()) + " books in sync";
             case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
             case RISK -> status.path("active").asBoolean() ? "active" : "standby";
             case RUNNER -> String.join(", ", status.path("bots").findValuesAsText("name"));
-            case VENUE, EDGE -> "";
+            case VENUE ->
+                status.path("markets").findValuesAsText("problem").stream()
+                        .filter(problem -> !problem.isEmpty())
+                        .collect(Collectors.joining("; "));
+            case EDGE -> "";
         };
     }
 

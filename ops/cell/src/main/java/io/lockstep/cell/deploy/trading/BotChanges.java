@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +91,9 @@ final class BotChanges {
         return packages;
     }
 
-    void send() throws IOException {
+    /** Returns the number of bots whose code was deployed. */
+    long send(Set<String> skipped) throws IOException {
+        changes.removeIf(change -> skipped.contains(change.bot));
         for (final Change change : changes) {
             final var reason = commands.desk()
                     .carryOut(commands.desk()
@@ -104,5 +107,8 @@ final class BotChanges {
                 throw new IOException(change.action + " of the bot " + change.bot + " was rejected: " + reason);
             }
         }
+        return changes.stream()
+                .filter(change -> change.action == DeploymentAction.PUSH)
+                .count();
     }
 }

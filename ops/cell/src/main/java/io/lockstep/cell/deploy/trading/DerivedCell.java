@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.commands.SetShardLimits;
+import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.process.deployment.ConfigFiles;
@@ -167,6 +168,16 @@ public final class DerivedCell {
     /** The section {@code cell} as it will be once the file is written. */
     public CellConfig cell() {
         return CellConfig.load(trading.deployment().file(), settings());
+    }
+
+    /** The strategies of which a shard is not in the log, because no feed has defined its instrument. */
+    Set<String> incomplete(Directory directory) {
+        return trading.strategies().stream()
+                .filter(each -> each.pairs(trading.quote()).stream()
+                        .map(ids::get)
+                        .anyMatch(id -> directory.findShard(id) == null))
+                .map(ListedStrategy::name)
+                .collect(Collectors.toSet());
     }
 
     List<AppliedPairList> pairLists() {

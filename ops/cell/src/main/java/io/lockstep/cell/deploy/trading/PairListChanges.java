@@ -79,8 +79,8 @@ final class PairListChanges {
     }
 
     /** Gives each new list an empty selection, so that its strategy opens no trade before the first real one. */
-    void begin(CellConfig cell) throws IOException {
-        for (final AppliedPairList list : after) {
+    void begin(CellConfig cell, Set<String> skipped) throws IOException {
+        for (final AppliedPairList list : without(skipped)) {
             final Directory.Strategy known = portfolios.find(list.strategy());
             if (known == null
                     || before.stream().noneMatch(each -> each.strategy().equals(list.strategy()))) {
@@ -88,6 +88,12 @@ final class PairListChanges {
                         .send(commands.desk(), known == null ? define(list, cell) : known.id());
             }
         }
+    }
+
+    List<AppliedPairList> without(Set<String> strategies) {
+        return after.stream()
+                .filter(list -> !strategies.contains(list.strategy()))
+                .toList();
     }
 
     private int define(AppliedPairList list, CellConfig cell) throws IOException {
@@ -111,8 +117,8 @@ final class PairListChanges {
     }
 
     /** To be called once the strategies have their fixed pairs, or are about to restart with them. */
-    void end() throws IOException {
-        for (final String name : ended().toList()) {
+    void end(Set<String> skipped) throws IOException {
+        for (final String name : ended().filter(each -> !skipped.contains(each)).toList()) {
             final Directory.Strategy known = portfolios.find(name);
             if (known != null) {
                 SelectedPairs.NO_LIST.send(commands.desk(), known.id());

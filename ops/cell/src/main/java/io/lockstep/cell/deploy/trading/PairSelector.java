@@ -26,6 +26,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -46,8 +49,12 @@ public final class PairSelector {
 
     private final Deployment deployment;
     private final boolean selects;
-    private final Map<AppliedPairList, Long> dueNs = new HashMap<>();
-    private long retryNs = FIRST_RETRY_NS;
+    private final Map<AppliedPairList, Long> dueNs = new ConcurrentHashMap<>();
+    private final Map<AppliedPairList, Long> retryNs = new ConcurrentHashMap<>();
+    private final Set<AppliedPairList> updating = ConcurrentHashMap.newKeySet();
+
+    /** By exchange, so that one's outage or rate limit delays no other's lists. */
+    private final Map<String, Executor> threads = new HashMap<>();
 
     private PairSelector(Deployment deployment) {
         this.deployment = deployment;
@@ -77,15 +84,31 @@ public final class PairSelector {
         try {
             final List<AppliedPairList> lists = AppliedPairList.read(deployment.file());
             dueNs.keySet().retainAll(lists);
+            retryNs.keySet().retainAll(lists);
             for (final AppliedPairList list : lists) {
-                if (System.nanoTime() - dueNs.getOrDefault(list, System.nanoTime() - RETRY_NS) >= 0) {
-                    final long pauseNs = update(list);
-                    dueNs.put(list, System.nanoTime() + pauseNs);
+                if (!updating.contains(list)
+                        && System.nanoTime() - dueNs.getOrDefault(list, System.nanoTime() - RETRY_NS) >= 0) {
+                    submit(list);
                 }
             }
         } catch (RuntimeException e) {
             LOG.warn("cannot read the pair lists, so their last selections stay: {}", e.getMessage());
         }
+    }
+
+    private void submit(AppliedPairList list) {
+        final Executor thread = threads.computeIfAbsent(
+                list.exchange(CellConfig.load(deployment.file(), List.of())),
+                exchange -> Executors.newSingleThreadExecutor(Thread.ofPlatform()
+                        .daemon()
+                        .name("pair-lists-" + exchange)
+                        .factory()));
+        updating.add(list);
+        thread.execute(() -> {
+            final long pauseNs = update(list);
+            dueNs.put(list, System.nanoTime() + pauseNs);
+            updating.remove(list);
+        });
     }
 
     /** Returns the time until the next update. */
@@ -99,12 +122,11 @@ public final class PairSelector {
                 return selects ? waitNs : Math.min(intervalNs, waitNs);
             }
             select(list, rule);
-            retryNs = FIRST_RETRY_NS;
+            retryNs.remove(list);
             return intervalNs;
         } catch (IOException | RuntimeException e) {
             LOG.warn("{}: the pair list has failed, so its last selection stays: {}", list.strategy(), e.getMessage());
-            retryNs = Math.min(RETRY_NS, 2 * retryNs);
-            return retryNs;
+            return retryNs.merge(list, 2 * FIRST_RETRY_NS, (last, _) -> Math.min(RETRY_NS, 2 * last));
         }
     }
 
@@ -160,6 +182,9 @@ public final class PairSelector {
                 ConfigFiles.loadPartly("runner", deployment.file()).getBoolean("offline");
         final CachedWarmUp history =
                 new CachedWarmUp(new RecentCandles(settings, isOffline, Clock.SYSTEM, LOG::warn), LOG::warn);
+        if (!AppliedPairList.read(deployment.file()).contains(list)) {
+            return; // it was replaced during the scan, perhaps by a list on another thread
+        }
         withCell(commands -> {
             new SelectionUpdate(deployment, commands, LOG::info).apply(list, rule, selection, history);
             return true;

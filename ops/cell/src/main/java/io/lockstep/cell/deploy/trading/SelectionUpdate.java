@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.trading;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellApply;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -33,6 +34,9 @@ final class SelectionUpdate {
     /** The feed must subscribe to a new pair, and the paper venue must first reopen for it. */
     private static final long INSTRUMENT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
+    private static final Object FILE_LOCK = new Object();
+
+    private final Deployment deployment;
     private final Commands commands;
     private final PortfolioLegs portfolios;
     private final Consumer<String> output;
@@ -45,6 +49,7 @@ final class SelectionUpdate {
     private int nextId;
 
     SelectionUpdate(Deployment deployment, Commands commands, Consumer<String> output) throws IOException {
+        this.deployment = deployment;
         this.commands = commands;
         this.output = output;
         portfolios = new PortfolioLegs(commands);
@@ -59,7 +64,17 @@ final class SelectionUpdate {
                 add(portfolios.instrument(shard));
             }
         }
-        nextId = Math.max(trading.getInt("next-id"), added.isEmpty() ? 0 : added.lastKey() + 1);
+        nextId = trading.getInt("next-id");
+    }
+
+    /** Changes the file's current entries, which the lists of other exchanges change concurrently. The step must wait for no exchange. */
+    private void edit(CellApply.Step step) throws IOException {
+        synchronized (FILE_LOCK) {
+            file.read().forEach(each -> added.put(each.id(), each));
+            nextId = Math.max(nextId, added.isEmpty() ? 0 : added.lastKey() + 1);
+            step.run();
+            file.write(added.values());
+        }
     }
 
     private boolean isFixed(int id) {
@@ -72,7 +87,7 @@ final class SelectionUpdate {
 
     /** Makes this machine's feed publish every instrument that has a shard. */
     void follow() throws IOException {
-        file.write(added.values());
+        edit(() -> {});
     }
 
     /**
@@ -87,7 +102,7 @@ final class SelectionUpdate {
         final Venue venue =
                 portfolios.instrument(commands.directory().shard(template.id())).venue();
         final Set<Integer> lost = new LinkedHashSet<>();
-        exposure.stream()
+        edit(() -> exposure.stream()
                 .filter(account -> account.id() == template.accountId())
                 .flatMap(account -> account.items().stream())
                 .flatMap(item -> Stream.ofNullable(item.lostShard()))
@@ -96,7 +111,7 @@ final class SelectionUpdate {
                 .forEach(each -> {
                     add(each);
                     lost.add(each.id());
-                });
+                }));
         if (portfolios.mayBeLost()) {
             added.values().stream()
                     .filter(each -> !each.isReleased() && each.venue() == venue && !isFixed(each.id()))
@@ -107,7 +122,6 @@ final class SelectionUpdate {
                 .filter(id -> !before.contains(id))
                 .limit(StrategyPortfolio.MAX_LEGS - before.size())
                 .collect(Collectors.toCollection(ArrayList::new));
-        file.write(added.values());
         missing.removeAll(defineShards(list, missing));
         if (!missing.isEmpty()) {
             portfolios.redefine(
@@ -141,10 +155,11 @@ final class SelectionUpdate {
         }
         final List<Integer> before = portfolios.shardIds(portfolios.require(list.strategy()));
         final List<Integer> selected = new ArrayList<>();
-        for (final Ticker pair : selection.pairs()) {
-            subscribe(list.exchange(cell), pair, rule, selected);
-        }
-        file.write(added.values());
+        edit(() -> {
+            for (final Ticker pair : selection.pairs()) {
+                subscribe(list.exchange(cell), pair, rule, selected);
+            }
+        });
         selected.removeAll(defineShards(
                 list,
                 selected.stream()
@@ -163,7 +178,7 @@ final class SelectionUpdate {
         output.accept(list.strategy() + ": the pair list selects " + selected.size() + " of " + selection.candidates()
                 + " pairs" + names("; new: ", after, before) + names("; removed: ", before, after)
                 + names("; kept until their trades end: ", after, listed));
-        release(after);
+        edit(() -> release(list, after));
     }
 
     /** A pair that returns gets its former id, and with it its former shard. */
@@ -227,17 +242,21 @@ final class SelectionUpdate {
         }
     }
 
-    /** A shard that is still in use is tried again by the next update. */
-    private void release(List<Integer> legs) throws IOException {
+    /** A shard that is still in use is tried again by the next update. Another exchange's list may be about to use its own. */
+    private void release(AppliedPairList list, List<Integer> legs) throws IOException {
+        final Set<String> others = AppliedPairList.read(deployment.file()).stream()
+                .map(each -> each.exchange(cell))
+                .filter(exchange -> !exchange.equals(list.exchange(cell)))
+                .collect(Collectors.toSet());
         for (final Entry each : List.copyOf(added.values())) {
             if (!each.isReleased()
+                    && !others.contains(VenueRegistry.exchange(each.venue()).name())
                     && !legs.contains(each.id())
                     && !isFixed(each.id())
                     && portfolios.retire(each.id())) {
                 added.put(each.id(), each.released(true));
             }
         }
-        file.write(added.values());
     }
 
     private String names(String heading, List<Integer> ids, List<Integer> excluded) {

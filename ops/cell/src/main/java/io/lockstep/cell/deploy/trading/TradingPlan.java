@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -152,22 +153,34 @@ final class TradingPlan implements ListedStrategies.Plan {
         }
     }
 
+    /** The strategies that must wait for an instrument. With a hand-written section {@code cell}, any bot could need any shard. */
+    private Set<String> skipped() throws IOException {
+        final Directory now = commands.directory();
+        if (derived != null) {
+            return derived.incomplete(now);
+        }
+        return cell().shards().stream().allMatch(shard -> now.findShard(shard.id()) != null)
+                ? Set.of()
+                : trading.strategies().stream().map(ListedStrategy::name).collect(Collectors.toSet());
+    }
+
     @Override
     public void afterShards() throws IOException {
         if (derived != null) {
-            pairLists.begin(derived.cell());
+            pairLists.begin(derived.cell(), skipped());
         }
     }
 
     @Override
     public void finish() throws IOException {
-        bots.send();
-        pairLists.end();
+        final Set<String> skipped = skipped();
+        final long deployed = bots.send(skipped);
+        pairLists.end(skipped);
         if (derived != null) {
-            derived.write(derived.pairLists());
+            derived.write(pairLists.without(skipped));
         }
-        if (!bots.packages().isEmpty()) {
-            output.accept("deployed " + bots.packages().size() + " bot(s), which the runners start now");
+        if (deployed > 0) {
+            output.accept("deployed " + deployed + " bot(s), which the runners start now");
         }
     }
 }
