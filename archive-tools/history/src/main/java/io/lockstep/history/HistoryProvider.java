@@ -19,6 +19,14 @@ public interface HistoryProvider {
     /** The candle intervals that the venue publishes, shortest first. */
     List<Interval> intervals();
 
+    /** @throws IllegalArgumentException if the venue does not publish the interval of the series */
+    default void requireInterval(Series series) {
+        if (series.interval() != null && !intervals().contains(series.interval())) {
+            throw new IllegalArgumentException(venue() + " has no " + series.content() + ": use one of "
+                    + intervals().stream().map(Interval::toString).collect(Collectors.joining(", ")));
+        }
+    }
+
     /** Starts a download session. Its sources share their rate limits. */
     Session open(HistorySettings settings, Http http);
 

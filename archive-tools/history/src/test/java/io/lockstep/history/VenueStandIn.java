@@ -176,7 +176,7 @@ public final class VenueStandIn implements Clock, AutoCloseable {
 
     private Reply archive(String path) throws IOException {
         final Matcher file = Pattern.compile(
-                        "/data/(spot|futures/um)/(?:monthly|(daily))/(klines|aggTrades|fundingRate)/([^/]+)/(?:(\\w+)/)?"
+                        "/data/(spot|futures/um)/(?:monthly|(daily))/(klines|markPriceKlines|aggTrades|fundingRate)/([^/]+)/(?:(\\w+)/)?"
                                 + "(\\4-(?:\\5|\\3)-(\\d{4}-\\d\\d(-\\d\\d)?))\\.zip(\\.CHECKSUM)?")
                 .matcher(path);
         final Reply missing = reply(404, "<?xml version=\"1.0\"?><Error><Code>NoSuchKey</Code></Error>");
@@ -213,14 +213,14 @@ public final class VenueStandIn implements Clock, AutoCloseable {
     private String csv(boolean isSpot, String type, String interval, TimeRange period) {
         final long unit = isSpot && period.fromMs() >= ms("2025-01-01") ? 1_000 : 1;
         final String header = switch (type) {
-            case "klines" ->
+            case "klines", "markPriceKlines" ->
                 "open_time,open,high,low,close,volume,close_time,quote_volume,count,taker_buy_volume,taker_buy_quote_volume,ignore\n";
             case "aggTrades" ->
                 "agg_trade_id,price,quantity,first_trade_id,last_trade_id,transact_time,is_buyer_maker\n";
             default -> "calc_time,funding_interval_hours,last_funding_rate\n";
         };
         final Stream<String> rows = switch (type) {
-            case "klines" -> {
+            case "klines", "markPriceKlines" -> {
                 final long step = Interval.parse(interval).ms();
                 yield times(period, step)
                         .filter(t -> !archiveHole.contains(t))
@@ -276,7 +276,7 @@ public final class VenueStandIn implements Clock, AutoCloseable {
             return reply(400, "{\"code\":-1127,\"msg\":\"More than 1 hours between startTime and endTime.\"}");
         }
         final Stream<String> rows = switch (path) {
-            case "/api/v3/klines", "/fapi/v1/klines" -> {
+            case "/api/v3/klines", "/fapi/v1/klines", "/fapi/v1/markPriceKlines" -> {
                 final long step =
                         Interval.parse(query.getOrDefault("interval", "")).ms();
                 yield times(period, step)
@@ -307,7 +307,8 @@ public final class VenueStandIn implements Clock, AutoCloseable {
         if (!isListed(query.getOrDefault("symbol", ""))) {
             return reply(200, "{\"retCode\":10001,\"retMsg\":\"Not supported symbols\"}");
         }
-        final boolean isCandles = path.endsWith("/kline");
+        final boolean isCandles = path.endsWith("kline");
+        final String volumes = path.endsWith("/mark-price-kline") ? "" : ",\"2.5\",\"100000.5\"";
         final TimeRange period = new TimeRange(
                 Long.parseLong(query.get(isCandles ? "start" : "startTime")),
                 Long.parseLong(query.get(isCandles ? "end" : "endTime")) + 1);
@@ -317,7 +318,7 @@ public final class VenueStandIn implements Clock, AutoCloseable {
                 times(period, step).boxed().toList().reversed().stream()
                         .limit(Long.parseLong(query.get("limit")))
                         .map(t -> isCandles
-                                ? "[\"" + t + "\"," + ohlc(t, step, "\"") + ",\"2.5\",\"100000.5\"]"
+                                ? "[\"" + t + "\"," + ohlc(t, step, "\"") + volumes + "]"
                                 : "{\"fundingRate\":\"0.0001\",\"fundingRateTimestamp\":\"" + t + "\"}")
                         .collect(Collectors.joining(
                                 ",", "{\"retCode\":0,\"retMsg\":\"OK\",\"result\":{\"list\":[", "]}}")));
@@ -336,6 +337,10 @@ public final class VenueStandIn implements Clock, AutoCloseable {
                                 "{\"instId\":\"BTC-USD-SWAP\",\"ctType\":\"inverse\",\"ctVal\":\"100\"}")
                         : List.of("{\"instId\":\"BTC-USDT\",\"ctType\":\"\",\"ctVal\":\"\"}");
             case "market/history-candles" -> okxCandles(query.getOrDefault("bar", ""), after, isSwap);
+            case "market/history-mark-price-candles" ->
+                okxCandles(query.getOrDefault("bar", ""), after, true).stream()
+                        .map(row -> row.replace(",\"250\",\"2.5\",\"100000.5\"", ""))
+                        .toList();
             case "market/history-trades" -> {
                 final boolean isByTime = "2".equals(query.get("type"));
                 final long endMs = isByTime ? after : tradeMs(after) + 1;

@@ -106,6 +106,8 @@ final class BinanceApi implements RestSource.Api {
         final String query = "?symbol=" + Http.encode(series.symbol().name()) + "&limit=" + PAGE + cursor;
         final Http.Response response = switch (series.kind()) {
             case CANDLES -> get("klines" + query + "&interval=" + series.interval(), () -> acquire(weights.candles()));
+            case MARKS ->
+                get("markPriceKlines" + query + "&interval=" + series.interval(), () -> acquire(weights.candles()));
             case TRADES -> get("aggTrades" + query, () -> acquire(weights.trades()));
             case FUNDING -> get("fundingRate" + query, () -> fundingLimiter.acquire(1));
         };
@@ -135,6 +137,7 @@ final class BinanceApi implements RestSource.Api {
                                     Json.decimal(row.path(4)),
                                     Json.decimal(row.path(5)),
                                     Json.decimal(row.path(7)));
+                        case MARKS -> Json.markCandle(row);
                         case TRADES ->
                             new Row.Trade(
                                     Json.timeMs(row.path("T")),

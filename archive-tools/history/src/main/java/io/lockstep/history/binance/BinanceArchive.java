@@ -150,6 +150,7 @@ final class BinanceArchive implements DownloadSource {
     private static String type(Series series) {
         return switch (series.kind()) {
             case CANDLES -> "klines";
+            case MARKS -> "markPriceKlines";
             case TRADES -> "aggTrades";
             case FUNDING -> "fundingRate";
         };

@@ -55,7 +55,7 @@ public final class BinanceHistoryProvider implements HistoryProvider {
         final Sources sources = series -> {
             final DownloadSource api = series.isSpot() ? spot : usdm;
             return switch (series.kind()) {
-                case CANDLES -> List.of(monthly, api, days);
+                case CANDLES, MARKS -> List.of(monthly, api, days);
                 case TRADES -> List.of(daily, api); // a month of trades can be several gigabytes
                 case FUNDING -> List.of(monthly, api);
             };

@@ -58,8 +58,9 @@ final class BybitApi implements RestSource.Api {
         final String symbol = "?category=" + (series.isSpot() ? "spot" : "linear") + "&symbol="
                 + Http.encode(series.symbol().name());
         final String query = switch (series.kind()) {
-            case CANDLES ->
-                "kline" + symbol + "&interval=" + interval(series) + "&limit=1000&start=" + period.fromMs() + "&end=";
+            case CANDLES, MARKS ->
+                (series.kind() == DataKind.MARKS ? "mark-price-kline" : "kline") + symbol + "&interval="
+                        + interval(series) + "&limit=1000&start=" + period.fromMs() + "&end=";
             case FUNDING -> "funding/history" + symbol + "&limit=200&startTime=" + period.fromMs() + "&endTime=";
             case TRADES ->
                 throw new UnavailableException(
@@ -98,18 +99,22 @@ final class BybitApi implements RestSource.Api {
         final List<Row> rows = new ArrayList<>();
         for (final JsonNode row : Json.array(body(response).path("result").path("list"))) {
             rows.add(
-                    series.kind() == DataKind.FUNDING
-                            ? new Row.Funding(
+                    switch (series.kind()) {
+                        case MARKS -> Json.markCandle(row);
+                        case FUNDING ->
+                            new Row.Funding(
                                     Json.timeMs(row.path("fundingRateTimestamp")),
-                                    Json.decimal(row.path("fundingRate")))
-                            : new Row.Candle(
+                                    Json.decimal(row.path("fundingRate")));
+                        default ->
+                            new Row.Candle(
                                     Json.timeMs(row.path(0)),
                                     Json.decimal(row.path(1)),
                                     Json.decimal(row.path(2)),
                                     Json.decimal(row.path(3)),
                                     Json.decimal(row.path(4)),
                                     Json.decimal(row.path(5)),
-                                    Json.decimal(row.path(6))));
+                                    Json.decimal(row.path(6)));
+                    });
         }
         return rows;
     }

@@ -20,10 +20,17 @@ public final class Candles {
     /** Among some series, the candles that divide an interval and cover most of a period; of equals, the longest. Null if none divides it. */
     public static @Nullable Series bestSource(
             HistoryCache cache, List<Series> series, long intervalMs, TimeRange period) throws IOException {
+        return bestSource(cache, series, DataKind.CANDLES, intervalMs, period);
+    }
+
+    /** The same for either traded candles or mark prices. */
+    public static @Nullable Series bestSource(
+            HistoryCache cache, List<Series> series, DataKind kind, long intervalMs, TimeRange period)
+            throws IOException {
         Series best = null;
         long bestMs = -1;
         for (final Series each : series) {
-            if (each.kind() == DataKind.CANDLES && intervalMs % each.stepMs() == 0) {
+            if (each.kind() == kind && intervalMs % each.stepMs() == 0) {
                 final long coveredMs = cache.coverage(each).within(period).lengthMs();
                 if (best == null || coveredMs > bestMs || (coveredMs == bestMs && each.stepMs() > best.stepMs())) {
                     best = each;

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 public enum DataKind {
     CANDLES(MarketEvent.Kind.CANDLE),
     TRADES(MarketEvent.Kind.TRADE),
-    FUNDING(MarketEvent.Kind.FUNDING);
+    FUNDING(MarketEvent.Kind.FUNDING),
+    /** Candles of the mark price, without volume. */
+    MARKS(MarketEvent.Kind.CANDLE);
 
     private final MarketEvent.Kind eventKind;
 
@@ -26,6 +28,14 @@ public enum DataKind {
         return null;
     }
 
+    public boolean hasInterval() {
+        return eventKind == MarketEvent.Kind.CANDLE;
+    }
+
+    public boolean isOfPerpetuals() {
+        return this == FUNDING || this == MARKS;
+    }
+
     MarketEvent.Kind eventKind() {
         return eventKind;
     }
@@ -36,7 +46,8 @@ public enum DataKind {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("'" + text + "' is not a kind of history: use candles, trades or funding");
+        throw new IllegalArgumentException(
+                "'" + text + "' is not a kind of history: use candles, trades, funding or marks");
     }
 
     @Override

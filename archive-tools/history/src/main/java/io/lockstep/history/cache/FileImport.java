@@ -6,6 +6,7 @@ import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.events.MarketEvent;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.text.DataExchanges;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,8 +59,12 @@ public final class FileImport {
 
     private FileImport() {}
 
-    /** @throws IOException if the file cannot be read, or has nothing that the cache holds */
-    public static List<Result> run(HistoryCache cache, String venue, MarketFile file, Consumer<String> warnings)
+    /**
+     * @param isMixed whether the import has files of several exchanges, of which only the venue's may enter its series
+     * @throws IOException if the file cannot be read, or has nothing that the cache holds
+     */
+    public static List<Result> run(
+            HistoryCache cache, String venue, MarketFile file, boolean isMixed, Consumer<String> warnings)
             throws IOException {
         final Map<Key, Extent> extents = scan(file, warnings);
         if (extents.isEmpty()) {
@@ -70,12 +75,27 @@ public final class FileImport {
         for (final Map.Entry<Key, Extent> entry : extents.entrySet()) {
             final Key key = entry.getKey();
             final Extent extent = entry.getValue();
+            final SourceInstrument instrument = file.instruments().get(key.instrument());
+            if (!instrument.exchange().isEmpty()
+                    && !venue.equals(instrument.exchange())
+                    && !DataExchanges.ofId(venue).equals(instrument.exchange())) {
+                warnings.accept(file + ": " + instrument.symbol() + " is from " + instrument.exchange()
+                        + (isMixed
+                                ? ", and was skipped: import it with --venue " + instrument.exchange()
+                                : ", but is stored under " + venue));
+                if (isMixed) {
+                    continue;
+                }
+            }
             final Series series = series(venue, file, key, extent);
             final TimeRange period =
                     new TimeRange(extent.firstMs, extent.lastMs + series.stepMs()).intersection(TimeRange.ALL);
             try (SeriesWriter writer = cache.writer(series);
                     EventSource source = MarketFiles.merge(List.of(file))) {
                 writer.addDays(period, source, key.instrument());
+                if (instrument.contractUnits() > 0 && !series.isSpot()) {
+                    writer.setContractSize(instrument.spec().contractSize());
+                }
                 writer.warnings().forEach(warnings);
                 results.add(new Result(series, period, writer.rowsAdded()));
             }

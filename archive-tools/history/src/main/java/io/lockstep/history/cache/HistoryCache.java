@@ -2,6 +2,7 @@ package io.lockstep.history.cache;
 
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
+import io.lockstep.marketfiles.events.Market;
 import io.lockstep.marketfiles.packed.PackedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,10 +51,13 @@ public final class HistoryCache {
         return series(_ -> true);
     }
 
-    /** The series of a symbol; in both markets if it names none, and at all venues if the venue is null. */
+    /** The series of a symbol; in both markets if it names none, and at all venues if neither it nor {@code venue} names one. */
     public List<Series> series(@Nullable String venue, Symbol symbol) throws IOException {
-        return series(each -> (venue == null || each.venue().equalsIgnoreCase(venue))
-                && each.symbol().equals(symbol.orIn(each.symbol().market())));
+        final String wanted = symbol.exchange().isEmpty() ? venue : symbol.exchange();
+        return series(each -> (wanted == null || each.venue().equalsIgnoreCase(wanted))
+                && each.symbol().name().equals(symbol.name())
+                && (symbol.market() == Market.UNKNOWN
+                        || symbol.market() == each.symbol().market()));
     }
 
     private List<Series> series(Predicate<Series> isWanted) throws IOException {

@@ -104,7 +104,7 @@ final class RowEvents implements EventSource {
         final int quantities = instrument.quantityExponent();
         final long timeMs = Series.timeMs(event);
         return switch (Objects.requireNonNull(DataKind.of(event))) {
-            case CANDLES ->
+            case CANDLES, MARKS ->
                 new Row.Candle(
                         timeMs,
                         decimal(event.open(), prices),

@@ -8,10 +8,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the cached data for a backtest: one series of prices for each symbol, and the funding rates of perpetuals.
+ * Chooses the cached data for a backtest: one series of prices for each symbol, and the funding rates and mark prices of perpetuals.
  *
  * @param venue null if the cache has each symbol at one venue only
  * @param kind null prefers candles to trades
@@ -45,9 +46,19 @@ public record Selection(
                 final Series funding = new Series(prices.venue(), prices.symbol(), DataKind.FUNDING, null);
                 files.addAll(cache.files(funding, wanted));
                 warnOfGaps(funding, wanted.intersection(span), warnings);
+                files.addAll(marks(prices, wanted));
             }
         }
         return List.copyOf(files);
+    }
+
+    /** Mark prices are optional. Of several intervals, the one that covers most of the period is used. */
+    private List<Path> marks(Series prices, TimeRange period) throws IOException {
+        final List<Series> marks = cache.series(prices.venue(), prices.symbol()).stream()
+                .filter(each -> each.kind() == DataKind.MARKS)
+                .toList();
+        final Series best = bestCovered(marks, period);
+        return best == null ? List.of() : cache.files(best, period);
     }
 
     private void warnOfGaps(Series series, TimeRange period, Consumer<String> warnings) throws IOException {
@@ -67,7 +78,8 @@ public record Selection(
                 series.stream().map(Series::venue).distinct().toList();
         if (venues.size() > 1) {
             throw new IllegalArgumentException(
-                    "the cache has " + symbol + " from " + String.join(" and ", venues) + ": select the venue");
+                    "the cache has " + symbol + " from " + String.join(" and ", venues) + ": select the venue, as in "
+                            + venues.stream().map(each -> each + ":" + symbol).collect(Collectors.joining(" or ")));
         }
         if (series.stream().map(Series::symbol).distinct().count() > 1) {
             throw new IllegalArgumentException("the cache has " + symbol + " in two markets: use "
@@ -78,10 +90,18 @@ public record Selection(
 
     private Series prices(Symbol symbol, TimeRange period) throws IOException {
         final List<Series> cached = cache.series(venue, symbol);
+        final Series best = bestCovered(
+                ofOneInstrument(cached.stream().filter(this::isWanted).toList(), symbol), period);
+        if (best == null) {
+            throw new IOException(missing(symbol, cached));
+        }
+        return best;
+    }
+
+    private @Nullable Series bestCovered(List<Series> candidates, TimeRange period) throws IOException {
         Series best = null;
         long bestMs = 0;
-        for (final Series each :
-                ofOneInstrument(cached.stream().filter(this::isWanted).toList(), symbol)) {
+        for (final Series each : candidates) {
             final long coveredMs = cache.coverage(each).within(period).lengthMs();
             // Series are sorted: candles before trades, and short intervals first. One longer candle may be all that
             // they lack.
@@ -90,14 +110,12 @@ public record Selection(
                 bestMs = coveredMs;
             }
         }
-        if (best == null) {
-            throw new IOException(missing(symbol, cached));
-        }
+
         return best;
     }
 
     private boolean isWanted(Series series) {
-        return series.kind() != DataKind.FUNDING
+        return !series.kind().isOfPerpetuals()
                 && (kind == null || series.kind() == kind)
                 && (intervalMs == null || series.stepMs() == intervalMs);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * One kind of data of one instrument at one venue.
  *
  * @param venue a lower-case name; imported data may name any venue
- * @param interval set for candles only
+ * @param interval set for candles and mark prices only
  */
 public record Series(
         String venue,
@@ -25,6 +25,7 @@ public record Series(
     private static final long MINUTE_MS = 60_000;
 
     public Series {
+        symbol = new Symbol(symbol.name(), symbol.market());
         if (!VENUE.matcher(venue).matches()) {
             throw new IllegalArgumentException(
                     "'" + venue + "' is not a venue name: use up to 40 lower-case letters, digits and dashes");
@@ -35,11 +36,12 @@ public record Series(
                             ? symbol + " is an inverse contract, but the cache holds only spot and linear markets"
                             : "the market of " + symbol + " is unknown: add --market spot or --market linear");
         }
-        if (kind == DataKind.FUNDING && symbol.market() == Market.SPOT) {
+        if (kind.isOfPerpetuals() && symbol.market() == Market.SPOT) {
             throw new IllegalArgumentException(
-                    symbol + " has no funding rates: use the perpetual, " + new Symbol(symbol.name(), Market.LINEAR));
+                    symbol + " has no " + (kind == DataKind.MARKS ? "mark prices" : "funding rates")
+                            + ": use the perpetual, " + new Symbol(symbol.name(), Market.LINEAR));
         }
-        if ((kind == DataKind.CANDLES) != (interval != null)) {
+        if (kind.hasInterval() != (interval != null)) {
             throw new IllegalArgumentException("candles need an interval, and other data has none");
         }
     }
@@ -111,7 +113,8 @@ public record Series(
     /** The command that adds a period to this series. */
     public String downloadCommand(TimeRange period) {
         return "lockstep data download --venue " + venue + " --symbols " + symbol
-                + (interval == null ? " --kind " + kind : " --interval " + interval)
+                + (kind == DataKind.CANDLES ? "" : " --kind " + kind)
+                + (interval == null ? "" : " --interval " + interval)
                 + " --from " + TimeRange.text(period.fromMs()) + " --to " + TimeRange.text(period.toMs());
     }
 

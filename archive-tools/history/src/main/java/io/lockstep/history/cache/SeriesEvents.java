@@ -65,14 +65,14 @@ final class SeriesEvents implements EventSource {
                 return false;
             }
             if (period.contains(timeMs) && !excluded.contains(timeMs)) {
-                if (series.kind() == DataKind.CANDLES
+                if (series.kind().hasInterval()
                         && (timeMs % series.stepMs() != 0
                                 || event().closeTimeNs() - event().openTimeNs() > series.stepMs() * MS_NS)) {
                     misaligned.accept(timeMs);
                     continue;
                 }
                 event().translate(0, 1, 1);
-                if (series.kind() == DataKind.CANDLES) { // an outage can cut a candle short
+                if (series.kind().hasInterval()) { // an outage can cut a candle short
                     event().notBefore((timeMs + series.stepMs()) * MS_NS);
                 }
                 return true;

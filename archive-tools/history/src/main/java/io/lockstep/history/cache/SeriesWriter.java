@@ -2,9 +2,11 @@ package io.lockstep.history.cache;
 
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
+import io.lockstep.marketfiles.packed.CacheFolder;
 import io.lockstep.marketfiles.packed.PackedFile;
 import java.io.Closeable;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -102,6 +104,13 @@ public final class SeriesWriter implements Closeable {
     /** Stores the rows of a venue's file, and leaves its holes for the next source to fill. */
     public void addPublished(TimeRange period, EventSource source) throws IOException {
         add(period, new SeriesEvents(source, 0, series, misalignedMs::add), (_, rows) -> rows.withoutHoles());
+    }
+
+    /** Records the amount of the base asset in one contract, for all series of the instrument. */
+    public void setContractSize(BigDecimal size) throws IOException {
+        final Path draft = workFolder().resolve(CacheFolder.CONTRACT_SIZE);
+        Files.writeString(draft, size.stripTrailingZeros().toPlainString() + "\n");
+        publish(draft, cache.folder(series).resolveSibling(CacheFolder.CONTRACT_SIZE));
     }
 
     public boolean hasRows(TimeRange period) throws IOException {

@@ -21,9 +21,11 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ import picocli.CommandLine.Option;
         name = "download",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        header = "Downloads candles, trades or funding rates into the history cache.",
+        header = "Downloads candles, trades, funding rates or mark prices into the history cache.",
         description =
                 "Only periods that the cache lacks are requested, so the same command resumes or updates a download.",
         footer = {
@@ -56,18 +58,19 @@ final class DownloadCommand extends CacheCommand {
 
     @Option(
             names = "--venue",
-            required = true,
+            split = ",",
             paramLabel = "NAME",
             completionCandidates = Venues.class,
-            description = "One of: ${COMPLETION-CANDIDATES}.")
-    private String venue = "";
+            description = "The exchanges of symbols that name none: ${COMPLETION-CANDIDATES}.")
+    private List<String> venues = new ArrayList<>();
 
     @Option(
             names = {"--symbols", "--symbol"},
             required = true,
             split = ",",
             paramLabel = "SYMBOL",
-            description = "Instruments: BTCUSDT or BTC/USDT is spot, and BTCUSDT.usdm the perpetual.")
+            description =
+                    "Instruments: BTCUSDT or BTC/USDT is spot, and BTCUSDT.usdm the perpetual. A prefix names the exchange: okx:BTCUSDT.")
     private List<String> symbols = new ArrayList<>();
 
     @Option(
@@ -81,7 +84,8 @@ final class DownloadCommand extends CacheCommand {
             names = "--kind",
             split = ",",
             paramLabel = "KIND",
-            description = "candles, trades or funding (default: candles, and the funding rates of perpetuals).")
+            description =
+                    "candles, trades, funding or marks (default: candles, and the funding rates and mark prices of perpetuals).")
     private List<String> kinds = new ArrayList<>();
 
     @Option(
@@ -122,18 +126,22 @@ final class DownloadCommand extends CacheCommand {
 
     @Override
     int run(PrintWriter out, PrintWriter err) throws IOException {
-        final HistoryProvider provider = HistoryProvider.of(venue);
+
         final TimeRange period = period();
-        final List<Series> all = series(provider);
+        final List<Series> all = series();
         final List<String> overrides = new ArrayList<>(settings);
         if (cacheOption.folder() != null) {
             overrides.add("cache=" + cacheOption.folder());
         }
         final ProgressPrinter progress = new ProgressPrinter(err, clock);
-        final Downloader downloader = new Downloader(
-                HistorySettings.load(config, SettingsFile.defaultFile(), overrides), provider, clock, progress);
+
+        final HistorySettings loaded = HistorySettings.load(config, SettingsFile.defaultFile(), overrides);
+        final Map<String, Downloader> downloaders = new HashMap<>();
+
         int exitCode = 0;
         for (int i = 0; i < all.size(); i++) {
+            final Downloader downloader = downloaders.computeIfAbsent(
+                    all.get(i).venue(), venue -> new Downloader(loaded, HistoryProvider.of(venue), clock, progress));
             progress.begin("[" + (i + 1) + "/" + all.size() + "] " + all.get(i), downloader::progress);
             final Downloader.Result result;
             try {
@@ -143,7 +151,9 @@ final class DownloadCommand extends CacheCommand {
             }
             out.println(isJson ? json(result) : text(result));
             out.flush();
-            exitCode = result.isComplete() ? exitCode : 1;
+            // A backtest also runs without mark prices.
+            final boolean isOptional = kinds.isEmpty() && result.series().kind() == DataKind.MARKS;
+            exitCode = result.isComplete() || isOptional ? exitCode : 1;
         }
         return exitCode;
     }
@@ -166,9 +176,9 @@ final class DownloadCommand extends CacheCommand {
                 : TimeUnit.NANOSECONDS.toMillis(TimeRange.parseNs(text));
     }
 
-    private List<Series> series(HistoryProvider provider) {
+    private List<Series> series() {
         final List<DataKind> wanted = kinds.stream().map(DataKind::parse).toList();
-        if (!intervals.isEmpty() && !wanted.isEmpty() && !wanted.contains(DataKind.CANDLES)) {
+        if (!intervals.isEmpty() && !wanted.isEmpty() && wanted.stream().noneMatch(DataKind::hasInterval)) {
             throw new IllegalArgumentException(
                     "--interval applies only to candles: remove it, or add candles to --kind");
         }
@@ -176,21 +186,40 @@ final class DownloadCommand extends CacheCommand {
         for (final String text : symbols) {
             final Symbol symbol = Symbol.parse(text)
                     .orIn(market)
-                    .orIn(wanted.contains(DataKind.FUNDING) ? Market.LINEAR : Market.SPOT);
+                    .orIn(wanted.stream().anyMatch(DataKind::isOfPerpetuals) ? Market.LINEAR : Market.SPOT);
             final List<DataKind> usual = symbol.market() == Market.SPOT
                     ? List.of(DataKind.CANDLES)
-                    : List.of(DataKind.CANDLES, DataKind.FUNDING);
-            for (final DataKind kind : wanted.isEmpty() ? usual : wanted) {
-                if (kind != DataKind.CANDLES) {
-                    all.add(new Series(provider.venue(), symbol, kind, null));
-                    continue;
-                }
-                for (final String interval : intervals.isEmpty() ? List.of("1h") : intervals) {
-                    all.add(Series.candles(provider.venue(), symbol, Interval.parse(interval)));
+                    : List.of(DataKind.CANDLES, DataKind.FUNDING, DataKind.MARKS);
+            for (final HistoryProvider provider : providers(symbol)) {
+                for (final DataKind kind : wanted.isEmpty() ? usual : wanted) {
+                    all.addAll(series(provider, symbol, kind));
                 }
             }
         }
         return List.copyOf(all);
+    }
+
+    private List<HistoryProvider> providers(Symbol symbol) {
+        if (symbol.exchange().isEmpty() && venues.isEmpty()) {
+            throw new IllegalArgumentException(
+                    symbol + " names no exchange: add --venue with any of " + String.join(",", new Venues()));
+        }
+        return (symbol.exchange().isEmpty() ? venues : List.of(symbol.exchange()))
+                .stream().map(HistoryProvider::of).toList();
+    }
+
+    private List<Series> series(HistoryProvider provider, Symbol symbol, DataKind kind) {
+        if (!kind.hasInterval()) {
+            return List.of(new Series(provider.venue(), symbol, kind, null));
+        }
+        // Unless they are requested, mark prices are hourly: finer ones would multiply the time of a download.
+        final boolean isHourly = intervals.isEmpty() || (kind == DataKind.MARKS && kinds.isEmpty());
+        final List<Series> series = (isHourly ? List.of("1h") : intervals)
+                .stream()
+                        .map(each -> new Series(provider.venue(), symbol, kind, Interval.parse(each)))
+                        .toList();
+        series.forEach(provider::requireInterval);
+        return series;
     }
 
     private static String text(Downloader.Result result) {

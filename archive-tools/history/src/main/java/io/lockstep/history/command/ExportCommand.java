@@ -57,7 +57,10 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--venue", paramLabel = "NAME", description = "Required if the cache has the symbol from several.")
     private @Nullable String venue;
 
-    @Option(names = "--kind", paramLabel = "KIND", description = "candles, trades or funding (default: candles).")
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            description = "candles, trades, funding or marks (default: candles).")
     private String kind = "candles";
 
     @Option(
@@ -117,16 +120,16 @@ final class ExportCommand implements Callable<Integer> {
         final List<Series> matching = Selection.ofOneInstrument(
                 cached.stream().filter(each -> each.kind() == wanted).toList(), parsed);
         final long intervalMs = Interval.parse(interval).ms();
-        final Series series = wanted == DataKind.CANDLES
-                ? Candles.bestSource(cache, matching, intervalMs, period)
+        final Series series = wanted.hasInterval()
+                ? Candles.bestSource(cache, matching, wanted, intervalMs, period)
                 : matching.stream().findFirst().orElse(null);
         if (series == null) {
             throw new IOException("the cache " + cache.root() + " has no "
-                    + (wanted == DataKind.CANDLES ? interval + " " : "") + wanted + " of " + parsed
+                    + (wanted.hasInterval() ? interval + " " : "") + wanted + " of " + parsed
                     + (cached.isEmpty() ? "" : ", only " + cached)
                     + ". Add them with lockstep data download or lockstep data import");
         }
-        if (wanted == DataKind.CANDLES) {
+        if (wanted.hasInterval()) {
             warnOfOmissions(cache, series, period);
             out.print("time,open,high,low,close,volume\n");
             long fromMs = period.fromMs();

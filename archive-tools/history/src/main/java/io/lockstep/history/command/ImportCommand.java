@@ -7,6 +7,7 @@ import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.SampleCandles;
 import io.lockstep.marketfiles.command.ReadArguments;
 import io.lockstep.marketfiles.events.MarketFile;
+import io.lockstep.marketfiles.events.SourceInstrument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ final class ImportCommand extends CacheCommand {
     int run(PrintWriter out, PrintWriter err) throws IOException {
         final HistoryCache cache = cacheOption.cache();
         int exitCode = 0;
+        final List<MarketFile> files = new ArrayList<>();
         for (final Path path : MarketFiles.paths(names)) {
             if (SampleCandles.isMarked(path)) {
                 exitCode = fail(path
@@ -61,16 +63,27 @@ final class ImportCommand extends CacheCommand {
                 continue;
             }
             try {
-                for (final MarketFile file :
-                        MarketFiles.find(path, reading.options().withSymbol(symbol))) {
-                    FileImport.run(
-                                    cache,
-                                    venue.toLowerCase(Locale.ROOT),
-                                    file,
-                                    warning -> err.println("warning: " + warning))
-                            .forEach(result -> out.println(text(result)));
-                    out.flush();
-                }
+                files.addAll(MarketFiles.find(path, reading.options().withSymbol(symbol)));
+            } catch (IOException e) {
+                exitCode = fail(MarketFiles.message(e));
+            }
+        }
+        final long exchanges = files.stream()
+                .flatMap(file -> file.instruments().stream())
+                .map(SourceInstrument::exchange)
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .count();
+        for (final MarketFile file : files) {
+            try {
+                FileImport.run(
+                                cache,
+                                venue.toLowerCase(Locale.ROOT),
+                                file,
+                                exchanges > 1,
+                                warning -> err.println("warning: " + warning))
+                        .forEach(result -> out.println(text(result)));
+                out.flush();
             } catch (IOException e) {
                 exitCode = fail(MarketFiles.message(e));
             }

@@ -2,7 +2,6 @@ package io.lockstep.history.download;
 
 import io.lockstep.history.HistoryProvider;
 import io.lockstep.history.cache.HistoryCache;
-import io.lockstep.history.cache.Interval;
 import io.lockstep.history.cache.Series;
 import io.lockstep.history.cache.SeriesWriter;
 import io.lockstep.history.cache.TimeRange;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
-import java.util.stream.Collectors;
 
 /** Downloads the parts of a period that the cache lacks. */
 public final class Downloader {
@@ -80,10 +78,7 @@ public final class Downloader {
     }
 
     private Result download(Series series, TimeRange requested, List<DownloadSource> sources) throws IOException {
-        if (series.interval() != null && !provider.intervals().contains(series.interval())) {
-            throw new IllegalArgumentException(provider.venue() + " has no " + series.content() + ": use one of "
-                    + provider.intervals().stream().map(Interval::toString).collect(Collectors.joining(", ")));
-        }
+        provider.requireInterval(series);
         final long nowMs = clock.nowMs();
         final TimeRange period = series.aligned(requested.intersection(new TimeRange(0, nowMs)));
         try (SeriesWriter writer = cache.writer(series)) {

@@ -2,6 +2,7 @@ package io.lockstep.history.download;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lockstep.history.cache.Row;
 import io.lockstep.history.cache.TimeRange;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -30,6 +31,18 @@ public final class Json {
             throw unexpected("an array", value);
         }
         return value;
+    }
+
+    /** A row that begins with the open time and the four prices. */
+    public static Row markCandle(JsonNode row) throws IOException {
+        return new Row.Candle(
+                timeMs(row.path(0)),
+                decimal(row.path(1)),
+                decimal(row.path(2)),
+                decimal(row.path(3)),
+                decimal(row.path(4)),
+                BigDecimal.ZERO,
+                BigDecimal.ZERO);
     }
 
     /** Venues send prices and quantities as strings. */

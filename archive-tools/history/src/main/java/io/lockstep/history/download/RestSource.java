@@ -6,6 +6,7 @@ import io.lockstep.history.cache.Series;
 import io.lockstep.history.cache.SeriesWriter;
 import io.lockstep.history.cache.TimeRange;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,11 @@ public final class RestSource implements DownloadSource {
         /** How long the venue keeps a kind of data; null if it keeps all. */
         @Nullable
         Duration retention(DataKind kind);
+
+        /** The amount of the base asset in one contract; null if the market does not count contracts. */
+        default @Nullable BigDecimal contractSize(Series series) throws IOException {
+            return null;
+        }
 
         /**
          * All rows of a period, in any order; rows outside it are ignored.
@@ -67,6 +73,10 @@ public final class RestSource implements DownloadSource {
         final TimeRange available = series.aligned(gap.intersection(new TimeRange(oldestMs, nowMs)));
         final LongFunction<TimeRange> chunks =
                 series.kind() == DataKind.TRADES ? atMs -> TimeRange.step(atMs, HOUR_MS) : series::partition;
+        final BigDecimal contractSize = api.contractSize(series);
+        if (contractSize != null) {
+            writer.setContractSize(contractSize);
+        }
         boolean hasServed = false;
         for (final TimeRange whole : available.periods(chunks)) {
             final TimeRange chunk = whole.intersection(available);
@@ -109,7 +119,7 @@ public final class RestSource implements DownloadSource {
     /** A period of this length usually has a row. */
     private static long spacingMs(Series series) {
         return switch (series.kind()) {
-            case CANDLES -> series.stepMs();
+            case CANDLES, MARKS -> series.stepMs();
             case TRADES -> HOUR_MS;
             case FUNDING -> 9 * HOUR_MS;
         };

@@ -64,7 +64,12 @@ final class OkxApi implements RestSource.Api {
 
     @Override
     public @Nullable Duration retention(DataKind kind) {
-        return kind == DataKind.CANDLES ? null : RETENTION;
+        return kind.hasInterval() ? null : RETENTION;
+    }
+
+    @Override
+    public @Nullable BigDecimal contractSize(Series series) throws IOException {
+        return series.isSpot() ? null : listing(series).contractSize();
     }
 
     @Override
@@ -80,6 +85,8 @@ final class OkxApi implements RestSource.Api {
                     listing,
                     switch (series.kind()) {
                         case CANDLES -> get("market/history-candles" + query + "&limit=300&bar=" + bar(series), 1);
+                        case MARKS ->
+                            get("market/history-mark-price-candles" + query + "&limit=100&bar=" + bar(series), 2);
                         case TRADES -> get("market/history-trades" + query + "&limit=100", 1);
                         case FUNDING -> get("public/funding-rate-history" + query + "&limit=100", 2);
                     });
@@ -117,6 +124,11 @@ final class OkxApi implements RestSource.Api {
                 case CANDLES -> {
                     if (Json.integer(row.path(8)) == 1) { // 0 is a candle that has not closed
                         rows.add(candle(row, series.isSpot()));
+                    }
+                }
+                case MARKS -> {
+                    if (Json.integer(row.path(5)) == 1) {
+                        rows.add(Json.markCandle(row));
                     }
                 }
                 case TRADES ->

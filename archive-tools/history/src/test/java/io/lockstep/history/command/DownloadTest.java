@@ -5,15 +5,23 @@ import static io.lockstep.history.VenueStandIn.HOUR;
 import static io.lockstep.history.VenueStandIn.ms;
 import static io.lockstep.history.VenueStandIn.price;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.log.Side;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.VenueStandIn;
 import io.lockstep.history.VenueStandIn.Fault;
 import io.lockstep.history.VenueStandIn.Request;
 import io.lockstep.history.cache.HistoryCache;
 import io.lockstep.history.cache.Row;
+import io.lockstep.history.cache.Selection;
 import io.lockstep.history.cache.Series;
+import io.lockstep.history.cache.Symbol;
 import io.lockstep.history.cache.TimeRange;
+import io.lockstep.marketfiles.MarketFiles;
+import io.lockstep.marketfiles.events.SourceInstrument;
+import io.lockstep.marketfiles.events.SourceListing;
+import io.lockstep.marketfiles.text.TextOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,6 +198,29 @@ final class DownloadTest {
     }
 
     @Test
+    void shouldDownloadWhatAFundingStrategyNeedsFromEveryExchange() throws IOException {
+        succeed("--venue binance,bybit --symbols BTC/USDT:USDT,okx:BTCUSDT.usdm --from 2025-01-01 --to 2025-02-03");
+        final Selection selection = new Selection(new HistoryCache(folder.resolve("cache")), null, null, null);
+        for (final String name : VenueRegistry.names()) {
+            assertThat(rows(name + " BTCUSDT.usdm 1h marks"))
+                    .hasSize(33 * 24)
+                    .allMatch(row -> ((Row.Candle) row).open().equals(price(row.timeMs())));
+            final List<Path> files =
+                    selection.files(List.of(Symbol.parse(name + ":BTCUSDT")), TimeRange.ALL, 0, _ -> {});
+            assertThat(MarketFiles.markPaths(files.stream().map(Path::toString).toList()))
+                    .hasSize(2);
+            try (var source = MarketFiles.open(files, TextOptions.NONE)) {
+                assertThat(source.instruments())
+                        .extracting(SourceInstrument::listing)
+                        .containsExactly(new SourceListing(
+                                name, "", name.equals("okx") ? 1_000_000 : 0, TimeUnit.HOURS.toNanos(8)));
+            }
+        }
+        assertThatThrownBy(() -> selection.files(List.of(Symbol.parse("BTCUSDT")), TimeRange.ALL, 0, _ -> {}))
+                .hasMessageContaining("binance:BTCUSDT or bybit:BTCUSDT or okx:BTCUSDT");
+    }
+
+    @Test
     void shouldResumeATruncatedFile() throws IOException {
         venue.faults.add(new Fault(".zip$", -1, "", ""));
         succeed(JANUARY);
@@ -351,7 +383,9 @@ final class DownloadTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --venue kraken --symbols BTCUSDT --from 2025-01-01                         | use binance or okx
+        --symbols okx:BTCUSDT,ETHUSDT --from 2025-01-01                            | ETHUSDT.spot names no exchange
+            --venue binance,okx --symbols BTCUSDT --from 2025-01-01 --interval 8h      | okx has no 8h candles
+            --venue kraken --symbols BTCUSDT --from 2025-01-01                         | use binance or okx
         --venue okx --symbols BTCUSDT --from 2025-01-01 --interval 8h              | okx has no 8h candles: use one of 1m,
         --venue okx --symbols BTCUSDT --from 2025-01-01 --interval 1M              | it must divide a day
         --venue okx --symbols ../BTC --from 2025-01-01                             | is not a symbol

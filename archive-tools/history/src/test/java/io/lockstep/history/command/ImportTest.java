@@ -77,6 +77,20 @@ final class ImportTest {
     }
 
     @Test
+    void shouldNotImportTwoExchangesIntoOneSeries() throws IOException {
+        assertThat(data(
+                        "import",
+                        "--venue=okx",
+                        "--market=spot",
+                        file("bybit_SHIBUSDT.csv", "2021-05-31", 48),
+                        file("okx_SHIBUSDT.csv", "2021-05-31", 24)))
+                .isZero();
+        assertThat(output)
+                .contains("is from bybit, and was skipped", "24 rows added")
+                .doesNotContain("48 rows");
+    }
+
+    @Test
     void shouldNameWhatAFileLacks() throws IOException {
         assertThat(data("import", "--venue", "x", file("SHIBUSDT.csv", "2021-05-31", 5)))
                 .isEqualTo(2);

@@ -44,7 +44,7 @@ public final class CacheFolder {
         }
         final String size = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
         if (!size.matches("\\d{1,10}(\\.\\d{1,8})?")) {
-            throw new IOException(file + " is corrupt: delete it, and download the symbol again");
+            throw new IOException(file + " must hold a contract size such as 0.01: correct or delete it");
         }
         return new BigDecimal(size)
                 .movePointLeft(SourceInstrument.USUAL_EXPONENT)

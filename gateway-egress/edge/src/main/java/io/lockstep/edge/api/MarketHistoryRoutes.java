@@ -1,7 +1,6 @@
 package io.lockstep.edge.api;
 
 import io.lockstep.codecs.log.Side;
-import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.json.Doc;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.http.ProblemType;
@@ -217,20 +216,11 @@ public final class MarketHistoryRoutes {
         return new Page(rows, following.isEmpty() ? null : time(following.getFirst()));
     }
 
-    /** Also accepts the cell's names for instruments, some of which end with the venue instead of the market. */
     private List<Series> series(Call call, DataKind kind) throws IOException {
-        final String name = required(call, "symbol", Function.identity());
-        final int dot = name.lastIndexOf('.');
-        final boolean endsWithVenue = dot > 0 && VenueRegistry.find(name.substring(dot + 1)) != null;
-        final Symbol symbol =
-                required(call, "symbol", text -> Symbol.parse(endsWithVenue ? text.substring(0, dot) : text));
-        final List<Series> found =
-                cache.series(endsWithVenue ? name.substring(dot + 1) : call.parameter("venue"), symbol).stream()
-                        .filter(each -> each.kind() == kind
-                                && (!endsWithVenue
-                                        || each.isSpot()
-                                        || each.symbol().equals(symbol)))
-                        .toList();
+        final Symbol symbol = required(call, "symbol", Symbol::parse);
+        final List<Series> found = cache.series(call.parameter("venue"), symbol).stream()
+                .filter(each -> each.kind() == kind)
+                .toList();
         if (found.isEmpty()) {
             throw notCached(kind + " of " + symbol);
         }

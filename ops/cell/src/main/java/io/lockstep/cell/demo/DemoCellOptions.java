@@ -146,6 +146,10 @@ final class DemoCellOptions {
                 .map(name -> Symbol.parse(name).orIn(Market.SPOT))
                 .distinct()
                 .toList()) {
+            if (!symbol.exchange().isEmpty() && !symbol.exchange().equals(VenueRegistry.DEFAULT.name())) {
+                throw new IllegalArgumentException("the demo's --symbols trade at " + VenueRegistry.DEFAULT.title()
+                        + ", but one is " + symbol + ": use lockstep init for other exchanges");
+            }
             final boolean isSpot = symbol.market() == Market.SPOT;
             final Venue venue = isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual();
             final int id = instruments.size();
