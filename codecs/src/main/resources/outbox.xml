@@ -206,6 +206,12 @@
         <field name="quoteAsset" id="10" type="Asset"/>
     </sbe:message>
 
+    <sbe:message name="ContractInfo" id="17" description="Precedes the ShardInfo of an instrument whose quantities are contracts.">
+        <field name="instrumentId" id="1" type="InstrumentId"/>
+        <field name="contractUnits" id="2" type="Units" description="What a quantity of 1 stands for: of the base asset, or of the quote asset where inverse."/>
+        <field name="settleAsset" id="3" type="Asset"/>
+    </sbe:message>
+
     <sbe:message name="StrategyInfo" id="6" description="What there is: a strategy.">
         <field name="strategyId" id="1" type="StrategyId"/>
         <field name="shardId" id="2" type="ShardId"/>

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from typing import NamedTuple
 
 from lockstep.bars import BarBuffer
+from lockstep.bridge.names import Names
 from lockstep.instrument import Instrument
 
 
@@ -23,10 +23,6 @@ class Leg(NamedTuple):
     rules: list[int]
 
 
-def _normalised(symbol: str) -> str:
-    return re.sub(r"[-/_]", "", symbol.upper())
-
-
 class Market:
     def __init__(
         self, symbols: list[str], timeframes: list[Timeframe], legs: list[Leg], *, has_detail_bars: bool
@@ -34,13 +30,12 @@ class Market:
         self.timeframes = timeframes
         self.main_period = -2 if has_detail_bars else -1
         """The index of the time frame that has the signal columns, and is the default."""
+        self._names = Names([each.names[-1] for each in legs])
         self._legs_by_name: dict[str, int] = {}
-        # A plain symbol means spot, if the bot also trades the perpetual.
-        for leg in sorted(range(len(legs)), key=lambda each: legs[each].rules[-1]):
-            for name in legs[leg].names:
-                self._legs_by_name.setdefault(_normalised(name), leg)
+        declared = self._names.assign(symbols)
         self.instruments = [
-            Instrument(leg, self._name(leg, [*symbols, *each.names]), each.rules) for leg, each in enumerate(legs)
+            Instrument(leg, declared.get(leg) or self._name(leg, each.names), each.rules)
+            for leg, each in enumerate(legs)
         ]
         self.by_symbol = {each.symbol: each for each in self.instruments}
         self.buffers = [
@@ -54,7 +49,7 @@ class Market:
                 each.main = self.main_buffers[each.instrument.leg]
 
     def _name(self, leg: int, candidates: list[str]) -> str:
-        return next((name for name in candidates if self._legs_by_name.get(_normalised(name)) == leg), candidates[-1])
+        return next((name for name in candidates if self._names.select(name) == [leg]), candidates[-1])
 
     def instrument(self, symbol: str) -> Instrument:
         if not isinstance(symbol, str):
@@ -62,10 +57,15 @@ class Market:
         known = self.by_symbol.get(symbol)
         if known is not None:
             return known
-        leg = self._legs_by_name.get(_normalised(symbol))
-        if leg is None:
-            raise ValueError(f"unknown symbol {symbol!r}: the bot trades {', '.join(self.by_symbol)}")
-        return self.instruments[leg]
+        if symbol not in self._legs_by_name:
+            legs = self._names.select(symbol)
+            if not legs:
+                raise ValueError(f"unknown symbol {symbol!r}: the bot trades {', '.join(self.by_symbol)}")
+            if len(legs) > 1:
+                choices = ", ".join(self.instruments[leg].symbol for leg in legs)
+                raise ValueError(f"ambiguous symbol {symbol!r}: use one of {choices}")
+            self._legs_by_name[symbol] = legs[0]
+        return self.instruments[self._legs_by_name[symbol]]
 
     def is_warm(self, symbol: str) -> bool:
         leg = self.instrument(symbol).leg

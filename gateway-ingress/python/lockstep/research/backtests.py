@@ -39,7 +39,7 @@ Candles = pd.DataFrame | Mapping[str, pd.DataFrame] | None
 _TIMES = ("time", "entry", "exit")
 _AMOUNTS = (
     "quantity price entryPrice exitPrice profit fees fee unrealised realised position open funding turnover"
-    " winRate profitFactor expectancy buyAndHoldPart value weight returnPart leverage"
+    " winRate profitFactor expectancy buyAndHoldPart value weight returnPart leverage coins"
 )
 _INTEGERS = ("orderId", "trades", "won")
 

@@ -6,7 +6,7 @@ const WEB = '../../main/resources/io/lockstep/edge/web';
 
 process.env.TZ = 'Asia/Kolkata'; // where no full hour is one in UTC
 const { amount, clock, signed } = await import(`${WEB}/format.js`);
-const { call, cell, command, connect, watch } = await import(`${WEB}/live.js`);
+const { call, cell, command, connect, inCoins, watch } = await import(`${WEB}/live.js`);
 const { barStart } = await import(`${WEB}/candles.js`);
 const { Steady } = await import(`${WEB}/steady.js`);
 const { isComplete, requestOf } = await import(`${WEB}/pages/order-form.js`);
@@ -189,4 +189,11 @@ test('a good state is unknown while the log or the edge is silent', async () => 
     Object.assign(cell, { link, figures: { summary: { lagMillis } } });
     assert.equal(['ACTIVE', 'LEADER', 'HALTED'].map((state) => State({ state }).props.children).join(), expected);
   }
+});
+
+test('contracts are shown in coins', () => {
+  cell.figures.summary = { data: { quotes: [{ name: 'BTC-USDT-SWAP.okx', coin: 'BTC', coinsPerContract: '0.01' }, { name: 'BTCUSDT.usdm' }] } };
+  assert.equal(inCoins('-40.5', 'BTC-USDT-SWAP.okx.short#3'), '−0.405 BTC');
+  assert.equal(inCoins('0.400', 'BTCUSDT.usdm#1'), '0.400');
+  delete cell.figures.summary;
 });

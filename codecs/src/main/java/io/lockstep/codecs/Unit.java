@@ -1,6 +1,8 @@
 package io.lockstep.codecs;
 
+import io.lockstep.codecs.venue.QuantityUnit;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -155,13 +157,24 @@ public record Unit(Kind kind, int exponent, String symbol) {
             case DECIMAL ->
                 Optional.ofNullable(RATIO_EXPONENTS.get(written))
                         .map(power -> BigDecimal.ONE.scaleByPowerOfTen(power - exponent));
-            case AMOUNT, COUNT -> Optional.empty();
+            case AMOUNT -> coinFactor(written);
+            case COUNT -> Optional.empty();
         };
+    }
+
+    /** A quantity of contracts, or of an asset such as 1000SHIB, may also be written in coins. */
+    private Optional<BigDecimal> coinFactor(String written) {
+        final QuantityUnit unit = QuantityUnit.ofLabel(symbol);
+        return written.equalsIgnoreCase(unit.coin())
+                ? Optional.of(BigDecimal.ONE
+                        .scaleByPowerOfTen(-exponent)
+                        .divide(unit.coins(BigDecimal.ONE), MathContext.DECIMAL128))
+                : Optional.empty();
     }
 
     /** The first word stands for a longer symbol, as in: contracts of 100 USD. */
     private boolean isSymbol(String written) {
-        return written.equalsIgnoreCase(symbol) || symbol.startsWith(written + " ");
+        return written.equalsIgnoreCase(symbol) || symbol.startsWith(written.toLowerCase(Locale.ROOT) + " ");
     }
 
     private static IllegalArgumentException invalid(String name, String rule, String text) {

@@ -124,8 +124,11 @@ public final class LogCommand implements Callable<Integer> {
         final Path archive = log.directory().resolve("archive");
         final LogRange range = part.of(archive, cell.readableEnd(log));
         final LineOutput out = new LineOutput(spec.commandLine().getOut());
-        final LogFilter filter =
-                new LogFilter(range, wantedTypes, shard == null ? null : new ShardFilter(shard), order);
+        final LogFilter filter = new LogFilter(
+                range,
+                wantedTypes,
+                shard == null ? null : ShardFilter.of(shard, new History(archive, range.to())),
+                order);
         final LogPrinter printer = new LogPrinter(out, filter, why);
         final Playhead playhead = new History(archive, range.to()).before(range.from(), printer);
         playhead.moveTo(range.to());

@@ -9,6 +9,7 @@ import io.lockstep.archivetools.why.StoryPage;
 import io.lockstep.archivetools.why.StoryText;
 import io.lockstep.archivetools.why.Why;
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.ShardName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,9 +149,9 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void tell(WhyQuery.OfTrade trade, Why why, LineOutput out) throws IOException {
         final Map<String, Long> orders = why.ordersOfTrade(trade.tradeId());
-        final List<String> meant = orders.keySet().stream()
-                .filter(shard -> trade.shard() == null || trade.shard().equalsIgnoreCase(shard))
-                .toList();
+        final List<String> shards = List.copyOf(orders.keySet());
+        final List<String> meant =
+                trade.shard() == null ? shards : ShardName.select(trade.shard(), shards, name -> name);
         if (meant.isEmpty()) {
             throw new IllegalArgumentException("there is no trade " + trade.tradeId()
                     + (orders.isEmpty() ? "" : " on that shard, only on " + orders.keySet()));

@@ -4,6 +4,7 @@ import io.lockstep.archivetools.page.HtmlTable;
 import io.lockstep.archivetools.page.HtmlTable.Cell;
 import io.lockstep.archivetools.text.UnitWords;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +34,33 @@ public final class RoundedTable {
 
     private RoundedTable() {}
 
-    public static HtmlTable of(String title, Table table) {
+    /** Omits the exchange if there is only one, and the coins if they equal the quantity.  */
+    private static Table forReading(Table table) {
+        final List<String> all = table.columns();
+        final List<String> shown = new ArrayList<>(all);
+        if (shown.remove("exchange")
+                && column(table, "exchange").stream().distinct().count() > 1) {
+            shown.add(Math.max(0, shown.indexOf("symbol")), "exchange");
+        }
+        final List<String> coins = List.of("coins", "coin");
+        if (shown.removeAll(coins) && !column(table, "coins").equals(column(table, "quantity"))) {
+            shown.addAll(shown.indexOf("quantity"), coins);
+        }
+        return Tables.table(
+                String.join(" ", shown),
+                table.rows(),
+                row -> Tables.row(
+                        shown.stream().map(name -> row.get(all.indexOf(name))).toArray()));
+    }
+
+    private static List<String> column(Table table, String name) {
+        return table.rows().stream()
+                .map(row -> Table.text(row.get(table.columns().indexOf(name))))
+                .toList();
+    }
+
+    public static HtmlTable of(String title, Table whole) {
+        final Table table = whole.columns().containsAll(List.of("symbol", "exchange")) ? forReading(whole) : whole;
         final List<List<@Nullable Object>> rows = table.rows();
         final List<String> columns = table.columns();
         final List<Cell> headings = IntStream.range(0, columns.size())

@@ -6,11 +6,14 @@ import io.lockstep.archivetools.metrics.Fill;
 import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.TradeStats;
+import io.lockstep.codecs.venue.InstrumentSpec;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.wire.Names;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the tables of a result. Money and quantities are exact decimals; ratios have eight significant digits. */
 public final class Tables {
+    /** The last columns of a table whose quantity is in the exchange's unit. */
+    public static final String COIN_COLUMNS = " exchange coins coin";
+
     private static final int UNITS = 8;
     private static final MathContext DIGITS = new MathContext(8);
 
@@ -65,31 +71,45 @@ public final class Tables {
 
     public static Table fills(Performance result, List<Fill> fills) {
         return table(
-                "time symbol market side quantity price fee feeAsset liquidity realised position orderId",
+                "time symbol market side quantity price fee feeAsset liquidity realised position orderId"
+                        + COIN_COLUMNS,
                 fills,
                 fill -> fill(fill, result.instrument(fill.shardId())));
     }
 
     private static List<@Nullable Object> fill(Fill fill, Instrument instrument) {
-        return row(
-                time(fill.timeNs()),
-                instrument.symbol(),
-                Words.market(instrument),
-                fill.isBuy() ? "buy" : "sell",
-                quantity(Math.abs(fill.lots()), instrument),
-                plain(BigDecimal.valueOf(fill.priceTicks(), -instrument.priceExponent())),
-                money(fill.feeUnits()),
-                instrument.settleAsset(),
-                fill.isMaker() ? "maker" : "taker",
-                money(fill.realisedUnits()),
-                quantity(fill.positionLots(), instrument),
-                BigDecimal.valueOf(fill.orderId()));
+        final BigDecimal quantity = quantity(Math.abs(fill.lots()), instrument);
+        return withCoins(
+                instrument,
+                quantity,
+                row(
+                        time(fill.timeNs()),
+                        instrument.symbol(),
+                        Words.market(instrument),
+                        fill.isBuy() ? "buy" : "sell",
+                        quantity,
+                        plain(BigDecimal.valueOf(fill.priceTicks(), -instrument.priceExponent())),
+                        money(fill.feeUnits()),
+                        instrument.settleAsset(),
+                        fill.isMaker() ? "maker" : "taker",
+                        money(fill.realisedUnits()),
+                        quantity(fill.positionLots(), instrument),
+                        BigDecimal.valueOf(fill.orderId())));
+    }
+
+    /** Appends the cells of {@link #COIN_COLUMNS}. */
+    public static List<@Nullable Object> withCoins(
+            Instrument instrument, BigDecimal quantity, List<@Nullable Object> cells) {
+        final InstrumentSpec spec = Names.spec(instrument);
+        final List<@Nullable Object> row = new ArrayList<>(cells);
+        row.addAll(row(spec.exchange(), plain(spec.amount(quantity)), spec.amountAsset()));
+        return row;
     }
 
     /** The profits add up to the total profit. */
     public static Table instruments(Performance result) {
         return table(
-                "symbol market profit trades won winRate profitFactor expectancy open fees funding buyAndHoldPart",
+                "symbol market profit trades won winRate profitFactor expectancy open fees funding buyAndHoldPart exchange",
                 result.markets(),
                 each -> row(
                         each.instrument().symbol(),
@@ -103,7 +123,8 @@ public final class Tables {
                         money(each.money().openUnits()),
                         money(each.money().feesUnits()),
                         money(each.money().fundingUnits()),
-                        ratio(each.buyAndHoldPart())));
+                        ratio(each.buyAndHoldPart()),
+                        Names.spec(each.instrument()).exchange()));
     }
 
     /** Closed trades by what closed them. */

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Collects the rows of a statement's tables. They cover all assets, and each amount is in the asset of its row. */
 final class Listings {
     private static final String FILL_COLUMNS =
-            "time account symbol market strategy side quantity price fee feeAsset liquidity realised orderId tradeId venueTime";
+            "time account symbol market strategy side quantity price fee feeAsset liquidity realised orderId tradeId venueTime"
+                    + Tables.COIN_COLUMNS;
 
     private record StrategyAsset(String strategy, String asset) {}
 
@@ -73,7 +74,7 @@ final class Listings {
                 new FeeGroup(fill.shard().id(), liquidity, fill.feeAsset()),
                 new FeeSum(1, fill.fee()),
                 (sum, more) -> new FeeSum(sum.fills + 1, sum.amount.add(more.amount)));
-        final List<@Nullable Object> row = row(
+        final List<@Nullable Object> cells = row(
                 Tables.time(nowNs),
                 shard(fill.shard().id()),
                 strategy,
@@ -87,6 +88,8 @@ final class Listings {
                 Long.toString(fill.orderId()),
                 Long.toString(fill.tradeId()),
                 fill.venueTime() == null ? null : Tables.time(EpochNanos.of(fill.venueTime())));
+        final List<@Nullable Object> row =
+                Tables.withCoins(shard(fill.shard().id()).instrument(), fill.quantity(), cells);
         if (fillCount++ == 0) {
             writeFillHeader();
         }
@@ -208,14 +211,14 @@ final class Listings {
     private Table trades(List<Trade> trades) {
         return Tables.table(
                 "account symbol market side entry exit quantity entryPrice exitPrice profit fees unrealised asset exitType"
-                        + " openedBy closedBy",
+                        + " openedBy closedBy" + Tables.COIN_COLUMNS,
                 trades.stream().sorted(Comparator.comparingLong(Trade::entryNs)).toList(),
                 trade -> trade(trade, shard(trade.shardId())));
     }
 
     private static List<@Nullable Object> trade(Trade trade, Shard shard) {
         final Instrument instrument = shard.instrument();
-        return row(
+        final List<@Nullable Object> cells = row(
                 shard,
                 trade.isLong() ? "long" : "short",
                 Tables.time(trade.entryNs()),
@@ -230,6 +233,7 @@ final class Listings {
                 trade.exitType().label(),
                 trade.entryReason(),
                 trade.exitReason());
+        return Tables.withCoins(instrument, Tables.quantity(trade.mostLots(), instrument), cells);
     }
 
     private Shard shard(int id) {

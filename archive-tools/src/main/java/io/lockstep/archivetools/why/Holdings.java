@@ -4,6 +4,7 @@ import io.lockstep.archivetools.history.DecodingWatcher;
 import io.lockstep.archivetools.history.History;
 import io.lockstep.archivetools.history.Playhead;
 import io.lockstep.archivetools.history.Watcher;
+import io.lockstep.archivetools.print.ShardFilter;
 import io.lockstep.archivetools.why.Holding.Change;
 import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
@@ -13,7 +14,6 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventListener;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -39,17 +39,8 @@ final class Holdings implements EventListener {
     /** @throws IllegalArgumentException if the log has no such shard */
     static Holding find(History history, String shard) throws IOException {
         final Playhead end = history.at(history.end(), new Watcher() {});
-        final List<String> known = new ArrayList<>();
-        for (int id = 0; id < end.state().shards().end(); id++) {
-            if (end.state().shards().find(id) != null) {
-                final String name = end.names().shard(id);
-                known.add(name);
-                if (shard.equalsIgnoreCase(name) || shard.equals(Integer.toString(id))) {
-                    return new Holdings(id).collect(history, name);
-                }
-            }
-        }
-        throw new IllegalArgumentException("unknown shard " + shard + ": the log has " + known);
+        final int id = ShardFilter.resolve(shard, end.state());
+        return new Holdings(id).collect(history, end.names().shard(id));
     }
 
     private Holding collect(History history, String name) throws IOException {

@@ -50,7 +50,8 @@ final class TraderChecksTest {
 
     private static CellStatus.Position position(
             String shard, String owner, String quantity, String stop, StopState state) {
-        return new CellStatus.Position(shard, owner, quantity, stop, state, BackstopState.CONFIRMED, null, null);
+        return new CellStatus.Position(
+                shard, owner, quantity, stop, state, BackstopState.CONFIRMED, null, null, "BTC", quantity, "BTC");
     }
 
     private static List<String> unprotected(String ledger, StopState ofShort) {

@@ -17,6 +17,9 @@ public record Coin(String name, long multiple) {
     private static final Pattern MILLION = Pattern.compile("1M(\\p{L}{3,})");
 
     public static Coin of(String baseAsset) {
+        if (baseAsset.indexOf('1') < 0) {
+            return new Coin(baseAsset, 1);
+        }
         final Matcher prefix = PREFIX.matcher(baseAsset);
         if (prefix.matches()) {
             return new Coin(prefix.group(2), Long.parseLong(prefix.group(1)));

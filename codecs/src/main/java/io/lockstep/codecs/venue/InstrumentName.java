@@ -68,6 +68,18 @@ public record InstrumentName(String exchange, @Nullable Kind market, String spel
         return name;
     }
 
+    /** As {@link #parse}, but takes any other text literally: data files have symbols such as ^GSPC and BRK.B. */
+    public static InstrumentName parseOrLiteral(String text) {
+        final InstrumentName parsed = tryParse(text);
+        if (parsed != null) {
+            return parsed;
+        }
+        final int dot = text.lastIndexOf('.');
+        final Kind market =
+                dot < 0 ? null : MARKET_SUFFIXES.get(text.substring(dot + 1).toLowerCase(Locale.ROOT));
+        return of("", market, market == null ? text : text.substring(0, dot));
+    }
+
     /** @return null if the text is no name, or names two exchanges or two markets */
     public static @Nullable InstrumentName tryParse(String text) {
         final String capitals = text.strip().toUpperCase(Locale.ROOT);
@@ -161,7 +173,7 @@ public record InstrumentName(String exchange, @Nullable Kind market, String spel
     public boolean matches(InstrumentName known) {
         return (exchange.isEmpty() || known.exchange.isEmpty() || exchange.equals(known.exchange))
                 && (market == null || known.market == null || isDerivative() == known.isDerivative())
-                && symbol().equals(known.symbol());
+                && symbol().replace("_", "").equals(known.symbol().replace("_", ""));
     }
 
     /**

@@ -88,16 +88,20 @@ public record InstrumentSpec(
         if (isInverse()) {
             throw new IllegalStateException(symbol + " is an inverse contract: its size is in " + quoteAsset);
         }
-        return contractSize.multiply(BigDecimal.valueOf(Coin.of(baseAsset).multiple()));
+        return amount(BigDecimal.ONE);
     }
 
     /** Converts a quantity in the exchange's unit to an amount of {@link #amountAsset}. */
     public BigDecimal amount(BigDecimal quantity) {
-        return quantity.multiply(isInverse() ? contractSize : coinsPerContract());
+        return quantityUnit().coins(quantity);
     }
 
     /** The coin; for an inverse contract, the quote asset. */
     public String amountAsset() {
-        return isInverse() ? quoteAsset : coin();
+        return quantityUnit().coin();
+    }
+
+    public QuantityUnit quantityUnit() {
+        return new QuantityUnit(contractSize, isInverse() ? quoteAsset : baseAsset);
     }
 }

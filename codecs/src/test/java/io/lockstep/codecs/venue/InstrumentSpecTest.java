@@ -2,6 +2,7 @@ package io.lockstep.codecs.venue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.Venue;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,20 @@ final class InstrumentSpecTest {
         final var spec = InstrumentSpec.of(Venue.BINANCE_USDM, asset + "USDT", asset, "USDT", "USDT", 100_000_000, 0);
         assertThat(spec.coin()).isEqualTo(coin);
         assertThat(spec.coinsPerContract()).isEqualByComparingTo(coins);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BTC, 40 BTC, ''",
+        "contracts of 0.01 BTC, 0.4 BTC, ' (40 contracts)'",
+        "1000SHIB, 40000 SHIB, ' (40 x 1000SHIB)'"
+    })
+    void shouldShowAndAcceptCoins(String label, String coins, String own) {
+        final QuantityUnit unit = QuantityUnit.ofLabel(label);
+        assertThat(unit.label()).isEqualTo(label);
+        assertThat(unit.text(BigDecimal.valueOf(40))).isEqualTo(coins + own);
+        assertThat(Unit.amount(-2, label).parse("quantity", coins)).isEqualTo(4000);
+        assertThat(Unit.amount(-2, label).parse("quantity", "40")).isEqualTo(4000);
     }
 
     @Test

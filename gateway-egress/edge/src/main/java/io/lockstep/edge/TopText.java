@@ -53,7 +53,7 @@ final class TopText {
                     shard.book().feedState(),
                     Decimal.price(instrument, shard.book().bidTicks()),
                     Decimal.price(instrument, shard.book().askTicks()),
-                    Decimal.quantity(instrument, shard.position().lots())));
+                    names.coins(shard.shardId(), shard.position().lots())));
         }
         lines.add("");
         lines.add("open orders " + state.orders().openCount() + "   strategies " + strategies(state));

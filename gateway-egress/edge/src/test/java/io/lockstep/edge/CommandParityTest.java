@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.CheckpointRequestEncoder;
 import io.lockstep.codecs.log.DirectoryQueryEncoder;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentQueryEncoder;
+import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.LedgerQueryEncoder;
 import io.lockstep.codecs.log.LevelRaisedEncoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
@@ -16,6 +18,7 @@ import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.ShardStatusQueryEncoder;
 import io.lockstep.codecs.log.SourceHelloEncoder;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.PlaceOrder;
@@ -23,6 +26,8 @@ import io.lockstep.commands.json.RecordBinder;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.CommandMain;
 import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import java.io.IOException;
@@ -180,6 +185,52 @@ final class CommandParityTest {
             run(cliCell, 2);
             run(apiCell, 2);
         }
+    }
+
+    @Test
+    void shouldTakeAnExchangeAndCoinsInBothInterfaces() throws IOException, InterruptedException {
+        final FeedTerms terms =
+                new FeedTerms(InstrumentStatus.TRADING, "USDT", 0, ONE / 100, 0, 0, 0, 0, FeedTerms.EIGHT_HOURS_NS, 0);
+        for (final PlayCell cell : List.of(cliCell, apiCell)) {
+            cell.addInstrument(
+                    new FeedInstrument(
+                            4,
+                            Venue.OKX_SWAP,
+                            InstrumentKind.LINEAR_PERPETUAL,
+                            "BTC-USDT-SWAP",
+                            "BTC",
+                            "USDT",
+                            -1,
+                            -2,
+                            1,
+                            1,
+                            1,
+                            1_000_000,
+                            0,
+                            terms),
+                    1);
+            run(cell, 20);
+        }
+        assertThat(commandLine("operator", "submit --shard BTC/USDT:USDT BUY 0.0005BTC"))
+                .isOne();
+        assertThat(printed.toString()).contains("is ambiguous", "[BTCUSDT.usdm#1, BTC-USDT-SWAP.okx#1]");
+
+        final String holding = "0.0005 BTC (0.05 contracts) on BTC-USDT-SWAP.okx#1";
+        commandLine("operator", "submit --shard okx:BTC/USDT:USDT BUY 0.0005BTC");
+        assertThat(printed.toString()).contains(holding);
+        run(cliCell, 20);
+        commandLine("operator", "show");
+        assertThat(printed.toString()).contains(holding);
+
+        assertThat(request(
+                                "operator",
+                                "POST /v1/orders 'shard': 'okx:BTCUSDT', 'side': 'BUY', 'quantity': '0.0005 BTC'")
+                        .statusCode())
+                .isEqualTo(200);
+        run(apiCell, 20);
+        assertThat(request("operator", "GET /v1/positions").body())
+                .contains("'quantity':'0.05','quantityAsset':'contracts of 0.01 BTC','coins':'0.0005','coin':'BTC'"
+                        .replace('\'', '"'));
     }
 
     /** The released meanings of a number without a unit differ, and scripts rely on both. */

@@ -1,9 +1,9 @@
 package io.lockstep.python;
 
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -156,37 +156,57 @@ public record BotSpec(
     /**
      * Finds the bot's symbols among instruments, and returns them in the bot's order. A symbol without a market prefers spot.
      *
-     * @throws BotException at the line of the symbols, if one is missing
+     * @throws BotException at the line of the symbols, if one is missing or ambiguous
      */
-    public <T> List<T> select(List<T> candidates, Function<T, String> symbolOf, Predicate<T> isSpot)
-            throws BotException {
-        final Function<T, String> nameOf = each -> symbolOf.apply(each) + (isSpot.test(each) ? ".spot" : ".usdm");
+    public <T> List<T> select(List<T> candidates, Function<T, InstrumentName> nameOf) throws BotException {
+        final List<InstrumentName> names = candidates.stream().map(nameOf).toList();
         final List<T> selected = new ArrayList<>();
         for (final String symbol : symbols) {
-            final T found = candidates.stream()
-                    .filter(each -> isSame(symbol, symbolOf.apply(each)) || isSame(symbol, nameOf.apply(each)))
-                    .min(Comparator.comparing(each -> !isSpot.test(each)))
-                    .orElseThrow(() -> new BotException(symbolsLocation + ": unknown symbol " + symbol + ": use one of "
-                            + candidates.stream().map(nameOf).distinct().collect(Collectors.joining(", "))));
+            final InstrumentName name =
+                    resolve(symbol, names.stream().distinct().toList());
+            final T found = candidates.get(names.indexOf(name));
             if (selected.contains(found)) {
                 throw new BotException(
-                        symbolsLocation + ": symbols names " + nameOf.apply(found) + " twice: remove one");
+                        symbolsLocation + ": symbols names " + text(List.of(name)) + " twice: remove one");
             }
             selected.add(found);
         }
-        return symbols.isEmpty() ? candidates : selected;
+        return symbols.isEmpty() ? preferring(candidates, each -> isAtOwnExchange(nameOf.apply(each))) : selected;
+    }
+
+    private InstrumentName resolve(String symbol, List<InstrumentName> known) throws BotException {
+        final InstrumentName typed = InstrumentName.parseOrLiteral(symbol);
+        final List<InstrumentName> matching =
+                preferring(known.stream().filter(typed::matches).toList(), this::isAtOwnExchange);
+        final List<InstrumentName> found =
+                typed.select(preferring(matching, each -> !each.isDerivative()), each -> each);
+        if (found.size() != 1) {
+            throw new BotException(symbolsLocation + (found.isEmpty() ? ": unknown" : ": ambiguous") + " symbol "
+                    + symbol + ": use one of " + text(found.isEmpty() ? known : found));
+        }
+        return found.getFirst();
+    }
+
+    /** Freqtrade's ids may continue with a market, as in binanceusdm. */
+    private boolean isAtOwnExchange(InstrumentName name) {
+        return freqtrade.exchange().toLowerCase(Locale.ROOT).contains(name.exchange());
+    }
+
+    /** The items that pass a test, or all if none does. */
+    private static <T> List<T> preferring(List<T> all, Predicate<T> test) {
+        final List<T> passing = all.stream().filter(test).toList();
+        return passing.isEmpty() ? all : passing;
+    }
+
+    private static String text(List<InstrumentName> names) {
+        return names.stream().map(each -> each.spelling() + "." + each.suffix()).collect(Collectors.joining(", "));
     }
 
     /** Whether the bot's symbols could select this instrument. */
-    public boolean lists(String symbol, boolean isSpot) {
+    public boolean lists(InstrumentName instrument) {
         return symbols.isEmpty()
                 || !pairList.isEmpty()
                 || symbols.stream()
-                        .anyMatch(each -> isSame(each, symbol) || isSame(each, symbol + (isSpot ? ".spot" : ".usdm")));
-    }
-
-    private static boolean isSame(String symbol, String other) {
-        final String ignored = "(?i)-SWAP(?=\\.)|[-/_]";
-        return symbol.replaceAll(ignored, "").equalsIgnoreCase(other.replaceAll(ignored, ""));
+                        .anyMatch(each -> InstrumentName.parseOrLiteral(each).matches(instrument));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.ShardName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,11 @@ final class BotProcessTest {
             assertThatThrownBy(() -> spec.params().getLast().parse("0.6")).hasMessageContaining("at most 0.5");
             assertThat(select(spec, "ETHUSDT spot", "ETHUSDT swap", "BTCUSDT swap", "BTCUSDT spot"))
                     .containsExactly("BTCUSDT spot", "ETHUSDT swap");
+            assertThat(select(spec, "BTC-USDT okx", "ETHUSDT linear", "ETHUSDT swap"))
+                    .containsExactlyInAnyOrder("BTC-USDT okx", "ETHUSDT swap");
+            assertThatThrownBy(() -> select(spec, "BTCUSDT spot", "ETHUSDT linear", "ETH-USDT-SWAP okx"))
+                    .hasMessageEndingWith(
+                            "ambiguous symbol ETHUSDT.usdm: use one of ETHUSDT.linear, ETH-USDT-SWAP.okx");
             assertThatThrownBy(() -> select(spec, "BTCUSDT swap", "ETHUSDT spot"))
                     .hasMessageEndingWith(
                             "idle.py:5: unknown symbol ETHUSDT.usdm: use one of BTCUSDT.usdm, ETHUSDT.spot");
@@ -61,7 +67,9 @@ final class BotProcessTest {
     }
 
     private static List<String> select(BotSpec spec, String... instruments) throws BotException {
-        return spec.select(List.of(instruments), each -> each.substring(0, 7), each -> each.endsWith("spot"));
+        return spec.select(
+                List.of(instruments),
+                each -> ShardName.instrument(each.replace(" swap", ".usdm").replace(' ', '.')));
     }
 
     @Test

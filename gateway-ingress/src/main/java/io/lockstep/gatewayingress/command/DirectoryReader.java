@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.outbox.ContractInfoDecoder;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
 import io.lockstep.codecs.outbox.MarginInfoDecoder;
@@ -43,6 +44,8 @@ public final class DirectoryReader {
     /** @param reportingAsset of the whole cell; empty if none is set */
     record ShardReport(ShardStatus status, String reportingAsset) {}
 
+    private record Contract(long units, String settleAsset) {}
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstrumentInfoDecoder instrumentInfo = new InstrumentInfoDecoder();
     private final ShardInfoDecoder shardInfo = new ShardInfoDecoder();
@@ -52,6 +55,7 @@ public final class DirectoryReader {
     private final OrdersOpenedDecoder ordersOpened = new OrdersOpenedDecoder();
 
     private final Map<Integer, Instrument> instruments = new HashMap<>();
+    private final Map<Integer, Contract> contracts = new HashMap<>();
     private final Map<Integer, Directory.Shard> shards = new TreeMap<>();
     private final Map<Integer, Directory.Strategy> strategies = new TreeMap<>();
     private final Map<Integer, Parameter> parameters = new TreeMap<>();
@@ -74,6 +78,10 @@ public final class DirectoryReader {
         switch (header.templateId()) {
             case InstrumentInfoDecoder.TEMPLATE_ID ->
                 onInstrument(instrumentInfo.wrapAndApplyHeader(buffer, offset, header));
+            case ContractInfoDecoder.TEMPLATE_ID -> {
+                final var m = new ContractInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                contracts.put(m.instrumentId(), new Contract(m.contractUnits(), m.settleAsset()));
+            }
             case ShardInfoDecoder.TEMPLATE_ID -> onShard(shardInfo.wrapAndApplyHeader(buffer, offset, header));
             case StrategyInfoDecoder.TEMPLATE_ID -> onStrategy(strategyInfo.wrapAndApplyHeader(buffer, offset, header));
             case DirectoryEndDecoder.TEMPLATE_ID -> onEnd(directoryEnd.wrapAndApplyHeader(buffer, offset, header));
@@ -115,9 +123,15 @@ public final class DirectoryReader {
         final Venue venue = m.venue();
         final String symbol = m.symbol();
         final boolean countsContracts = VenueRegistry.market(venue).countsContracts();
-        // The response lacks the settlement asset. Inverse contracts, which are quoted in USD, settle in the base
-        // asset.
-        final boolean isInverse = countsContracts && m.quoteAsset().equals("USD");
+        final Contract contract = contracts.get(m.instrumentId());
+        // Below level 10, the response lacks the contract. Inverse ones are quoted in USD.
+        final boolean isInverse = contract == null
+                ? countsContracts && m.quoteAsset().equals("USD")
+                : contract.settleAsset().equals(m.baseAsset());
+        final String unit = contract == null
+                ? "contracts"
+                : "contracts of "
+                        + Unit.money(isInverse ? m.quoteAsset() : m.baseAsset()).format(contract.units());
         shards.put(
                 m.shardId(),
                 new Directory.Shard(
@@ -132,7 +146,7 @@ public final class DirectoryReader {
                         m.instrumentId(),
                         PositionSide.valueOf(m.positionSide().name()),
                         Unit.amount(m.priceExponent(), m.quoteAsset()),
-                        Unit.amount(m.quantityExponent(), countsContracts ? "contracts" : m.baseAsset()),
+                        Unit.amount(m.quantityExponent(), countsContracts ? unit : m.baseAsset()),
                         m.baseAsset(),
                         isInverse ? m.baseAsset() : m.quoteAsset()));
     }

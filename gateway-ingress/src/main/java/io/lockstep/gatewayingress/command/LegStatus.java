@@ -47,7 +47,7 @@ record LegStatus(
 
     /** One line for {@code command show}. */
     String text(Directory.Shard shard) {
-        return "position " + shard.quantities().format(positionLots) + ", PnL "
+        return "position " + shard.quantityText(positionLots) + ", PnL "
                 + Unit.money(shard.settleAsset()).format(pnlUnits)
                 + (stopTicks == 0 ? "" : ", stop " + shard.prices().number(stopTicks))
                 + (takeTicks == 0 ? "" : ", take-profit " + shard.prices().number(takeTicks))

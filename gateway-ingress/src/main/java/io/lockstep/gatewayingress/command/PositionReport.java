@@ -131,12 +131,12 @@ final class PositionReport {
         return OwnedPositions.text(
                         shard.name(),
                         owner == null ? OwnedPosition.UNASSIGNED : owner.name(),
-                        shard.quantities().format(position.lots()),
+                        shard.quantityText(position.lots()),
                         position.stopTicks() == 0 ? "" : shard.prices().number(position.stopTicks()),
                         position.state())
                 + OwnedPositions.backstopText(
                         position.backstop().state(),
-                        shard.quantities().format(position.backstop().lots()),
+                        shard.quantityText(position.backstop().lots()),
                         shard.prices().number(position.backstop().ticks()));
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.backtest.run.CellFile;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.codecs.log.InstrumentKind;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.python.BotException;
@@ -131,7 +132,7 @@ final class BotArguments {
 
     private static List<FeedInstrument> select(BotSpec spec, PastMarket market) throws BotException {
         try {
-            return spec.select(market.instruments(), FeedInstrument::symbol, BotArguments::isSpot);
+            return spec.select(market.instruments(), each -> InstrumentName.of(each.venue(), each.symbol()));
         } catch (BotException e) {
             final boolean lacksSpot = spec.symbols().stream().anyMatch(symbol -> symbol.endsWith(".spot"))
                     && market.instruments().stream().noneMatch(BotArguments::isSpot);

@@ -73,6 +73,24 @@ final class PortfolioApiTest {
     }
 
     @Test
+    void shouldFindAnInstrumentByAnyOfItsNames() {
+        PaperMarket.portfolio(
+                portfolio -> {
+                    assertThat(portfolio.instrument("binance:BTC/USDT:USDT"))
+                            .isSameAs(portfolio.instrument("BTCUSDT.usdm"));
+                    assertThatThrownBy(() -> portfolio.instrument("btc/usdt"))
+                            .hasMessageContainingAll("several", "BTCUSDT.spot#", "BTCUSDT.usdm#");
+                    assertThatThrownBy(() -> portfolio.instrument("okx:BTCUSDT"))
+                            .hasMessageContaining("no instrument");
+                    calls.add("declared");
+                    return onBars(_ -> {});
+                },
+                "BTCUSDT.spot",
+                "BTCUSDT.usdm");
+        assertThat(calls).contains("declared");
+    }
+
+    @Test
     void shouldRotateWithAllOfItsEquityAndSellFirst() {
         final PaperMarket market = PaperMarket.portfolio(
                 portfolio -> {

@@ -27,6 +27,9 @@ public interface Answers {
 
     void shardInfo(long sessionId, Shard shard);
 
+    /** Sends nothing unless the quantities are contracts. */
+    void contractInfo(long sessionId, Instrument instrument);
+
     void strategyInfo(long sessionId, StrategySlot strategy);
 
     /** Behind the last shard and strategy: how many there are. */

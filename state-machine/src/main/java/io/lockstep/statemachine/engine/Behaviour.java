@@ -287,6 +287,10 @@ public enum Behaviour {
             10,
             "When a shard leaves a hook, signals up to the time of its last one become late.",
             "A repeated signal traded again if its shard had been removed and added since."),
+    INSTRUMENT_NAMES(
+            10,
+            "The directory states contract sizes, and a portfolio finds an instrument by any of its names, such as `okx:BTC/USDT:USDT`.",
+            "Commands could not show contracts as coins, and a strategy had to use each exchange's spelling."),
     DISTANT_TIMERS(
             10,
             "A strategy's timer never fires if its delay exceeds the range of the clock.",

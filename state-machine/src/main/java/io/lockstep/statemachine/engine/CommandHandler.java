@@ -269,6 +269,9 @@ final class CommandHandler implements CommandInputs {
             final Shard shard = shards.find(id);
             if (shard != null) {
                 shardCount++;
+                if (levels.has(Behaviour.INSTRUMENT_NAMES)) {
+                    out.contractInfo(sessionId, shard.instrument());
+                }
                 out.shardInfo(sessionId, shard);
             }
         }

@@ -1,5 +1,7 @@
 package io.lockstep.statemachine.hosting;
 
+import io.lockstep.codecs.ShardName;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -52,6 +54,9 @@ final class HostedPortfolio implements Portfolio {
     private final HostedInstrument[] all;
     private final List<Instrument> instruments;
     private final Slots<HostedInstrument> byShard = new Slots<>();
+    /** A cache, because strategies look names up in every callback. */
+    private final Map<String, Instrument> byName = new TreeMap<>();
+
     private final Ranking ranking;
     private final Calculations calculations;
     private final Slots<HostedCalculation> declaredCalculations = new Slots<>();
@@ -140,6 +145,29 @@ final class HostedPortfolio implements Portfolio {
 
     @Override
     public Instrument instrument(String symbol) {
+        return context.has(Behaviour.INSTRUMENT_NAMES)
+                ? byName.computeIfAbsent(symbol, this::resolve)
+                : withExactName(symbol);
+    }
+
+    private Instrument resolve(String symbol) {
+        final List<HostedInstrument> known = List.of(all);
+        final List<HostedInstrument> exact =
+                known.stream().filter(each -> each.matches(symbol)).toList();
+        final List<HostedInstrument> found =
+                exact.isEmpty() ? ShardName.select(symbol, known, HostedInstrument::name) : exact;
+        if (found.size() != 1) {
+            throw new IllegalArgumentException((found.isEmpty()
+                            ? "the portfolio has no instrument " + symbol
+                            : symbol + " matches several instruments")
+                    + ": use one of "
+                    + (found.isEmpty() ? known : found)
+                            .stream().map(HostedInstrument::name).toList());
+        }
+        return found.getFirst();
+    }
+
+    private Instrument withExactName(String symbol) {
         Instrument found = null;
         for (HostedInstrument each : all) {
             if (each.matches(symbol)) {

@@ -4,7 +4,9 @@ import static io.lockstep.statemachine.wire.LogLine.other;
 
 import io.lockstep.codecs.ClientOrderId;
 import io.lockstep.codecs.OwnerTags;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.outbox.CancelAttemptDecoder;
+import io.lockstep.codecs.outbox.ContractInfoDecoder;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InputAckDecoder;
 import io.lockstep.codecs.outbox.InputRejectedDecoder;
@@ -96,6 +98,15 @@ final class AnswerText {
                         m.shardId(),
                         LogLine.NO_ORDER,
                         "shard " + m.shardId() + " is " + names.shard(m.shardId()));
+            }
+            case ContractInfoDecoder.TEMPLATE_ID -> {
+                final var m = new ContractInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield new LogLine(
+                        "ContractInfo",
+                        LogLine.NO_SHARD,
+                        LogLine.NO_ORDER,
+                        names.instrument(m.instrumentId()) + " has the contract size "
+                                + Unit.money("").number(m.contractUnits()));
             }
             case StrategyInfoDecoder.TEMPLATE_ID -> {
                 final var m = new StrategyInfoDecoder().wrapAndApplyHeader(buffer, offset, header);

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.WideUnits;
+import io.lockstep.codecs.venue.InstrumentSpec;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -18,9 +19,6 @@ import java.util.Locale;
 /** What people call the things that have numbers, and their numbers as decimals: looked up in the engine's state. */
 public final class Names {
     static final int NONE = 65_535;
-
-    /** Of any asset, in units. */
-    private static final long ONE = 100_000_000;
 
     private final EngineState state;
 
@@ -89,10 +87,26 @@ public final class Names {
 
     /** What an instrument's quantities count: an asset, or contracts of so much of it. */
     public static String quantityUnit(Instrument instrument) {
-        final String asset = instrument.kind().isInverse() ? instrument.quoteAsset() : instrument.baseAsset();
-        return instrument.contractUnits() == ONE
-                ? asset
-                : "contracts of " + Decimals.plain(instrument.contractUnits(), Instrument.UNIT_EXPONENT) + " " + asset;
+        return spec(instrument).quantityUnit().label();
+    }
+
+    public static InstrumentSpec spec(Instrument instrument) {
+        return InstrumentSpec.of(
+                instrument.venue(),
+                instrument.symbol(),
+                instrument.baseAsset(),
+                instrument.quoteAsset(),
+                instrument.settleAsset(),
+                instrument.contractUnits(),
+                instrument.fundingIntervalNs());
+    }
+
+    /** A quantity for people; see {@code QuantityUnit.shortText}. */
+    public String coins(int shardId, long lots) {
+        final Shard shard = state.shards().find(shardId);
+        return shard == null
+                ? Long.toString(lots)
+                : spec(shard.instrument()).quantityUnit().shortText(quantity(shardId, lots));
     }
 
     /** The unit of a strategy parameter, or of a limit, that applies to an instrument. */

@@ -5,6 +5,7 @@ import static io.lockstep.statemachine.wire.WireEnums.code;
 
 import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.outbox.CancelAttemptEncoder;
+import io.lockstep.codecs.outbox.ContractInfoEncoder;
 import io.lockstep.codecs.outbox.DirectoryEndEncoder;
 import io.lockstep.codecs.outbox.InputAckEncoder;
 import io.lockstep.codecs.outbox.InputRejectedEncoder;
@@ -25,6 +26,7 @@ import io.lockstep.codecs.outbox.SourceWelcomeEncoder;
 import io.lockstep.codecs.outbox.StrategyInfoEncoder;
 import io.lockstep.codecs.outbox.StrategyState;
 import io.lockstep.codecs.outbox.Venue;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RecoveryState;
@@ -50,6 +52,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
     private final InputRejectedEncoder inputRejected = new InputRejectedEncoder();
     private final InstrumentInfoEncoder instrumentInfo = new InstrumentInfoEncoder();
     private final ShardInfoEncoder shardInfo = new ShardInfoEncoder();
+    private final ContractInfoEncoder contractInfo = new ContractInfoEncoder();
     private final StrategyInfoEncoder strategyInfo = new StrategyInfoEncoder();
     private final DirectoryEndEncoder directoryEnd = new DirectoryEndEncoder();
     private final ParameterInfoEncoder parameterInfo = new ParameterInfoEncoder();
@@ -105,6 +108,18 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .quantityExponent((byte) instrument.quantityExponent())
                 .symbol(instrument.symbol());
         say(sessionId, instrumentInfo.encodedLength());
+    }
+
+    @Override
+    public void contractInfo(long sessionId, Instrument instrument) {
+        if (VenueRegistry.market(instrument.venue()).countsContracts()) {
+            contractInfo
+                    .wrapAndApplyHeader(buffer, 0, header)
+                    .instrumentId(instrument.instrumentId())
+                    .contractUnits(instrument.contractUnits())
+                    .settleAsset(instrument.settleAsset());
+            say(sessionId, contractInfo.encodedLength());
+        }
     }
 
     @Override

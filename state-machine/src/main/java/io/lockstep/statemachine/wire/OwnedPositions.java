@@ -36,12 +36,12 @@ public final class OwnedPositions {
         return text(
                         names.shard(id),
                         owner(names, position),
-                        names.quantity(id, position.lots()),
+                        names.coins(id, position.lots()),
                         position.stopTicks() == 0 ? "" : names.price(id, position.stopTicks()),
                         position.state())
                 + backstopText(
                         position.backstop().state(),
-                        names.quantity(id, position.backstop().lots()),
+                        names.coins(id, position.backstop().lots()),
                         names.price(id, position.backstop().ticks()));
     }
 

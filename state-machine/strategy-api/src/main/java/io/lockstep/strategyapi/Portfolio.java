@@ -22,7 +22,8 @@ public interface Portfolio extends Explainer {
      * {@return the instrument with a symbol}
      *
      * @param symbol {@code BTCUSDT}; if that is ambiguous, with the market ({@code BTCUSDT.spot}, {@code BTCUSDT.usdm}, {@code
-     *     BTC-USDT.okx}) and if necessary the account ({@code BTCUSDT.spot#1})
+     *     BTC-USDT.okx}) and if necessary the account ({@code BTCUSDT.spot#1}). A prefix names the exchange:
+     *     {@code okx:BTC/USDT:USDT}
      * @throws IllegalArgumentException unless exactly one instrument matches
      */
     Instrument instrument(String symbol);

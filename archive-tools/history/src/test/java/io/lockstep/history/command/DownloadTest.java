@@ -204,7 +204,7 @@ final class DownloadTest {
         for (final String name : VenueRegistry.names()) {
             assertThat(rows(name + " BTCUSDT.usdm 1h marks"))
                     .hasSize(33 * 24)
-                    .allMatch(row -> ((Row.Candle) row).open().equals(price(row.timeMs())));
+                    .allMatch(row -> ((Row.Candle) row).open().compareTo(price(row.timeMs())) == 0);
             final List<Path> files =
                     selection.files(List.of(Symbol.parse(name + ":BTCUSDT")), TimeRange.ALL, 0, _ -> {});
             assertThat(MarketFiles.markPaths(files.stream().map(Path::toString).toList()))

@@ -1,6 +1,7 @@
 package io.lockstep.edge.api;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.lockstep.codecs.ShardName;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.edge.http.Problem;
@@ -18,6 +19,7 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Quotes;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Section;
+import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Instrument;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Routes for order books and time series: candles, volumes and cumulative PnL. */
 public final class ChartRoutes {
@@ -142,20 +145,29 @@ public final class ChartRoutes {
     private Instrument instrument(Call call) {
         final String wanted = call.path("instrument");
         return replica.ask(host -> {
-            final Names names = new Names(host.state());
             final Book book = wanted.matches("[0-9]{1,9}")
                     ? host.state().books().find(Integer.parseInt(wanted))
-                    : Section.all(host.state().shards()).stream()
-                            .map(Shard::book)
-                            .filter(each -> names.instrument(each.instrument().instrumentId())
-                                    .equalsIgnoreCase(wanted))
-                            .findFirst()
-                            .orElse(null);
+                    : bookNamed(host.state(), wanted);
             if (book == null) {
                 throw unknownInstrument(call);
             }
             return book.instrument();
         });
+    }
+
+    private static @Nullable Book bookNamed(EngineState state, String wanted) {
+        final Names names = new Names(state);
+        final Function<Book, String> nameOf =
+                book -> names.instrument(book.instrument().instrumentId());
+        final List<Book> named = ShardName.select(
+                wanted,
+                Section.all(state.shards()).stream().map(Shard::book).distinct().toList(),
+                nameOf);
+        if (named.size() > 1) {
+            throw new Problem(ProblemType.NOT_FOUND, "instrument " + wanted + " is ambiguous")
+                    .withRemedy("Use one of " + named.stream().map(nameOf).toList() + ".");
+        }
+        return named.isEmpty() ? null : named.getFirst();
     }
 
     private static Problem unknownInstrument(Call call) {

@@ -1,5 +1,6 @@
 package io.lockstep.edge.api;
 
+import io.lockstep.codecs.ShardName;
 import io.lockstep.edge.http.Problem;
 import io.lockstep.edge.model.Fill;
 import io.lockstep.edge.model.Order;
@@ -7,7 +8,6 @@ import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Section;
 import io.lockstep.edge.view.TradeRecord;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.wire.Names;
 import java.time.Instant;
@@ -50,14 +50,21 @@ record HistoryFilter(
 
     private static String shardName(EngineState state, String nameOrNumber) {
         final Names names = new Names(state);
-        final Shard shard = Section.shard(state, names, nameOrNumber);
-        if (shard == null) {
-            final List<String> known = Section.all(state.shards()).stream()
-                    .map(each -> names.shard(each.shardId()))
-                    .toList();
-            throw Problem.invalid("shard", "\"" + nameOrNumber + "\" does not exist", "Use one of " + known + ".");
+        if (nameOrNumber.matches("[0-9]{1,9}") && state.shards().find(Integer.parseInt(nameOrNumber)) != null) {
+            return names.shard(Integer.parseInt(nameOrNumber));
         }
-        return names.shard(shard.shardId());
+        final List<String> known = Section.all(state.shards()).stream()
+                .map(each -> names.shard(each.shardId()))
+                .distinct()
+                .toList();
+        final List<String> named = ShardName.select(nameOrNumber, known, name -> name);
+        if (named.size() != 1) {
+            throw Problem.invalid(
+                    "shard",
+                    "\"" + nameOrNumber + (named.isEmpty() ? "\" does not exist" : "\" is ambiguous"),
+                    "Use one of " + (named.isEmpty() ? known : named) + ".");
+        }
+        return named.getFirst();
     }
 
     private static Instant time(Call call, String name, Instant absent) {

@@ -1,5 +1,6 @@
 package io.lockstep.edge.hooks;
 
+import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.log.SignalReceivedEncoder;
 import io.lockstep.commands.input.LogInput;
@@ -105,9 +106,16 @@ public final class SignalValidator {
                 .filter(each -> names.shard(each.shardId()).equalsIgnoreCase(symbol)
                         || pair(each.instrument().symbol()).equals(pair(symbol)))
                 .toList();
-        final List<Shard> matches = named.stream()
+        final List<Shard> ofMarket = named.stream()
                 .filter(each -> named.size() == 1 || each.instrument().kind().isSpot() != isPerpetual)
                 .toList();
+        // The prefix is the exchange of the chart, so it counts only if the symbol alone does not decide.
+        final List<Shard> matches = ofMarket.size() == 1
+                ? ofMarket
+                : ShardName.select(
+                        symbol.replaceFirst("(?i)\\.P$", ".perp"),
+                        ofMarket.isEmpty() ? shards : ofMarket,
+                        each -> names.shard(each.shardId()));
         if (matches.size() != 1) {
             throw invalid(
                     "symbol",

@@ -21,6 +21,11 @@ public record ClosedTrade(
         Decimal quantity,
 
         String quantityAsset,
+        @Doc("The quantity as an amount of coin") Decimal coins,
+
+        @Doc("SHIB also for 1000SHIB; the quote asset of an inverse contract")
+        String coin,
+
         Decimal entryPrice,
         Decimal exitPrice,
         @Doc("Settlement asset") String asset,

@@ -5,6 +5,7 @@ import io.lockstep.commands.json.Doc;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.wire.Names;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ public record Decimal(@JsonValue String text) {
     /** In the base asset or in contracts, with at least the decimals of the quantity step. */
     public static Decimal quantity(Instrument instrument, long lots) {
         return of(EngineUnits.quantity(instrument, lots));
+    }
+
+    /** Converts this quantity of an instrument to coins. */
+    public Decimal inCoins(Instrument instrument) {
+        return of(Names.spec(instrument).amount(new BigDecimal(text)));
     }
 
     /** An amount of any asset, without trailing zeros. */

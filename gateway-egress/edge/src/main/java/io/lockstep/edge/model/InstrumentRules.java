@@ -5,6 +5,7 @@ import io.lockstep.commands.json.Doc;
 import io.lockstep.statemachine.engine.market.InstrumentKind;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.market.Venue;
+import org.jspecify.annotations.Nullable;
 
 @JsonTypeName("Instrument")
 @Doc("An instrument and its trading rules")
@@ -25,4 +26,11 @@ public record InstrumentRules(
         @Doc("Minimum notional of an order") Decimal minValue,
         @Doc("A ratio; 0 unless isFeeKnown") Decimal makerFee,
         @Doc("A ratio; 0 unless isFeeKnown") Decimal takerFee,
-        boolean isFeeKnown) {}
+        boolean isFeeKnown,
+        @Doc("As in the prefix of a name") String exchange,
+        @Doc("SHIB also for 1000SHIB") String coin,
+
+        @Doc("The coins in a quantity of 1; absent for an inverse contract") @Nullable
+        Decimal coinsPerContract,
+
+        @Doc("0 without funding") long fundingIntervalMillis) {}

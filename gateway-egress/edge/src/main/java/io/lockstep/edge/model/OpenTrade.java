@@ -26,6 +26,11 @@ public record OpenTrade(
         @Nullable Long entryOrder,
         @Doc("Negative for a short position") Decimal quantity,
         String quantityAsset,
+        @Doc("The quantity as an amount of coin") Decimal coins,
+
+        @Doc("SHIB also for 1000SHIB; the quote asset of an inverse contract")
+        String coin,
+
         @Doc("Average price of the open quantity") Decimal entryPrice,
 
         @Doc("Mid price. It is absent while the market data is stale, as are the figures that need it") @Nullable

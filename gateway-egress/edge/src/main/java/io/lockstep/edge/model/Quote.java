@@ -19,4 +19,10 @@ public record Quote(
         @Doc("Price of the last trade") @Nullable Decimal last,
         @Doc("Mark price of a derivative") @Nullable Decimal mark,
         @Nullable Decimal fundingRate,
-        @Nullable Instant nextFunding) {}
+        @Nullable Instant nextFunding,
+
+        @Doc("Absent if quantities are already in coins; the quote asset of an inverse contract") @Nullable
+        String coin,
+
+        @Doc("The amount of coin in a quantity of 1") @Nullable
+        Decimal coinsPerContract) {}

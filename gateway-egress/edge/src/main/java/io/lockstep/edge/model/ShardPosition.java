@@ -17,6 +17,10 @@ public record ShardPosition(
         int account,
         @Doc("Negative for a short position") Decimal quantity,
         String quantityAsset,
+        @Doc("The quantity as an amount of coin") Decimal coins,
+
+        @Doc("SHIB also for 1000SHIB; the quote asset of an inverse contract")
+        String coin,
 
         @Doc("Average entry price; absent without a position") @Nullable
         Decimal averagePrice,

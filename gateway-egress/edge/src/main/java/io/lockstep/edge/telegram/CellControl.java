@@ -1,5 +1,7 @@
 package io.lockstep.edge.telegram;
 
+import io.lockstep.codecs.ShardName;
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.commands.CloseTrade;
 import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.HaltEntries;
@@ -40,12 +42,19 @@ public final class CellControl {
     private record Trade(OpenTrade open) {
         boolean matches(String word) {
             final String shard = open.shard();
+            // BTCUSDT.usdm must not match the trades of other exchanges.
+            final boolean isQualified = word.contains(":");
             return Stream.of("all", open.owner(), shard, shard.replaceFirst("#.*", ""), shard.replaceFirst("\\..*", ""))
-                    .anyMatch(word::equalsIgnoreCase);
+                            .anyMatch(word::equalsIgnoreCase)
+                    || (isQualified
+                            && !ShardName.select(word, List.of(shard), name -> name)
+                                    .isEmpty());
         }
 
         String text() {
-            return open.quantity() + " " + open.quantityAsset() + " on " + open.shard() + " (" + open.owner() + ")";
+            return QuantityUnit.ofLabel(open.quantityAsset())
+                            .text(new BigDecimal(open.quantity().text())) + " on " + open.shard() + " (" + open.owner()
+                    + ")";
         }
 
         String pnl() {

@@ -23,6 +23,7 @@ import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
+import io.lockstep.statemachine.wire.LotFractions;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import io.lockstep.statemachine.wire.ReasonBytes;
@@ -62,12 +63,15 @@ public final class Accounts {
                 open == Money.OVERFLOW ? open : position.realisedUnits() + open - fees + position.fundingUnits();
         final Map<String, Decimal> unpriced = new TreeMap<>();
         ThirdAssetFees.unpriced(state, shard).forEach((asset, units) -> unpriced.put(asset, Decimal.money(units)));
+        final Decimal quantity = quantity(instrument, position);
         return new ShardPosition(
                 new Names(state).shard(shard.shardId()),
                 instrument.instrumentId(),
                 shard.account().accountId(),
-                quantity(instrument, position),
+                quantity,
                 Names.quantityUnit(instrument),
+                quantity.inCoins(instrument),
+                Names.spec(instrument).amountAsset(),
                 position.lots() == 0 || position.units() == 0
                         ? null
                         : Decimal.price(
@@ -114,7 +118,7 @@ public final class Accounts {
     private static Decimal quantity(Instrument instrument, Position position) {
         return position.units() % instrument.unitsPerLot() == 0
                 ? Decimal.quantity(instrument, position.units() / instrument.unitsPerLot())
-                : Decimal.money(position.units());
+                : Decimal.of(LotFractions.position(instrument, position.units()).stripTrailingZeros());
     }
 
     static List<Balance> balances(EngineState state) {

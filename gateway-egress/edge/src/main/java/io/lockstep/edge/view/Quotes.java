@@ -1,6 +1,8 @@
 package io.lockstep.edge.view;
 
 import io.lockstep.codecs.Decimals;
+import io.lockstep.codecs.venue.InstrumentSpec;
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.InstrumentRules;
 import io.lockstep.edge.model.Json;
@@ -14,10 +16,12 @@ import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.wire.Names;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class Quotes {
     }
 
     private static InstrumentRules rules(Instrument i, Names names) {
+        final InstrumentSpec spec = Names.spec(i);
         return new InstrumentRules(
                 i.instrumentId(),
                 names.instrument(i.instrumentId()),
@@ -56,7 +61,11 @@ public final class Quotes {
                 Decimal.money(i.minNotionalUnits()),
                 new Decimal(Decimals.text(i.makerFeePpm(), PPM_EXPONENT)),
                 new Decimal(Decimals.text(i.takerFeePpm(), PPM_EXPONENT)),
-                i.makerFeePpm() != 0 || i.takerFeePpm() != 0);
+                i.makerFeePpm() != 0 || i.takerFeePpm() != 0,
+                spec.exchange(),
+                spec.coin(),
+                spec.isInverse() ? null : Decimal.of(spec.coinsPerContract()),
+                TimeUnit.NANOSECONDS.toMillis(spec.fundingIntervalNs()));
     }
 
     /** The quotes of the instruments that a shard trades, by instrument ID. */
@@ -74,6 +83,7 @@ public final class Quotes {
         final Instrument i = book.instrument();
         final boolean isQuoted = book.bidTicks() > 0;
         final boolean hasMark = book.markTicks() > 0;
+        final QuantityUnit unit = Names.spec(i).quantityUnit();
         return new Quote(
                 i.instrumentId(),
                 new Names(state).instrument(i.instrumentId()),
@@ -87,7 +97,9 @@ public final class Quotes {
                 Decimal.optionalPrice(i, book.lastTradeTicks()),
                 hasMark ? Decimal.price(i, book.markTicks()) : null,
                 hasMark ? new Decimal(Decimals.text(book.fundingRatePpb(), PPB_EXPONENT)) : null,
-                hasMark ? Json.time(book.nextFundingNs()) : null);
+                hasMark ? Json.time(book.nextFundingNs()) : null,
+                unit.isCoins() ? null : unit.coin(),
+                unit.isCoins() ? null : Decimal.of(unit.coins(BigDecimal.ONE)));
     }
 
     /** Null if the instrument is not defined. */

@@ -2,13 +2,10 @@ package io.lockstep.edge.view;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One part of the cell's current state. It is both a route, {@code GET /v1/NAME}, and a state channel of the stream.
@@ -28,17 +25,5 @@ public record Section<T>(
             }
         }
         return all;
-    }
-
-    /** Finds a shard by name or number; null if there is none. */
-    public static @Nullable Shard shard(EngineState state, Names names, String nameOrNumber) {
-        Shard byNumber = null;
-        for (final Shard shard : all(state.shards())) {
-            if (names.shard(shard.shardId()).equalsIgnoreCase(nameOrNumber)) {
-                return shard;
-            }
-            byNumber = Integer.toString(shard.shardId()).equals(nameOrNumber) ? shard : byNumber;
-        }
-        return byNumber;
     }
 }

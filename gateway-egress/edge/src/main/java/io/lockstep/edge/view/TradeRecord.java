@@ -164,6 +164,7 @@ public final class TradeRecord {
 
     public ClosedTrade asClosed() {
         final long pnlUnits = pnlUnits();
+        final Decimal quantity = Decimal.quantity(instrument, enteredUnits / instrument.unitsPerLot());
         return new ClosedTrade(
                 shard,
                 instrument.instrumentId(),
@@ -171,8 +172,10 @@ public final class TradeRecord {
                 entry.time(),
                 closed(),
                 entry.order(),
-                Decimal.quantity(instrument, enteredUnits / instrument.unitsPerLot()),
+                quantity,
                 Names.quantityUnit(instrument),
+                quantity.inCoins(instrument),
+                Names.spec(instrument).amountAsset(),
                 rounded(ticks(entryValueUnits, enteredUnits)),
                 rounded(ticks(exitValueUnits, enteredUnits)),
                 instrument.settleAsset(),

@@ -92,6 +92,7 @@ record TradeRisk(Shard shard, OwnedPosition held, TradeRecord trade, List<Synthe
         final long pnlUnits = Pnl.unrealisedUnits(shard, trade.units(), trade.costUnits());
         final long stopTicks = held.state() == StopState.CANCELLED ? 0 : held.stopTicks();
         final OptionalLong loss = lossIfStopped();
+        final Decimal quantity = Decimal.quantity(instrument, held.lots());
         return new OpenTrade(
                 trade.shard(),
                 instrument.instrumentId(),
@@ -100,8 +101,10 @@ record TradeRisk(Shard shard, OwnedPosition held, TradeRecord trade, List<Synthe
                 trade.strategy(),
                 trade.entry().time(),
                 trade.entry().order(),
-                Decimal.quantity(instrument, held.lots()),
+                quantity,
                 Names.quantityUnit(instrument),
+                quantity.inCoins(instrument),
+                Names.spec(instrument).amountAsset(),
                 trade.rounded(trade.averageTicks()),
                 Decimal.optionalPrice(instrument, midTicks),
                 instrument.settleAsset(),

@@ -2,7 +2,7 @@
 // Trading actions that several pages offer, with their confirmations.
 import { confirmed } from './dialogs.js';
 import { exact, scopeName, sign, sourceOf } from './format.js';
-import { call, cell, command, explain, note } from './live.js';
+import { call, cell, command, contractOf, explain, inCoins, note } from './live.js';
 import { decimals } from './parts.js';
 
 export async function haltEverything() {
@@ -25,7 +25,7 @@ export async function cancelAll() {
 
 /** A touch screen has no resting pointer that holds the rows still, so there the order is confirmed first. @param {Api<'Order'>} order */
 export async function cancelOrder(order) {
-  const text = `${order.side.toLowerCase()} ${exact(order.quantity)} on ${scopeName(order.shard)}`;
+  const text = `${order.side.toLowerCase()} ${inCoins(order.quantity, order.shard)} on ${scopeName(order.shard)}`;
   if (!matchMedia('(hover: none) and (pointer: coarse)').matches || (await confirmed(`Cancel order ${order.id}?`, `The order is to ${text}.`, 'Cancel order'))) {
     await command(`Cancel order ${order.id}`, 'DELETE', `/v1/orders/${order.id}`, undefined, () => `Cancellation of order ${order.id} requested`);
   }
@@ -41,7 +41,7 @@ export async function closePosition(position) {
     return;
   }
   const text = `${orders.length === 1 ? 'A reduce-only market order' : `${orders.length} reduce-only market orders`} will ${orders[0].side.toLowerCase()}
-    ${orders.map(({ quantity }) => exact(quantity)).join(' + ')} ${position.quantityAsset}. Strategies that run on this market can open a new position.`;
+    ${orders.map(({ quantity }) => inCoins(quantity, position.shard)).join(' + ')}${contractOf(position.shard) ? '' : ` ${position.quantityAsset}`}. Strategies that run on this market can open a new position.`;
   if (await confirmed(`Close the position in ${name}?`, text, 'Close at market')) {
     await closeOrForce(name, (force) => command(`Close ${name}`, 'POST', '/v1/closing-orders', { shard: position.shard, force }, () => `Closing ${name} at market`));
   }
@@ -56,7 +56,7 @@ async function closeOrForce(name, close) {
 }
 
 /** @param {Api<'OpenTrade'>} trade */
-const describe = (trade) => `${sourceOf(trade.strategy)}: ${sign(trade.quantity) > 0 ? 'long' : 'short'} ${exact(trade.quantity.replace('-', ''))} ${trade.quantityAsset}
+const describe = (trade) => `${sourceOf(trade.strategy)}: ${sign(trade.quantity) > 0 ? 'long' : 'short'} ${exact(trade.coins.replace('-', ''))} ${trade.coin}
   from ${exact(trade.entryPrice)}${trade.price ? `, now ${exact(trade.price)}` : ''}.`;
 
 /** @param {Api<'OpenTrade'>} trade */
@@ -64,10 +64,11 @@ export async function closeTrade(trade) {
   const { shard, owner } = trade;
   const name = scopeName(shard);
   /** @type {import('./dialogs.js').Field} */
-  const field = { label: `Quantity in ${trade.quantityAsset}, or a percentage`, value: '100%', presets: [['25%', '25%'], ['Half', '50%'], ['75%', '75%'], ['All', '100%']] };
+  const field = { label: `Quantity in ${trade.coin}, or a percentage`, value: '100%', presets: [['25%', '25%'], ['Half', '50%'], ['75%', '75%'], ['All', '100%']] };
   const text = `${describe(trade)} Any rest keeps its stop and target.${trade.strategy === 'by hand' ? '' : ' A running strategy can enter again.'}`;
   if (await confirmed(`Close ${name}?`, text, 'Close at market', field)) {
-    const quantity = field.value.trim();
+    const typed = field.value.trim();
+    const quantity = trade.coin !== trade.quantityAsset && /^[\d.]+$/.test(typed) ? `${typed} ${trade.coin}` : typed;
     await closeOrForce(name, (force) => command(`Close ${name}`, 'POST', '/v1/trade-closes', { shard, owner, quantity, force }, () => `Closing ${quantity} of ${name} at market`));
   }
 }

@@ -59,6 +59,16 @@ export function exact(text) {
 }
 
 /**
+ * The exact product of two plain decimals, for people.
+ * @param {string} one
+ * @param {string} other
+ */
+export function product(one, other) {
+  const [first, second] = [one, other].map((text) => (text.split('.')[1] ?? '').length);
+  return unscaled(scaled(one, first) * scaled(other, second), first + second);
+}
+
+/**
  * @param {string | undefined} text
  * @returns {number} -1, 0 or 1
  */

@@ -1,7 +1,7 @@
 // @ts-check
 // The cell's state, kept up to date by the stream, and the functions that send commands.
 import { confirmed } from './dialogs.js';
-import { exact, scopeName, words } from './format.js';
+import { exact, product, scopeName, words } from './format.js';
 
 /**
  * @typedef {{id: number, kind: 'good' | 'bad' | 'waits', text: string, more?: string}} Note
@@ -32,6 +32,15 @@ export const cell = {
   /** The one that is shown, if there are several. */
   name: '',
 };
+
+/** @param {string} name of a shard or an instrument @returns its quote, unless its quantities are already in coins */
+export const contractOf = (name) => cell.figures.summary?.data.quotes.find((each) => each.coin && each.name === name.replace(/(\.long|\.short)?#\d+$/, ''));
+
+/** A quantity in coins, with the coin's name if it was converted. @param {string | undefined} quantity @param {string} name of a shard or an instrument */
+export function inCoins(quantity, name) {
+  const contract = contractOf(name);
+  return quantity && contract?.coinsPerContract ? `${product(quantity, contract.coinsPerContract)} ${contract.coin}` : exact(quantity);
+}
 
 const HALT_ALL_CELLS = 'POST /v1/kills {}';
 const KEPT = 300;
@@ -203,7 +212,7 @@ function onMessage(message) {
 function reportIfUnfilled(order) {
   const isPlain = order.strategy === 'by hand' && ['MARKET', 'LIMIT'].includes(order.type ?? '');
   if (isPlain && ['REJECTED', 'EXPIRED', 'NOT_SENT'].includes(order.state) && !ended.has(order.id)) {
-    const terms = `${words(order.side)} ${exact(order.quantity)} on ${scopeName(order.shard)}, filled ${exact(order.filled)}`;
+    const terms = `${words(order.side)} ${inCoins(order.quantity, order.shard)} on ${scopeName(order.shard)}, filled ${inCoins(order.filled, order.shard)}`;
     noteUntilDismissed('bad', `Order ${order.id}: ${words(order.state).toLowerCase()}`, order.why ? `${terms}: ${order.why}.` : `${terms}.`);
   }
 }

@@ -1,7 +1,7 @@
 // @ts-check
 import { accountOf, clock, exact, marketOf, percent, sign, signed, sourceOf, span, words } from './format.js';
 import { Component, html } from './lib.js';
-import { call, cell, changed, explain, isOld } from './live.js';
+import { call, cell, changed, explain, inCoins, isOld } from './live.js';
 
 /**
  * A part of a page in one of four states: not there yet, failed, stale, or as it is; and when there is nothing to show, why.
@@ -129,7 +129,7 @@ export function Fills({ fills, isOneMarket = false }) {
       (fill) => html`<tr key=${`${fill.shard}/${fill.order}/${fill.trade}`}>
         <td><a class="quiet" href="#why/${fill.order}" title="Explain order ${fill.order}">${clock(fill.time)}</a></td>
         ${!isOneMarket && html`<td>${marketOf(fill.shard)}</td>`}<td class="wide">${accountOf(fill.shard)}</td><td><${Side} side=${fill.side} /></td>
-        <td class="num">${fill.quantity}</td><td class="num">${exact(fill.price)}</td>
+        <td class="num">${inCoins(fill.quantity, fill.shard)}</td><td class="num">${exact(fill.price)}</td>
         <td class="num wide">${exact(fill.fee)} <small>${fill.feeAsset}</small></td><td class="wide dim">${sourceOf(fill.strategy)}</td>
       </tr>`,
     )}</tbody>

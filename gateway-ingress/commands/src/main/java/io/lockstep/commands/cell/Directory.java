@@ -1,7 +1,9 @@
 package io.lockstep.commands.cell;
 
+import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.commands.InvalidCommandException;
 import io.lockstep.commands.InvalidCommandException.Kind;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
@@ -9,6 +11,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +68,11 @@ public record Directory(
         public Unit unit(String valueName) {
             return Unit.of(valueName, quantities, settleAsset);
         }
+
+        /** In coins, with the number of contracts if that differs. */
+        public String quantityText(long lots) {
+            return QuantityUnit.ofLabel(quantities.symbol()).text(new BigDecimal(quantities.number(lots)));
+        }
     }
 
     /** A strategy with the shards that it trades. */
@@ -92,7 +100,20 @@ public record Directory(
 
     /** @throws InvalidCommandException that lists the existing shards */
     public Shard shard(String nameOrNumber) {
-        return find(Kind.INVALID_VALUE, "shard", nameOrNumber, shards, Shard::name, Shard::id);
+        final List<Shard> named = nameOrNumber.chars().allMatch(Character::isDigit)
+                ? List.of()
+                : ShardName.select(nameOrNumber, shards, Shard::name);
+        final List<String> names = named.stream().map(Shard::name).distinct().toList();
+        if (names.size() > 1) {
+            throw new InvalidCommandException(
+                    Kind.INVALID_VALUE,
+                    "shard",
+                    "shard \"" + nameOrNumber + "\" is ambiguous",
+                    "Use one of " + names + ".");
+        }
+        return !named.isEmpty()
+                ? named.getFirst()
+                : find(Kind.INVALID_VALUE, "shard", nameOrNumber, shards, Shard::name, Shard::id);
     }
 
     public Shard shard(int id) {

@@ -84,7 +84,7 @@ final class LedgerValidator {
         return applied(
                         encodeCorrectPosition(shard, lots, ticks, reason),
                         "correction of " + shard.name() + " by "
-                                + shard.quantities().format(lots) + " at "
+                                + shard.quantityText(lots) + " at "
                                 + shard.prices().format(ticks))
                 .withRemedy(
                         RejectReason.WRONG_STATE,

@@ -74,7 +74,7 @@ final class OrderValidator {
         }
         if (beyondOwnLots > 0 && strategyLots > 0) {
             arguments.warn(
-                    "this sale takes " + order.shard().quantities().format(Math.min(beyondOwnLots, strategyLots))
+                    "this sale takes " + order.shard().quantityText(Math.min(beyondOwnLots, strategyLots))
                             + " from the positions of strategies. To sell only your own coins, adopt them first, or sell them at the exchange.");
         }
     }
@@ -101,9 +101,7 @@ final class OrderValidator {
                                 + (priceTicks == 0
                                         ? ""
                                         : ", price " + shard.prices().format(priceTicks))
-                                + (lots == 0
-                                        ? ""
-                                        : ", quantity " + shard.quantities().format(lots))
+                                + (lots == 0 ? "" : ", quantity " + shard.quantityText(lots))
                                 + (triggerTicks == 0
                                         ? ""
                                         : ", trigger " + shard.prices().format(triggerTicks)))
@@ -174,7 +172,7 @@ final class OrderValidator {
             throw InvalidCommandException.rejected(
                     RejectReason.REDUCE_ONLY,
                     "the position on " + shard.name() + " is "
-                            + shard.quantities().format(status.positionLots())
+                            + shard.quantityText(status.positionLots())
                             + (positionLots == 0 ? "" : ", less than the quantity step"),
                     "There is nothing to close.");
         }
@@ -182,7 +180,7 @@ final class OrderValidator {
         final long lots =
                 orders.stream().mapToLong(order -> order.terms().quantityLots()).sum();
         if (lots < positionLots) {
-            arguments.warn(shard.quantities().format(positionLots - lots) + " stays open, because "
+            arguments.warn(shard.quantityText(positionLots - lots) + " stays open, because "
                     + (positionLots - lots < status.stepLots()
                             ? "it is less than the quantity step."
                             : "one command sends at most " + MAX_CLOSING_ORDERS + " orders. Repeat it."));
@@ -190,8 +188,8 @@ final class OrderValidator {
         return ValidCommand.of(
                         orders.stream().map(ValidOrder::input).toList(),
                         "closing " + shard.name(),
-                        orders.getFirst().terms().side() + " "
-                                + shard.quantities().format(lots) + " on " + shard.name() + " at market, reduce-only")
+                        orders.getFirst().terms().side() + " " + shard.quantityText(lots) + " on " + shard.name()
+                                + " at market, reduce-only")
                 .withRemedy(
                         RejectReason.REDUCE_ONLY,
                         "The position has changed, or open orders already close a part of it. Cancel them, then close it again.");

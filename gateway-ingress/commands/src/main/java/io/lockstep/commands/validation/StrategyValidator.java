@@ -179,7 +179,7 @@ final class StrategyValidator {
         if (stopTicks != 0 && toId == SyntheticOrder.NO_STRATEGY) {
             throw arguments.invalid("stop", "applies only to a strategy's position", "Submit a stop order instead.");
         }
-        final String what = (lots == 0 ? "the position" : shard.quantities().format(lots)) + " on " + shard.name();
+        final String what = (lots == 0 ? "the position" : shard.quantityText(lots)) + " on " + shard.name();
         return ValidCommand.of(
                         encodeAssignPosition(shard, directory.ownerId(assign.from()), toId, lots, stopTicks),
                         "assigning " + what,

@@ -53,7 +53,7 @@ final class TradeValidator {
         final long lots = ppm == 0 ? arguments.positiveOrAbsent("quantity", part, shard.quantities()) : 0;
         OrderValidator.requireClosable(cell, shard, close.force());
         final String subject =
-                "closing " + (ppm == 0 ? shard.quantities().format(lots) : part) + " of " + name(shard, close.owner());
+                "closing " + (ppm == 0 ? shard.quantityText(lots) : part) + " of " + name(shard, close.owner());
         return command(
                         writer -> writer.begin(new TradeCloseRequestedEncoder())
                                 .shardId(shard.id())

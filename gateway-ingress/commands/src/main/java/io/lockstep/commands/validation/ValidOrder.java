@@ -37,12 +37,12 @@ public record ValidOrder(Directory.Shard shard, ListKind kind, List<OrderTerms> 
     /** The order with the units of its values, for a confirmation. */
     String text(long nowNs) {
         final OrderTerms terms = terms();
-        final StringBuilder text = new StringBuilder(terms.side() + " "
-                + shard.quantities().format(terms.quantityLots()) + " on " + shard.name() + " " + prices(terms));
+        final StringBuilder text = new StringBuilder(terms.side() + " " + shard.quantityText(terms.quantityLots())
+                + " on " + shard.name() + " " + prices(terms));
         if (terms.algorithm() == Algorithm.TWAP) {
             text.append(", TWAP over ").append(Unit.SECONDS.format(terms.durationNs()));
         } else if (terms.algorithm() == Algorithm.ICEBERG) {
-            text.append(", showing ").append(shard.quantities().format(terms.displayLots()));
+            text.append(", showing ").append(shard.quantityText(terms.displayLots()));
         }
         if (terms.timeInForce() == TimeInForce.GTD) {
             text.append(", expires after ").append(Unit.SECONDS.format(terms.expiresNs() - nowNs));

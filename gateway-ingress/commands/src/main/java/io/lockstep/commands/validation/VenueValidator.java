@@ -72,7 +72,7 @@ record VenueValidator(CellQueries cell, Arguments arguments) {
         final long lots = arguments.nonZero("quantity", adopt.quantity(), shard.quantities());
         final long priceTicks = arguments.positiveOrAbsent("price", adopt.price(), shard.prices());
         final long stopTicks = arguments.positiveOrAbsent("stop", adopt.stop(), shard.prices());
-        final String holding = shard.quantities().format(lots) + " on " + shard.name();
+        final String holding = shard.quantityText(lots) + " on " + shard.name();
         final LogInput input = writer -> writer.begin(new HoldingAdoptedEncoder())
                 .shardId(shard.id())
                 .strategyId(ownerId)

@@ -6,6 +6,7 @@ import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.metrics.TradeStats;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.TradeLabels;
+import io.lockstep.statemachine.engine.market.Instrument;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +29,13 @@ public final class TradeTables {
                     label.exitTag(),
                     Tables.ratio(label.returnPart()),
                     Tables.ratio(label.leverage())));
-            rows.add(row);
+            final Instrument instrument = result.instrument(trades.get(i).shardId());
+            rows.add(Tables.withCoins(instrument, Tables.quantity(trades.get(i).mostLots(), instrument), row));
         }
         return new Table(
-                Stream.concat(plain.columns().stream(), Stream.of("entryTag", "exitTag", "returnPart", "leverage"))
+                Stream.concat(
+                                plain.columns().stream(),
+                                Stream.of(("entryTag exitTag returnPart leverage" + Tables.COIN_COLUMNS).split(" ")))
                         .toList(),
                 rows);
     }

@@ -6,6 +6,7 @@ import io.lockstep.backtest.fork.ForkedCell;
 import io.lockstep.backtest.fork.LiveStrategy;
 import io.lockstep.bots.run.BotDefinition;
 import io.lockstep.bots.run.BotSettings;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
@@ -118,8 +119,8 @@ final class ShadowCode implements AutoCloseable {
         return spec
                 .select(
                         candidates,
-                        shard -> shard.instrument().symbol(),
-                        shard -> shard.instrument().kind().isSpot())
+                        shard -> InstrumentName.of(
+                                shard.instrument().venue(), shard.instrument().symbol()))
                 .stream()
                 .map(Shard::shardId)
                 .toList();

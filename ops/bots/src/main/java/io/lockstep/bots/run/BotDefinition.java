@@ -1,7 +1,7 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.Unit;
-import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.BotRegistry;
 import io.lockstep.python.BotSpec;
@@ -72,8 +72,7 @@ public record BotDefinition(BotSpec spec, String name, String kind, long shortes
      */
     public List<Directory.Shard> shards(BotRegistry registry, List<Integer> accounts) throws IOException {
         final List<Directory.Shard> candidates = registry.shards(accounts);
-        final List<Directory.Shard> shards = spec.select(
-                candidates, shard -> shard.name().replaceFirst("\\.[^.]*$", ""), shard -> isSpot(shard.name()));
+        final List<Directory.Shard> shards = spec.select(candidates, shard -> ShardName.instrument(shard.name()));
         for (final Directory.Shard shard : shards) {
             final List<Directory.Shard> same = candidates.stream()
                     .filter(each -> each.instrumentId() == shard.instrumentId())
@@ -84,12 +83,5 @@ public record BotDefinition(BotSpec spec, String name, String kind, long shortes
             }
         }
         return shards;
-    }
-
-    /** Where an exchange's markets share a suffix, a derivative's symbol has a third part, as in BTC-USDT-SWAP. */
-    static boolean isSpot(String shardName) {
-        return VenueRegistry.EXCHANGES.stream()
-                .anyMatch(exchange -> shardName.matches("[^-]*(-[^-]*)?\\."
-                        + VenueRegistry.market(exchange.spot()).suffix() + "#.*"));
     }
 }

@@ -70,7 +70,7 @@ final class EventRelay implements BotListener {
         if (order.isHeld() && !order.isEnded() && order.terms().isImmediate()) {
             final int shardId = leg.shard().shardId();
             output.accept("order " + order.orderId() + " waits in the engine for its price: " + order.side() + " "
-                    + names.quantity(shardId, order.leavesLots()) + " " + names.shard(shardId) + " at "
+                    + names.coins(shardId, order.leavesLots()) + " " + names.shard(shardId) + " at "
                     + names.price(shardId, order.terms().priceTicks()));
         } else if (order.isEnded()
                 && order.attempt().number() == 0
@@ -84,8 +84,8 @@ final class EventRelay implements BotListener {
     public void onFill(PortfolioLeg leg, SyntheticOrder order, long key, long priceTicks, long lots) {
         events.fill(prepare(BotSpec.Callback.FILL), leg, order, key, priceTicks, lots);
         final int shardId = leg.shard().shardId();
-        output.accept("fill of order " + order.orderId() + ": " + order.side() + " " + names.quantity(shardId, lots)
-                + " " + names.shard(shardId) + " at " + names.price(shardId, priceTicks));
+        output.accept("fill of order " + order.orderId() + ": " + order.side() + " " + names.coins(shardId, lots) + " "
+                + names.shard(shardId) + " at " + names.price(shardId, priceTicks));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lockstep.bots.run;
 
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.codecs.log.IntentKind;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotProcess;
@@ -99,8 +100,8 @@ public final class TradeEffects {
     private String trade(PortfolioLeg leg) {
         final int shardId = leg.shard().shardId();
         final Instrument instrument = leg.shard().instrument();
-        return "open trade of " + names.quantity(shardId, leg.lots()) + " on " + names.shard(shardId)
-                + (python.spec().lists(instrument.symbol(), instrument.kind().isSpot())
+        return "open trade of " + names.coins(shardId, leg.lots()) + " on " + names.shard(shardId)
+                + (python.spec().lists(InstrumentName.of(instrument.venue(), instrument.symbol()))
                         ? ""
                         : " (no longer listed: managed to its end, without new entries)");
     }

@@ -2,6 +2,7 @@ package io.lockstep.bots.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.ShardName;
 import io.lockstep.python.BotSpec;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +80,8 @@ final class BotDefinitionTest {
     @Test
     void shouldRecogniseSpotAtEveryExchange() {
         assertThat(List.of("BTCUSDT.spot#0", "BTC-USDT.okx#0", "BTCUSDT.bybit#2"))
-                .allMatch(BotDefinition::isSpot);
+                .allMatch(name -> !ShardName.instrument(name).isDerivative());
         assertThat(List.of("BTCUSDT.usdm#1", "BTC-USDT-SWAP.okx#1", "BTC-USD-270326.okx#1", "BTCUSDT.linear#1"))
-                .noneMatch(BotDefinition::isSpot);
+                .noneMatch(name -> !ShardName.instrument(name).isDerivative());
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.events.alerts;
 
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.events.Anomaly;
 import io.lockstep.events.DifferenceFound;
 import io.lockstep.events.Fill;
@@ -12,6 +13,7 @@ import io.lockstep.statemachine.engine.order.FillOrigin;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.wire.Names;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -19,14 +21,19 @@ import java.util.Optional;
 
 /** Words the alerts that come from an event, and not from the engine's state. */
 final class EventAlerts {
+    private final EventContext context;
     private final ScopeLabels labels;
 
     EventAlerts(EventContext context) {
+        this.context = context;
         labels = new ScopeLabels(context);
     }
 
     Alert fill(Fill fill) {
         final StrategyRef strategy = fill.strategy();
+        final QuantityUnit unit = Names.spec(
+                        context.state().shards().get(fill.shard().id()).instrument())
+                .quantityUnit();
         final String source = fill.origin() != FillOrigin.ORDER
                 ? "The venue's " + words(fill.origin())
                 : fill.orderId() == 0
@@ -39,7 +46,7 @@ final class EventAlerts {
                 labels.of(
                         labels.shards(Scope.SHARD, fill.shard().id()),
                         slot -> strategy != null && slot.strategyId() == strategy.id()),
-                (fill.side() == Side.BUY ? "Bought " : "Sold ") + plain(fill.quantity()) + " "
+                (fill.side() == Side.BUY ? "Bought " : "Sold ") + unit.shortText(plain(fill.quantity())) + " "
                         + fill.shard().name() + " at " + plain(fill.price()),
                 source + ". Fee " + plain(fill.fee()) + " " + fill.feeAsset() + ", realised PnL "
                         + plain(fill.realisedPnl()) + " "

@@ -142,12 +142,11 @@ final class RiskConditions {
     private String withoutStop(OwnedPosition position) {
         final int id = position.shardId();
         final Backstop backstop = position.backstop();
-        return names.quantity(id, position.lots()) + " on " + names.shard(id) + " ("
+        return names.coins(id, position.lots()) + " on " + names.shard(id) + " ("
                 + OwnedPositions.owner(names, position) + "), "
                 + (backstop.lots() == 0
                         ? "unprotected"
-                        : "backstop " + names.price(id, backstop.ticks()) + " for "
-                                + names.quantity(id, backstop.lots()));
+                        : "backstop " + names.price(id, backstop.ticks()) + " for " + names.coins(id, backstop.lots()));
     }
 
     private static String describe(StateCause cause) {

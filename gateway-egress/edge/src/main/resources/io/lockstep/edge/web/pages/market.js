@@ -2,7 +2,7 @@
 import { Candles, Credit } from '../candles.js';
 import { exact, percent } from '../format.js';
 import { html } from '../lib.js';
-import { cell, changed, hasEnded } from '../live.js';
+import { cell, changed, hasEnded, inCoins } from '../live.js';
 import { Choice, decimals, Fills, Panel, State } from '../parts.js';
 import { Steady } from '../steady.js';
 import { OrderList } from './orders.js';
@@ -26,23 +26,23 @@ const chosen = () => (view.instrument >= 0 ? view.instrument : (cell.figures.sum
 
 export const channels = () => ({ orders: 0, fills: 0, balances: 1000, trades: 1000, [`book/${chosen()}`]: 200 });
 
-/** @param {{levels: Api<'OrderBookLevel'>[], side: 'bids' | 'asks', own: Set<string>}} props */
-function Levels({ levels, side, own }) {
+/** @param {{levels: Api<'OrderBookLevel'>[], side: 'bids' | 'asks', own: Set<string>, name: string}} props */
+function Levels({ levels, side, own, name }) {
   const largest = String(Math.max(...levels.map(([, quantity]) => Number(quantity))));
   const rows = side === 'asks' ? levels.toReversed() : levels;
   return html`<ol class=${side}>${rows.map(
     ([price, quantity]) => html`<li key=${price} class=${own.has(price) ? 'own' : ''}><i style=${{ width: `${percent(quantity, largest)}%` }}></i>
-      <span>${exact(price)}</span><span>${exact(quantity)}</span></li>`,
+      <span>${exact(price)}</span><span>${inCoins(quantity, name)}</span></li>`,
   )}</ol>`;
 }
 
-/** @param {{book: Api<'OrderBook'> | undefined, own: Set<string>}} props */
-function Depth({ book, own }) {
+/** @param {{book: Api<'OrderBook'> | undefined, own: Set<string>, name: string}} props */
+function Depth({ book, own, name }) {
   return html`<${Panel} title="Order book" value=${book} isEmpty=${book?.bids.length === 0} why="No depth yet: the feed is synchronising."
       class="w4 book" actions=${book && html`<${State} state=${book.feed} />`}>
-    <${Levels} levels=${(book?.asks ?? []).slice(0, 11)} side="asks" own=${own} />
+    <${Levels} levels=${(book?.asks ?? []).slice(0, 11)} side="asks" name=${name} own=${own} />
     <p class="last">${exact(book?.last)}<small>last trade</small></p>
-    <${Levels} levels=${(book?.bids ?? []).slice(0, 11)} side="bids" own=${own} />
+    <${Levels} levels=${(book?.bids ?? []).slice(0, 11)} side="bids" name=${name} own=${own} />
   <//>`;
 }
 
@@ -79,7 +79,7 @@ export function Page() {
           onChoose=${(/** @type {string} */ to) => Object.assign(view, { length: RANGES[to].length, range: to })} /></div>
         <${Credit} />
       <//>
-      <${Depth} book=${book} own=${new Set(orders.map((order) => order.price))} />
+      <${Depth} name=${quote?.name ?? ''} book=${book} own=${new Set(orders.map((order) => order.price))} />
       <${Panel} title="Position" class="position" value=${summary}><${Positions} positions=${shards} /><//>
       <${Panel} title="Open orders" value=${cell.told.has('orders') || undefined}>
         <${OrderList} orders=${orders} filter=${String(instrument)} isOneMarket=${true} why="No open orders in this market." /><//>

@@ -2,7 +2,7 @@
 import { cancelAll, cancelOrder } from '../actions.js';
 import { accountOf, clock, exact, marketOf, percent, scopeName, sourceOf, words } from '../format.js';
 import { html } from '../lib.js';
-import { cell, changed, command, hasEnded, may } from '../live.js';
+import { cell, changed, command, contractOf, hasEnded, inCoins, may } from '../live.js';
 import { Editable, Panel, Side, Since, State } from '../parts.js';
 import { Steady } from '../steady.js';
 import { TYPES } from './order-form.js';
@@ -26,7 +26,7 @@ function Amend({ order }) {
     <${Editable} id="${name}/${order.id}" label=${label} value=${order[name]} unit="" mayEdit=${true} onSave=${(/** @type {string} */ value) =>
       command(`Amend order ${order.id}`, 'PATCH', `/v1/orders/${order.id}`, { [name]: value }, () => `Order ${order.id} amended: ${label.toLowerCase()} ${exact(value)}`)} /></span>`;
   const awaitsTrigger = order.trigger && order.state === 'WAITING' && order.type !== 'TRAILING_STOP';
-  return html`<div class="amend">${awaitsTrigger && field('trigger', 'Trigger price')}${order.price && field('price', 'Limit price')}${field('quantity', 'Total quantity')}</div>`;
+  return html`<div class="amend">${awaitsTrigger && field('trigger', 'Trigger price')}${order.price && field('price', 'Limit price')}${field('quantity', contractOf(order.shard) ? `Total contracts of ${inCoins('1', order.shard)}` : 'Total quantity')}</div>`;
 }
 
 const BACKSTOP_ATTEMPT = 65535;
@@ -47,7 +47,7 @@ function Details({ order }) {
     <ol tabindex="0">${order.attempts.toReversed().map(
       (each) => html`<li key=${each.number}>
         <b>Attempt ${each.number}</b><${State} state=${each.state} />
-        <span>${exact(each.filled)} / ${exact(each.quantity)}${each.price ? ` at ${exact(each.price)}` : ' at market'}</span>
+        <span>${inCoins(each.filled, order.shard)} / ${inCoins(each.quantity, order.shard)}${each.price ? ` at ${exact(each.price)}` : ' at market'}</span>
         <span class="dim">placement ${words(each.placeRequest).toLowerCase()}${each.cancelRequest === 'NONE' ? '' : `, cancellation ${words(each.cancelRequest).toLowerCase()}`}</span>
         ${each.venueOrder && html`<span class="dim">Exchange order ID ${each.venueOrder}</span>`}
       </li>`,
@@ -67,7 +67,7 @@ function Row({ order, isOneMarket, mayCancel }) {
       ${!isOneMarket && html`<td class="market">${marketOf(order.shard)}</td><td class="wide">${accountOf(order.shard)}</td>`}
       <td class="side"><${Side} side=${order.side} /> <span class="dim">${isBackstop(order) ? 'Backstop' : TYPES[order.type]?.name}</span></td>
       <td class="num price">${order.price ? exact(order.price) : 'market'}${order.trigger && html`<small>trigger ${exact(order.trigger)}</small>`}</td>
-      <td class="num filled"><i style=${{ width: `${percent(order.filled, order.quantity)}%` }}></i><span>${exact(order.filled)} / ${exact(order.quantity)}</span></td>
+      <td class="num filled"><i style=${{ width: `${percent(order.filled, order.quantity)}%` }}></i><span>${inCoins(order.filled, order.shard)} / ${inCoins(order.quantity, order.shard)}</span></td>
       <td class="status"><${State} state=${order.state} /></td>
       ${!isOneMarket && html`<td class="wide dim">${sourceOf(order.strategy)}</td><td class="num wide dim"><${Since} since=${order.opened} /></td>`}
       <td class="num action">${mayCancel && !isBackstop(order) && html`<button class="small" disabled=${hasEnded(order)} onClick=${() => cancelOrder(order)}>Cancel</button>`}</td>
@@ -117,7 +117,7 @@ export function Page() {
     <${Panel} title="Rejected by risk checks" value=${cell.told.has('decisions') || undefined} isEmpty=${cell.events.decisions.length === 0} why="No rejections.">
       <ol class="happened">${cell.events.decisions.slice(0, 20).map(
         (each) => html`<li><time>${clock(each.time)}</time><span><b>${sourceOf(each.strategy)}</b>${' '}
-          ${each.side.toLowerCase()} ${exact(each.quantity)} on ${scopeName(each.shard)}: ${each.why}</span></li>`,
+          ${each.side.toLowerCase()} ${inCoins(each.quantity, each.shard)} on ${scopeName(each.shard)}: ${each.why}</span></li>`,
       )}</ol>
     <//>
   </div>`;

@@ -2,17 +2,17 @@
 import { closePosition } from '../actions.js';
 import { exact, marketOf, sign } from '../format.js';
 import { html } from '../lib.js';
-import { isOld, may } from '../live.js';
+import { inCoins, isOld, may } from '../live.js';
 import { Profit, Use } from '../parts.js';
 
 /** @param {Api<'PositionOwner'>} owner */
 const stopText = ({ stop, stopState }) => (stopState === 'NONE' ? html`<b class="no-stop">No stop</b>` : `stop ${stop ? exact(stop) : ''} ${isOld() ? 'unknown' : stopState.toLowerCase().replace('_', ' ')}`);
 
-/** @param {Api<'PositionOwner'>} owner */
-function backstopText({ backstop, backstopQuantity, backstopState }) {
+/** @param {Api<'PositionOwner'>} owner @param {string} shard */
+function backstopText({ backstop, backstopQuantity, backstopState }, shard) {
   if (backstopState === 'NONE') return '';
   if (!backstop) return `, backstop ${backstopState.toLowerCase()}`;
-  return `, backstop ${exact(backstop)}${backstopState === 'PARTIAL' ? ` for only ${exact(backstopQuantity)}` : ''}`;
+  return `, backstop ${exact(backstop)}${backstopState === 'PARTIAL' ? ` for only ${inCoins(backstopQuantity, shard)}` : ''}`;
 }
 
 /** @param {{positions: Api<'Position'>[], limits?: Api<'LimitUsage'>[]}} props with limits, the table shows how much of each position limit is used */
@@ -24,11 +24,11 @@ export function Positions({ positions, limits }) {
       const limit = limits?.find((one) => one.shard === each.shard && one.limit === 'MAX_POSITION_LOTS');
       return html`<tr key=${each.shard}>
         <td>${marketOf(each.shard)}${each.owners.some((one) => one.problem) && html`<div><strong class="state bad">Unprotected</strong></div>`}</td><td class="wide">${each.account}</td>
-        <td class="num">${exact(each.quantity)} <small class="wide">${each.quantityAsset}</small></td>
+        <td class="num" title="${each.quantity} ${each.quantityAsset}">${exact(each.coins)} <small class="wide">${each.coin}</small></td>
         ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
         <td class="num wide">${exact(each.averagePrice)}${each.margin?.liquidationPrice && html`<div class=${each.margin.isStopBeyondLiquidation ? 'down' : 'dim'}
           title=${`${each.margin.mode} margin, leverage ${each.margin.leverage}`}>liquidation ${exact(each.margin.liquidationPrice)}${each.margin.isStopBeyondLiquidation && ', before the stop'}</div>`}</td>
-        <td class="wide wrap">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner === 'unassigned' ? 'Manual' : one.owner}${each.owners.length > 1 && ` ${exact(one.quantity)}`}: ${stopText(one)}${backstopText(one)}</small></div>`)}</td>
+        <td class="wide wrap">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner === 'unassigned' ? 'Manual' : one.owner}${each.owners.length > 1 && ` ${inCoins(one.quantity, each.shard)}`}: ${stopText(one)}${backstopText(one, each.shard)}</small></div>`)}</td>
         <td class="num"><${Profit} value=${each.open} /></td>
         <td class="num wide"><${Profit} value=${each.profit} />${Object.entries(each.unpricedFees).map(
           ([asset, fee]) => html`<div><small>excludes fees of ${exact(fee)} ${asset}</small></div>`)}</td>

@@ -46,8 +46,8 @@ function Identity({ trade }) {
   };
   return html`<td class="name"><button class="link" title="Show the chart" onClick=${showChart}>${marketOf(trade.shard)}</button>
       <small>${'isUnowned' in trade && trade.isUnowned ? html`<b class="down" title="Recovered from the exchange: assign or close it">Owner unknown</b>` : sourceOf(trade.strategy)}, account ${accountOf(trade.shard)}</small></td>
-    <td data-label=${sign(trade.quantity) > 0 ? 'Long' : 'Short'}><span class="wide ${sign(trade.quantity) > 0 ? 'up' : 'down'}">${sign(trade.quantity) > 0 ? 'Long ' : 'Short '}</span>${exact(trade.quantity.replace('-', ''))}
-      <small>${trade.quantityAsset}${trade.opened && html`, ${'closed' in trade ? span(Date.parse(trade.closed) - Date.parse(trade.opened)) : html`<${Since} since=${trade.opened} />`}`}</small></td>`;
+    <td data-label=${sign(trade.quantity) > 0 ? 'Long' : 'Short'}><span class="wide ${sign(trade.quantity) > 0 ? 'up' : 'down'}">${sign(trade.quantity) > 0 ? 'Long ' : 'Short '}</span>${exact(trade.coins.replace('-', ''))}
+      <small>${trade.coin}${trade.opened && html`, ${'closed' in trade ? span(Date.parse(trade.closed) - Date.parse(trade.opened)) : html`<${Since} since=${trade.opened} />`}`}</small></td>`;
 }
 
 /** @param {{trade: Api<'OpenTrade'> | Api<'ClosedTrade'>}} props */

@@ -2,6 +2,7 @@
 import { CheckList } from '../checks.js';
 import { clock, exact, label, micros } from '../format.js';
 import { html } from '../lib.js';
+import { inCoins } from '../live.js';
 import { Fetched, Panel, State } from '../parts.js';
 
 export const channels = {};
@@ -84,7 +85,7 @@ function Story({ story }) {
       <${Hops} story=${story} />
       <${Panel} title="5 · Fills" isEmpty=${story.fills.length === 0} why="No fills." class="w12">
         <div class="scroll" tabindex="0"><table><thead><tr><th>Time</th><th>Attempt</th><th class="num">Quantity</th><th class="num">Price</th><th class="num">Fee</th><th class="wide">Position after</th></tr></thead>
-          <tbody>${story.fills.map((fill) => html`<tr><td>${moment(fill.timeNs)}</td><td>${fill.attempt}</td><td class="num">${exact(fill.quantity)}</td>
+          <tbody>${story.fills.map((fill) => html`<tr><td>${moment(fill.timeNs)}</td><td>${fill.attempt}</td><td class="num">${inCoins(fill.quantity, story.shard)}</td>
             <td class="num">${exact(fill.price)}</td><td class="num">${fill.fee}</td><td class="wrap wide">${fill.position}</td></tr>`)}</tbody></table></div>
         <details><summary>Ledger postings</summary><ol class="happened">${story.fills.map((fill) => html`<li><time>${moment(fill.timeNs)}</time><span>${fill.postings}</span></li>`)}</ol></details>
       <//>

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.gatewayingress.command.Coverage;
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -72,7 +73,14 @@ public record CellStatus(
             StopState stopState,
             BackstopState backstopState,
             @Nullable String backstop,
-            @Nullable String backstopQuantity) {}
+            @Nullable String backstopQuantity,
+            String quantityAsset,
+            String coins,
+            String coin) {
+        private String text(@Nullable String amount) {
+            return amount == null ? "" : QuantityUnit.ofLabel(quantityAsset).shortText(amount);
+        }
+    }
 
     public static CellStatus query(Deployment deployment, ProcessProbe client) {
         final List<Row> rows = client.forAll(process -> row(process, client));
@@ -235,12 +243,12 @@ public record CellStatus(
                 + OwnedPositions.text(
                         each.shard(),
                         each.owner(),
-                        each.quantity(),
+                        each.text(each.quantity()),
                         Objects.toString(each.stop(), ""),
                         each.stopState())
                 + OwnedPositions.backstopText(
                         each.backstopState(),
-                        Objects.toString(each.backstopQuantity(), ""),
+                        each.text(each.backstopQuantity()),
                         Objects.toString(each.backstop(), ""))));
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         warnings.forEach(warning -> lines.accept("warning: " + warning));

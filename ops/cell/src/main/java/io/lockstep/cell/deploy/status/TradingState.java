@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.status;
 
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusJson;
@@ -39,6 +40,7 @@ final class TradingState {
 
     private static final Pattern POSITION = Pattern.compile(
             "(?m)^lockstep_owned_position\\{shard=\"(.*?)\",owner=\"(.*?)\",stop_state=\"(.*?)\",?} (\\S+)");
+    private static final Pattern UNIT = Pattern.compile("(?m)^lockstep_position\\{shard=\"(.*?)\",unit=\"(.*?)\"");
     private static final Pattern STOP =
             Pattern.compile("(?m)^lockstep_stop_price\\{shard=\"(.*?)\",owner=\"(.*?)\",?} (\\S+)");
 
@@ -201,16 +203,24 @@ final class TradingState {
         final var states = byOwner(BACKSTOP, each -> BackstopState.valueOf(each.group(3)));
         final var prices = byOwner(BACKSTOP_PRICE, each -> plain(each.group(3)));
         final var quantities = byOwner(BACKSTOP, each -> plain(each.group(4)));
+        final Map<String, String> units = samples(UNIT)
+                .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2), (first, _) -> first));
         return samples(POSITION)
-                .map(each -> new CellStatus.Position(
-                        each.group(1),
-                        each.group(2),
-                        plain(each.group(4)),
-                        stops.get(owner(each)),
-                        StopState.valueOf(each.group(3)),
-                        states.getOrDefault(owner(each), BackstopState.NONE),
-                        prices.get(owner(each)),
-                        quantities.get(owner(each))))
+                .map(each -> {
+                    final QuantityUnit unit = QuantityUnit.ofLabel(units.getOrDefault(each.group(1), ""));
+                    return new CellStatus.Position(
+                            each.group(1),
+                            each.group(2),
+                            plain(each.group(4)),
+                            stops.get(owner(each)),
+                            StopState.valueOf(each.group(3)),
+                            states.getOrDefault(owner(each), BackstopState.NONE),
+                            prices.get(owner(each)),
+                            quantities.get(owner(each)),
+                            unit.label(),
+                            plain(unit.coins(new BigDecimal(each.group(4))).toString()),
+                            unit.coin());
+                })
                 .toList();
     }
 

@@ -147,6 +147,7 @@ final class TradingStateTest {
         lockstep_backstop_quantity{shard="BTCUSDT.spot#0",owner="trend",state="CONFIRMED",} 1.0E-4
         lockstep_backstop_price{shard="BTCUSDT.spot#0",owner="trend",} 940.5
         lockstep_stop_price{shard="BTCUSDT.spot#0",owner="trend",} 950.0
+        lockstep_position{shard="BTCUSDT.spot#0",unit="contracts of 0.01 BTC",} 2.0001
         """;
         assertThat(new TradingState(metrics, List.of()).positions())
                 .containsExactly(
@@ -158,7 +159,10 @@ final class TradingStateTest {
                                 StopState.KILLED,
                                 BackstopState.CONFIRMED,
                                 "940.5",
-                                "0.0001"),
+                                "0.0001",
+                                "contracts of 0.01 BTC",
+                                "0.000001",
+                                "BTC"),
                         new CellStatus.Position(
                                 "BTCUSDT.spot#0",
                                 "unassigned",
@@ -167,7 +171,10 @@ final class TradingStateTest {
                                 StopState.NONE,
                                 BackstopState.NONE,
                                 null,
-                                null));
+                                null,
+                                "contracts of 0.01 BTC",
+                                "0.02",
+                                "BTC"));
     }
 
     @Test
