@@ -4,7 +4,6 @@ import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import io.lockstep.marketfiles.order.MergedSource;
-import io.lockstep.marketfiles.packed.CacheFolder;
 import io.lockstep.marketfiles.packed.PackedFile;
 import io.lockstep.marketfiles.recording.Recording;
 import io.lockstep.marketfiles.text.TextFile;

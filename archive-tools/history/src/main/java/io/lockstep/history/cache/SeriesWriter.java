@@ -1,8 +1,8 @@
 package io.lockstep.history.cache;
 
+import io.lockstep.marketfiles.CacheFolder;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
-import io.lockstep.marketfiles.packed.CacheFolder;
 import io.lockstep.marketfiles.packed.PackedFile;
 import java.io.Closeable;
 import java.io.IOException;

@@ -100,7 +100,7 @@ public final class PackedFile implements MarketFile {
     }
 
     /** Adds the values that the header lacks. */
-    PackedFile listed(SourceListing more) {
+    public PackedFile listed(SourceListing more) {
         return new PackedFile(
                 path,
                 version,

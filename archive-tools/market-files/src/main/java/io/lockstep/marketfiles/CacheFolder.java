@@ -1,9 +1,10 @@
-package io.lockstep.marketfiles.packed;
+package io.lockstep.marketfiles;
 
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.events.FundingSchedule;
 import io.lockstep.marketfiles.events.SourceInstrument;
 import io.lockstep.marketfiles.events.SourceListing;
+import io.lockstep.marketfiles.packed.PackedFile;
 import io.lockstep.marketfiles.text.DataExchanges;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -25,7 +26,7 @@ public final class CacheFolder {
 
     private CacheFolder() {}
 
-    public static PackedFile describe(PackedFile file, Path path) throws IOException {
+    static PackedFile describe(PackedFile file, Path path) throws IOException {
         final Path absolute = path.toAbsolutePath().normalize();
         final Matcher layout = LAYOUT.matcher(absolute.toString().replace('\\', '/'));
         if (!layout.matches() || file.instruments().size() != 1) {
