@@ -200,6 +200,51 @@ tests:
               summary: "The stop of trend on s cannot work: KILLED"
               runbook_url: "ops/runbooks/alerts.md#lockstepunprotectedposition"
 
+  - name: UnhedgedPosition
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_engine_leader{instance="m0"}', values: 1x24}
+      - {series: 'lockstep_hedge_problem{instance="m0",owner="carry",shard="s",problem="UNHEDGED",leg="p",cause="HALTED"}', values: _x4 1x20}
+    alert_rule_test:
+      - {alertname: LockstepUnhedgedPosition, eval_time: 3m, exp_alerts: []}
+      - alertname: LockstepUnhedgedPosition
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, owner: "carry", shard: "s", leg: "p", cause: "HALTED"}
+            exp_annotations:
+              summary: "A position of carry is unhedged, and waits for p: HALTED"
+              runbook_url: "ops/runbooks/alerts.md#lockstepunhedgedposition"
+
+  - name: HedgeBlocked
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_engine_leader{instance="m0"}', values: 1x24}
+      - {series: 'lockstep_hedge_problem{instance="m0",owner="carry",shard="s",problem="PAUSED",leg="p",cause="FAILED_HEDGES"}', values: _x4 1x20}
+    alert_rule_test:
+      - {alertname: LockstepHedgeBlocked, eval_time: 3m, exp_alerts: []}
+      - alertname: LockstepHedgeBlocked
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, owner: "carry", shard: "s", problem: "PAUSED"}
+            exp_annotations:
+              summary: "The hedged position of carry on s needs attention: PAUSED"
+              runbook_url: "ops/runbooks/alerts.md#lockstephedgeblocked"
+
+  - name: NearLiquidation
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_engine_leader{instance="m0"}', values: 1x24}
+      - {series: 'lockstep_margin_needed{instance="m0",shard="p",account="1",asset="USDT"}', values: _x4 1x20}
+    alert_rule_test:
+      - {alertname: LockstepNearLiquidation, eval_time: 3m, exp_alerts: []}
+      - alertname: LockstepNearLiquidation
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, shard: "p", account: "1", asset: "USDT"}
+            exp_annotations:
+              summary: "p is near liquidation: account 1 needs 1 USDT more margin"
+              runbook_url: "ops/runbooks/alerts.md#lockstepnearliquidation"
+
   - name: GateClosed
     interval: 1m
     input_series:

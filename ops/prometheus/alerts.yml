@@ -128,6 +128,34 @@ groups:
           summary: "The stop of {{ $labels.owner }} on {{ $labels.shard }} cannot work: {{ $labels.cause }}"
           runbook_url: "ops/runbooks/alerts.md#lockstepunprotectedposition"
 
+      - alert: LockstepUnhedgedPosition
+        expr: |
+          max by (cell, stage, owner, shard, leg, cause) (lockstep_hedge_problem{problem="UNHEDGED"}
+            and on (cell, instance) lockstep_engine_leader == 1)
+        labels: {severity: critical}
+        annotations:
+          summary: "A position of {{ $labels.owner }} is unhedged, and waits for {{ $labels.leg }}: {{ $labels.cause }}"
+          runbook_url: "ops/runbooks/alerts.md#lockstepunhedgedposition"
+
+      - alert: LockstepHedgeBlocked
+        expr: |
+          max by (cell, stage, owner, shard, problem) (lockstep_hedge_problem{problem=~"PAUSED|EXIT_BLOCKED"}
+            and on (cell, instance) lockstep_engine_leader == 1)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The hedged position of {{ $labels.owner }} on {{ $labels.shard }} needs attention: {{ $labels.problem }}"
+          runbook_url: "ops/runbooks/alerts.md#lockstephedgeblocked"
+
+      - alert: LockstepNearLiquidation
+        expr: |
+          max by (cell, stage, shard, account, asset) (lockstep_margin_needed
+            and on (cell, instance) lockstep_engine_leader == 1)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.shard }} is near liquidation: account {{ $labels.account }} needs {{ $value }} {{ $labels.asset }} more margin"
+          runbook_url: "ops/runbooks/alerts.md#lockstepnearliquidation"
+
       - alert: LockstepGateClosed
         expr: lockstep_gateway_gate_closed == 1
         labels: {severity: critical}

@@ -619,6 +619,12 @@
         <field name="reportingAsset" id="10" type="Asset" description="Empty if it is not set."/>
     </sbe:message>
 
+    <sbe:message name="BlockedLegInfo" id="18" description="Begins the response to PositionsQuery: a leg of a hedged position that cannot trade.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+        <field name="reason" id="3" type="RejectReason"/>
+    </sbe:message>
+
     <sbe:message name="OwnedPositionInfo" id="95" description="Response to PositionsQuery: one owner's position on a shard, and its stop.">
         <field name="shardId" id="1" type="ShardId"/>
         <field name="strategyId" id="2" type="StrategyId"/>

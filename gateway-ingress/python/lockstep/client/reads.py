@@ -73,6 +73,14 @@ class Reads(Api[R]):
         """The strategies and their parameters."""
         return self._data(path("strategies"), as_of=as_of)
 
+    def hedges(self, as_of: AsOf = None) -> R:
+        """The hedged positions, with basis, funding and slippage."""
+        return self._data(path("hedges"), as_of=as_of)
+
+    def net_positions(self, as_of: AsOf = None) -> R:
+        """The net position in each coin, over all exchanges."""
+        return self._data(path("net-positions"), as_of=as_of)
+
     def limits(self, as_of: AsOf = None) -> R:
         """The risk limits and their utilisation."""
         return self._data(path("limits"), as_of=as_of)

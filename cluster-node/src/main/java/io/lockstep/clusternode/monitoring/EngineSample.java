@@ -85,6 +85,7 @@ final class EngineSample {
                         TradingGauge.BACKSTOP_PRICE,
                         TradingGauge.POSITION_UNPROTECTED)
                 .forEach(gauge -> families.put(gauge, gauge.newFamily()));
+        HedgeSample.GAUGES.forEach(gauge -> families.put(gauge, gauge.newFamily()));
     }
 
     /** The result refers to no part of the state, so any thread may read it. */
@@ -110,6 +111,7 @@ final class EngineSample {
                         Integer.toString(each.accountId()),
                         each.obstacle().name(),
                         each.subject()));
+        new HedgeSample(state, sample::add).take();
         sample.add(PENDING_APPROVALS, state.changes().pending().end());
         sample.add(LOG_TIME_SECONDS, state.clock().nowNs() / NS_PER_SECOND);
         return List.copyOf(sample.families.values());

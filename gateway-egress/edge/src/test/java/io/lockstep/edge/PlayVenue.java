@@ -88,6 +88,11 @@ final class PlayVenue {
         cell.send(writer, ingress);
     }
 
+    /** Lets the lease of an account expire. */
+    void abandon(int accountId) {
+        epochs.remove(accountId);
+    }
+
     /** Reports a wallet of the spot account. */
     void balance(String asset, long walletUnits) {
         writer.commit(writer.begin(new BalanceReportEncoder())

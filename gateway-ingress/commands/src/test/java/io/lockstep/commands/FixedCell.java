@@ -7,6 +7,7 @@ import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -117,5 +118,10 @@ final class FixedCell implements CellQueries {
     @Override
     public List<OwnedPosition> positions(Directory.Shard shard) {
         return positions;
+    }
+
+    @Override
+    public List<BlockedLeg> blockedLegs() {
+        return List.of();
     }
 }

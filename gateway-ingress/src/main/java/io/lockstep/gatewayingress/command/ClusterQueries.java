@@ -19,6 +19,7 @@ import io.lockstep.commands.input.CommandEncoder;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.Parameter;
@@ -301,5 +302,13 @@ final class ClusterQueries implements CellQueries {
     @Override
     public List<String> readersBelow(int level) {
         return desk.readersBelow(level);
+    }
+
+    @Override
+    public List<BlockedLeg> blockedLegs() {
+        return directory().level() < Behaviour.HEDGED_POSITIONS.level()
+                        || positions().isEmpty()
+                ? List.of()
+                : desk.told().blockedLegs();
     }
 }

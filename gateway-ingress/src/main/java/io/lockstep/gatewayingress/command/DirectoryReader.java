@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.codecs.TargetDigest;
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.outbox.BlockedLegInfoDecoder;
 import io.lockstep.codecs.outbox.ContractInfoDecoder;
 import io.lockstep.codecs.outbox.DirectoryEndDecoder;
 import io.lockstep.codecs.outbox.InstrumentInfoDecoder;
@@ -22,7 +23,9 @@ import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.cell.CellQueries.Parameter;
 import io.lockstep.commands.cell.CellQueries.ShardStatus;
 import io.lockstep.commands.cell.Directory;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.ledger.PositionSide;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
@@ -66,6 +69,7 @@ public final class DirectoryReader {
     private final RiskStatusReader risk = new RiskStatusReader();
     private final LedgerReader ledger = new LedgerReader();
     private final List<OwnedPosition> positions = new ArrayList<>();
+    private final List<BlockedLeg> blockedLegs = new ArrayList<>();
     private int positionCount = -1;
     private int parameterCount;
     private CancelConfirmation.@Nullable OpenAttempts openAttempts;
@@ -92,6 +96,13 @@ public final class DirectoryReader {
             case OwnedPositionInfoDecoder.TEMPLATE_ID ->
                 positions.add(OwnedPositions.decode(
                         new OwnedPositionInfoDecoder().wrapAndApplyHeader(buffer, offset, header)));
+            case BlockedLegInfoDecoder.TEMPLATE_ID -> {
+                final var m = new BlockedLegInfoDecoder().wrapAndApplyHeader(buffer, offset, header);
+                blockedLegs.add(new BlockedLeg(
+                        m.strategyId(),
+                        m.shardId(),
+                        RejectReason.valueOf(m.reason().name())));
+            }
             case PositionsEndDecoder.TEMPLATE_ID ->
                 positionCount = new PositionsEndDecoder()
                         .wrapAndApplyHeader(buffer, offset, header)
@@ -189,6 +200,7 @@ public final class DirectoryReader {
         parameters.clear();
         legs.clear();
         positions.clear();
+        blockedLegs.clear();
         positionCount = -1;
         shardReports.clear();
         margins.clear();
@@ -255,5 +267,9 @@ public final class DirectoryReader {
     @Nullable
     MarginStatus margin(int shardId) {
         return margins.get(shardId);
+    }
+
+    List<BlockedLeg> blockedLegs() {
+        return List.copyOf(blockedLegs);
     }
 }

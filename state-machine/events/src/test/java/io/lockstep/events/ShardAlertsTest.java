@@ -85,6 +85,21 @@ final class ShardAlertsTest {
                 .startsWith("FIRING WARNING The venue does not trade");
     }
 
+    @Test
+    void shouldWarnOnceNearTheLiquidationPriceWithoutAStop() {
+        log.quote(0, 5_860_000);
+        assertThat(log.notificationsAfter(2, Topic.MARGIN))
+                .singleElement()
+                .asString()
+                .endsWith("is near its liquidation price");
+        log.quote(0, 5_890_000);
+        assertThat(log.notificationsAfter(70, Topic.MARGIN))
+                .as("just above the threshold, and then stale")
+                .hasSize(1);
+        log.quote(0, 5_950_000);
+        assertResolved(log.notificationsAfter(2, Topic.MARGIN));
+    }
+
     private static InstrumentDefinedEncoder perpetual(InstrumentDefinedEncoder plain) {
         return plain.venue(VenueRegistry.DEFAULT.perpetual()).kind(InstrumentKind.LINEAR_PERPETUAL);
     }

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
@@ -84,4 +85,6 @@ public interface Answers {
     void portfolioLegs(long sessionId, StrategyPortfolio portfolio);
 
     void ownedPositions(long sessionId, OwnedPosition[] all);
+
+    void blockedLegs(long sessionId, Slots<BlockedLeg> legs);
 }

@@ -15,6 +15,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrders;
 import io.lockstep.statemachine.engine.portfolio.Flattening;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.portfolio.TradeCommands;
+import io.lockstep.statemachine.engine.protection.BlockedLegs;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ChangeDesk;
 import io.lockstep.statemachine.engine.risk.LossReview;
@@ -200,6 +201,7 @@ final class CommandHandler implements CommandInputs {
 
     @Override
     public RejectReason onPositionsQuery(long sessionId) {
+        out.blockedLegs(sessionId, BlockedLegs.list(state));
         out.ownedPositions(sessionId, new Protection(state).positions());
         return RejectReason.NONE;
     }

@@ -18,8 +18,13 @@ import java.util.stream.Stream;
  *
  * @param canTrade for all strategies that are not stopped
  * @param text begins with the environment
+ * @param alerts a sentence for each hedged position that is unhedged or cannot be closed
  */
-public record Headline(Verdict canTrade, String text, List<Line> strategies) {
+public record Headline(Verdict canTrade, String text, List<Line> strategies, List<String> alerts) {
+    public Headline(Verdict canTrade, String text, List<Line> strategies) {
+        this(canTrade, text, strategies, List.of());
+    }
+
     public enum Verdict {
         YES,
         PARTLY,
@@ -58,6 +63,23 @@ public record Headline(Verdict canTrade, String text, List<Line> strategies) {
                 lines);
     }
 
+    /** Adds the problems that exist whether or not a strategy runs. The others are {@link Obstacle}s. */
+    public Headline with(List<HedgeProblem> problems) {
+        final String unhedged = problems.stream()
+                .filter(each -> each.kind() == HedgeProblem.Kind.UNHEDGED)
+                .map(each -> NetPosition.text(each.imbalance(), each.coin()))
+                .collect(Collectors.joining(", "));
+        return new Headline(
+                canTrade,
+                unhedged.isEmpty() ? text : text + ". UNHEDGED: " + unhedged,
+                strategies,
+                problems.stream()
+                        .filter(each -> each.kind() == HedgeProblem.Kind.UNHEDGED
+                                || each.kind() == HedgeProblem.Kind.EXIT_BLOCKED)
+                        .map(each -> each.title() + ". " + each.detail())
+                        .toList());
+    }
+
     /** For a cell whose state cannot be read. */
     public static Headline unknown(VenueEnvironment environment, String text) {
         return new Headline(Verdict.NO, environment + ": " + text, List.of());
@@ -73,10 +95,10 @@ public record Headline(Verdict canTrade, String text, List<Line> strategies) {
                 .orElse(VenueEnvironment.UNKNOWN);
     }
 
-    /** The text, and below it that of each strategy that it does not describe in full. */
+    /** The text, the alerts, and the text of each strategy that it does not describe in full. */
     public List<String> lines() {
         return Stream.concat(
-                        Stream.of(text),
+                        Stream.concat(Stream.of(text), alerts.stream()),
                         strategies.stream()
                                 .filter(each -> strategies.size() > 1 || each.canTrade() != Verdict.YES)
                                 .map(Line::text))

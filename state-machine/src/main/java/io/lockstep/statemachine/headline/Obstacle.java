@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.headline;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Why a strategy cannot open a trade on a shard. In the texts, {@code %s} is the subject. */
 public enum Obstacle {
@@ -64,7 +65,12 @@ public enum Obstacle {
     IN_DOUBT(
             "an order on %s is in doubt, or the venue has not confirmed its position",
             "If this lasts, read the gateway's log"),
-    WARMING_UP("it is warming up on %s", "Wait for more bars; lockstep command show STRATEGY counts them");
+    WARMING_UP("it is warming up on %s", "Wait for more bars; lockstep command show STRATEGY counts them"),
+    HEDGE_PAUSED(
+            "failed hedges have paused its hedged position",
+            "Find the cause in the gateway's log, then run lockstep strategy resume %s"),
+    /** Its subject is the leg, a space, and a cause of {@link HedgeCauses}, which has the remedy. */
+    HEDGE_BLOCKED("its hedged position waits for %s", "");
 
     static final String WHOLE_CELL = "the cell";
 
@@ -80,6 +86,9 @@ public enum Obstacle {
 
     /** The reason, and the remedy for the first subject. A scope such as "account 0" is also the option that selects it. */
     String explain(List<String> subjects) {
+        if (this == HEDGE_BLOCKED) {
+            return subjects.stream().limit(MAX_SUBJECTS).map(this::explainLeg).collect(Collectors.joining("; "));
+        }
         final int listed = Math.min(subjects.size(), MAX_SUBJECTS);
         final String all = String.join(", ", subjects.subList(0, listed))
                 + (listed < subjects.size() ? " and " + (subjects.size() - listed) + " more" : "");
@@ -87,6 +96,12 @@ public enum Obstacle {
         return reason.replace("%s", all) + ". "
                 + remedy.replaceAll("(unkill|resume)%s", first.equals(WHOLE_CELL) ? "$1" : "$1 --%s")
                         .replace("%s", first);
+    }
+
+    private String explainLeg(String subject) {
+        final int space = subject.lastIndexOf(' ');
+        return reason.replace("%s", subject.substring(0, space)) + ": "
+                + HedgeCauses.explain(subject.substring(space + 1), "");
     }
 
     boolean isStop() {

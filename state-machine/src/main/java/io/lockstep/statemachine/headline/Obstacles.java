@@ -2,10 +2,12 @@ package io.lockstep.statemachine.headline;
 
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.outbox.Account;
@@ -69,7 +71,29 @@ public final class Obstacles {
                 .toList();
     }
 
+    /** A hedged position trades on both legs or on neither. */
     private Found find(StrategySlot slot, int leg) {
+        final Found own = findAlone(slot, leg);
+        final HedgedPosition hedge = slot.shards().get(leg).owners().hedge(slot.strategyId());
+        if (hedge == null || own.obstacle() != Obstacle.NONE) {
+            return own;
+        } else if (hedge.isPaused()) {
+            return new Found(Obstacle.HEDGE_PAUSED, slot.name());
+        }
+        return IntStream.range(0, slot.shards().end())
+                .filter(other -> other != leg
+                        && hedge.equals(slot.shards().get(other).owners().hedge(slot.strategyId())))
+                .mapToObj(other -> findAlone(slot, other))
+                .filter(found -> found.obstacle() != Obstacle.NONE)
+                .findFirst()
+                .orElseGet(() -> hedge.obstacle() == RejectReason.NONE
+                        ? own
+                        : new Found(
+                                Obstacle.HEDGE_BLOCKED,
+                                names.shard(hedge.blockedLeg().shard().shardId()) + " " + hedge.obstacle()));
+    }
+
+    private Found findAlone(StrategySlot slot, int leg) {
         final Obstacle own = ofStrategy(slot);
         if (own != Obstacle.NONE) {
             return new Found(own, slot.name());

@@ -29,7 +29,10 @@ public enum ShardWarning {
             "Entries are rejected, and exits work. See ops/docs/trading/leverage.md."),
     LIQUIDATION(
             "A stop or backstop on %s lies beyond the liquidation price",
-            "Move the stop nearer, lower the leverage, or reduce the position.");
+            "Move the stop nearer, lower the leverage, or reduce the position."),
+    NEAR_LIQUIDATION(
+            "The position on %s is near its liquidation price",
+            "Deposit funds, or reduce the position. With isolated margin, a deposit counts only after you lower the leverage.");
 
     private static final long FUTURE_NOTICE_NS = TimeUnit.DAYS.toNanos(7);
 
@@ -73,6 +76,7 @@ public enum ShardWarning {
                                 case CLOSED -> lots != 0 && shard.instrument().status() != InstrumentStatus.TRADING;
                                 case LEVERAGE ->
                                     margin.differs() || (request.isPending() && nowNs > request.deadlineNs());
+                                case NEAR_LIQUIDATION -> margins.knownDistancePpm(shard) < MarginNeed.warningPpm(shard);
                                 case LIQUIDATION ->
                                     margin.liquidationTicks() > 0
                                             && Stream.of(protection.positions(shard))

@@ -39,6 +39,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
@@ -217,6 +218,11 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
     @Override
     public void recoveryInfo(long sessionId, RecoveryState state) {
         recovery.findings(sessionId, state);
+    }
+
+    @Override
+    public void blockedLegs(long sessionId, Slots<BlockedLeg> legs) {
+        positions.blocked(sessionId, legs);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.PairsSelectedDecoder;
 import io.lockstep.codecs.log.PortfolioDefinedDecoder;
 import io.lockstep.codecs.log.PortfolioQueryDecoder;
 import io.lockstep.codecs.log.ShardStatusQueryDecoder;
+import io.lockstep.codecs.outbox.BlockedLegInfoDecoder;
 import io.lockstep.codecs.outbox.OwnedPositionInfoDecoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoDecoder;
 import io.lockstep.codecs.outbox.PositionsEndDecoder;
@@ -93,6 +94,9 @@ final class PortfolioText {
                     LogLine.NO_ORDER,
                     OwnedPositions.text(names, OwnedPositions.decode(m)));
         }
+        if (templateId == BlockedLegInfoDecoder.TEMPLATE_ID) {
+            return blockedLeg(new BlockedLegInfoDecoder().wrap(buffer, body, blockLength, version));
+        }
         if (templateId == PositionsEndDecoder.TEMPLATE_ID) {
             return LogLine.other(
                     "PositionsEnd",
@@ -130,5 +134,14 @@ final class PortfolioText {
                 .forEach(each -> text.append(", " + each.closedBars() + " of " + each.warmupBars() + " bars of "
                         + Unit.NANOSECONDS.format(each.lengthNs())));
         return new LogLine("PortfolioLegInfo", id, LogLine.NO_ORDER, text.toString());
+    }
+
+    private LogLine blockedLeg(BlockedLegInfoDecoder m) {
+        return new LogLine(
+                "BlockedLegInfo",
+                m.shardId(),
+                LogLine.NO_ORDER,
+                "leg " + names.shard(m.shardId()) + " of " + names.strategy(m.strategyId()) + " is blocked: "
+                        + m.reason());
     }
 }

@@ -1,16 +1,19 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.outbox.BlockedLegInfoEncoder;
 import io.lockstep.codecs.outbox.OwnedPositionInfoEncoder;
 import io.lockstep.codecs.outbox.PortfolioLegInfoEncoder;
 import io.lockstep.codecs.outbox.PositionsEndEncoder;
 import io.lockstep.codecs.outbox.ShardStatusInfoEncoder;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.portfolio.BarPeriod;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 
 /** Encodes the responses about a shard's position and a portfolio's legs. */
@@ -97,5 +100,17 @@ final class PositionStatusWriter {
                         .wrapAndApplyHeader(out.buffer, 0, out.header)
                         .count(positions.length)
                         .encodedLength());
+    }
+
+    void blocked(long sessionId, Slots<BlockedLeg> legs) {
+        final BlockedLegInfoEncoder info = new BlockedLegInfoEncoder();
+        for (int i = 0; i < legs.end(); i++) {
+            final BlockedLeg leg = legs.get(i);
+            info.wrapAndApplyHeader(out.buffer, 0, out.header)
+                    .shardId(leg.shardId())
+                    .strategyId(leg.ownerId())
+                    .reason(OutboxEnums.wire(leg.reason()));
+            out.say(sessionId, info.encodedLength());
+        }
     }
 }

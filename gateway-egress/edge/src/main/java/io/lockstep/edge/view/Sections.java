@@ -25,6 +25,9 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.statemachine.headline.HedgeProblem;
+import io.lockstep.statemachine.headline.NetPosition;
 import io.lockstep.statemachine.headline.Obstacles;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +52,16 @@ public final class Sections {
         profits = history.profits();
         current("summary", "Get an overview of the cell", new TypeReference<Summary>() {}, this::summary);
         addEngineSections();
+        historical(
+                "hedges",
+                "List the hedged positions. Quantities are in coins, and rates and distances are ratios",
+                new TypeReference<List<HedgeFigures>>() {},
+                HedgeFigures::of);
+        historical(
+                "net-positions",
+                "List the net position in each coin, over all exchanges",
+                new TypeReference<List<NetPosition>>() {},
+                NetPosition::of);
         current(
                 "trades",
                 "List the open trades with their stops, and the money at risk",
@@ -168,7 +181,8 @@ public final class Sections {
                 Risks.changes(state),
                 Accounts.leases(state),
                 members.latest(),
-                Headline.of(Badge.of(state, mode), Obstacles.of(state), members.blockedAccounts()),
+                Headline.of(Badge.of(state, mode), Obstacles.of(state), members.blockedAccounts())
+                        .with(HedgeProblem.of(state)),
                 state.scopes().allows(RiskLimit.SINGLE_OPERATOR),
                 history.since());
     }

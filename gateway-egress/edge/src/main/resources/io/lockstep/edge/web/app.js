@@ -173,7 +173,8 @@ function Headline() {
     return null;
   }
   const blocked = headline.strategies.filter((each) => each.canTrade !== 'YES' && (!each.isStopped || headline.canTrade === 'NO'));
-  return html`<section class="headline ${headline.canTrade}" aria-label="headline"><b>${headline.text}</b>
+  return html`<section class="headline ${headline.alerts.length > 0 ? 'NO' : headline.canTrade}" aria-label="headline"><b>${headline.text}</b>
+    ${headline.alerts.map((text) => html`<span class="down" key=${text}>${text}</span>`)}
     ${blocked.map((each) => html`<span key=${each.name}>${each.text}</span>`)}</section>`;
 }
 

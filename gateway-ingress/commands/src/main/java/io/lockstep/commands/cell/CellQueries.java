@@ -2,6 +2,7 @@ package io.lockstep.commands.cell;
 
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.order.OrderType;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.List;
@@ -102,4 +103,7 @@ public interface CellQueries {
 
     /** Whether a gateway's kill file blocks the orders of a shard with an open position. */
     boolean hasKillFile(Directory.Shard shard);
+
+    /** The legs of hedged positions that hold something, and cannot trade. */
+    List<BlockedLeg> blockedLegs();
 }

@@ -12,6 +12,8 @@ import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.ledger.Tolerances;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.OrderFilters;
+import io.lockstep.statemachine.engine.protection.BlockedLeg;
+import io.lockstep.statemachine.engine.protection.BlockedLegs;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -200,5 +202,10 @@ public final class EngineQueries implements CellQueries {
     @Override
     public List<String> readersBelow(int level) {
         return readers.apply(level);
+    }
+
+    @Override
+    public List<BlockedLeg> blockedLegs() {
+        return read(state -> all(BlockedLegs.list(state)).toList());
     }
 }

@@ -22,6 +22,7 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
+import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +69,11 @@ final class StrategyValidator {
                         "strategy " + id + " is " + name + ", a " + kind + " on "
                                 + shards.getFirst().name()
                                 + (shards.size() > 2 ? " and " + (shards.size() - 1) + " more shards" : ""))
-                .withRemedy(RejectReason.UNKNOWN_STRATEGY, unknownKind(kind))
+                .withRemedy(
+                        RejectReason.UNKNOWN_STRATEGY,
+                        PairStrategy.isKind(kind)
+                                ? HedgeMessages.pairRule(kind, shards, directory.level())
+                                : unknownKind(kind))
                 .withRemedy(RejectReason.INVALID_VALUE, "Only a portfolio strategy can have more than two shards.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,
@@ -116,6 +121,9 @@ final class StrategyValidator {
         final Directory.Strategy strategy = cell.directory().strategy(control.strategy());
         if (arguments.isStrict() && control.action() == StrategyAction.START && strategy.isStopped()) {
             requireOwnCapital(strategy);
+        } else if (control.action() == StrategyAction.FORCE_EXIT || control.action() == StrategyAction.GRACEFUL_EXIT) {
+            HedgeMessages.exitWarnings(cell, strategy, control.action() == StrategyAction.FORCE_EXIT)
+                    .forEach(arguments::warn);
         }
         final String action = switch (control.action()) {
             case GRACEFUL_EXIT -> "exit";

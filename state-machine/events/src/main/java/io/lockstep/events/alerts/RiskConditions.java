@@ -79,7 +79,8 @@ final class RiskConditions {
             }
         }
         alerts.addAll(backstops.liveAccountsWithout());
-        new ShardAlerts(state, names, labels).addTo(alerts);
+        new ShardAlerts(state, names, labels).addTo(alerts, tracker);
+        new HedgeAlerts(state, labels).addTo(alerts);
         final Slots<PendingChange> changes = state.changes().pending();
         ScopeLabels.present(changes.end(), changes::find).forEach(change -> alerts.add(approval(change)));
     }

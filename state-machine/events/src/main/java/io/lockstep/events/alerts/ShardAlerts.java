@@ -3,6 +3,7 @@ package io.lockstep.events.alerts;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
@@ -10,16 +11,22 @@ import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.MarginStatus;
+import io.lockstep.statemachine.headline.MarginNeed;
 import io.lockstep.statemachine.headline.ShardWarning;
 import io.lockstep.statemachine.wire.Names;
 import java.util.List;
 
 /** Turns each {@link ShardWarning} into an alert, with its figures, and finds the strategies whose shards are no longer selected anew. */
 record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
-    void addTo(List<Alert> alerts) {
+    private static final String NEAR_LIQUIDATION = "/near-liquidation";
+
+    void addTo(List<Alert> alerts, AlertTracker tracker) {
         final ShardWarning.Finder finder = new ShardWarning.Finder(state);
         for (final Shard shard : labels.shards()) {
             finder.of(shard).forEach(warning -> alerts.add(alert(shard, warning)));
+            if (shard.position().units() != 0 && shard.leverage() > 0) {
+                keepNearLiquidation(alerts, shard, tracker);
+            }
         }
         for (final StrategySlot slot : labels.strategies()) {
             final StrategyPortfolio portfolio = slot.portfolio();
@@ -28,6 +35,22 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
                     && portfolio.rules().pairs().isOverdue(state.clock().nowNs())) {
                 alerts.add(overduePairList(slot));
             }
+        }
+    }
+
+    /** The alert ends only at a known distance of 1.25 times its threshold, so that neither price noise nor a stale price resolves it. */
+    private void keepNearLiquidation(List<Alert> alerts, Shard shard, AlertTracker tracker) {
+        final String subject = names.shard(shard.shardId()) + NEAR_LIQUIDATION;
+        if (!tracker.isFiring(Alert.key(Topic.MARGIN, subject))) {
+            return;
+        }
+        final Margins margins = new Margins(state);
+        final long distancePpm = margins.knownDistancePpm(shard);
+        final long warningPpm = MarginNeed.warningPpm(shard);
+        if (margins.liquidationDistancePpm(shard) == Money.OVERFLOW) {
+            alerts.add(alert(shard, ShardWarning.NEAR_LIQUIDATION, Topic.MARGIN, subject, "Its price is stale. "));
+        } else if (distancePpm >= warningPpm && distancePpm < warningPpm * 5 / 4) {
+            alerts.add(alert(shard, ShardWarning.NEAR_LIQUIDATION));
         }
     }
 
@@ -50,6 +73,13 @@ record ShardAlerts(EngineState state, Names names, ScopeLabels labels) {
             case DELISTING -> delisting(shard);
             case CLOSED -> alert(shard, warning, Topic.DELISTING, name + "/closed", "");
             case LEVERAGE -> alert(shard, warning, Topic.MARGIN, name + "/leverage", margin.text() + ". ");
+            case NEAR_LIQUIDATION ->
+                alert(
+                        shard,
+                        warning,
+                        Topic.MARGIN,
+                        name + NEAR_LIQUIDATION,
+                        MarginNeed.of(state, shard).text() + " ");
             case LIQUIDATION ->
                 alert(
                         shard,

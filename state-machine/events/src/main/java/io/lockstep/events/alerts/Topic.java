@@ -30,6 +30,8 @@ public enum Topic {
     ACCOUNT,
     MARGIN,
     CAPACITY,
+    UNHEDGED_POSITION,
+    HEDGE_BLOCKED,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 
@@ -51,6 +53,6 @@ public enum Topic {
 
     /** These conditions occur briefly in every failover, so they must last for {@link Thresholds#delay} to fire or resolve. */
     boolean isDebounced() {
-        return this == ORDER_IN_DOUBT || this == STALE_FEED || this == VENUE_DOWN;
+        return this == ORDER_IN_DOUBT || this == STALE_FEED || this == VENUE_DOWN || this == HEDGE_BLOCKED;
     }
 }

@@ -127,7 +127,7 @@ public final class HedgeLeg {
     }
 
     /** Whether only exits are open. */
-    boolean isIdle() {
+    public boolean isIdle() {
         SyntheticOrder order = firstOrder();
         while (order != null && order.role().isExit() && order.hedgeRole() == HedgeRole.NONE) {
             order = nextOrder(order);
@@ -156,6 +156,10 @@ public final class HedgeLeg {
     /** The best price that an order of this side meets. */
     long touchTicks(Side side) {
         return side == Side.BUY ? shard.book().askTicks() : shard.book().bidTicks();
+    }
+
+    public long failures() {
+        return failures;
     }
 
     void clearFailures() {

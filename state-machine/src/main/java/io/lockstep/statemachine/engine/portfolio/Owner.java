@@ -153,9 +153,10 @@ public final class Owner {
 
     void bookFunding(long amountUnits) {
         position().bookFunding(amountUnits);
-        if (leg == null) {
+        if (leg == null || hedge != null) {
             state[FUNDING] += amountUnits;
-        } else {
+        }
+        if (leg != null) {
             leg.trade().onFunding(amountUnits);
         }
     }

@@ -11,6 +11,8 @@ const TOPICS = {
   'ledger-difference': 'Ledger difference',
   'order-in-doubt': 'Order in doubt',
   'unprotected-position': 'Unprotected position',
+  'unhedged-position': 'Unhedged position',
+  'hedge-blocked': 'Paused hedge or blocked exit',
   'bot-down': 'Bot not running',
   'connector-down': 'Failing connector',
   backstop: 'Missing or cancelled backstop',

@@ -7,10 +7,11 @@ import { inbox } from '../notifications.js';
 import { Figure, Fills, Happened, Panel, Profit, State, today } from '../parts.js';
 import { StrategyState } from '../states.js';
 import { Steady } from '../steady.js';
+import { Hedges, NetPositions } from './hedges.js';
 import { Positions } from './positions.js';
 import { MoneyAtRisk } from './trades.js';
 
-export const channels = { fills: 0, events: 0, limits: 1000, strategies: 1000, trades: 1000 };
+export const channels = { fills: 0, events: 0, hedges: 1000, limits: 1000, 'net-positions': 1000, strategies: 1000, trades: 1000 };
 
 /** @param {{profits: Api<'TotalPnl'>[]}} props */
 function Money({ profits }) {
@@ -52,7 +53,9 @@ export function Page() {
     <div class="grid">
       <${Panel} title="Positions" value=${summary} isEmpty=${positions.length === 0} why=${summary?.positions.length ? 'No position is open.' : 'No market is configured. Run lockstep command apply.'}>
         <${Positions} positions=${positions} limits=${cell.figures.limits?.data ?? []} />
+        <${NetPositions} />
       <//>
+      <${Hedges} />
       <${PnlChart} asset=${asset} />
       <${Panel} title="Cluster" value=${summary} class="w4">
         <ul class="lines">

@@ -16,6 +16,8 @@ import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.statemachine.headline.NetPosition;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,6 +51,8 @@ public record CellStatus(
         List<String> restrictions,
         List<String> warnings,
         List<Position> positions,
+        List<NetPosition> netPositions,
+        List<HedgeFigures> hedges,
         List<Row> processes,
         VenueEnvironment mode,
         Headline headline) {
@@ -114,6 +118,8 @@ public record CellStatus(
                                         unserved.stream()))
                         .toList(),
                 trading.positions(),
+                trading.hedges().netPositions(),
+                trading.hedges().hedges(),
                 rows,
                 mode,
                 leader.isPresent()
@@ -250,6 +256,7 @@ public record CellStatus(
                         each.backstopState(),
                         each.text(each.backstopQuantity()),
                         Objects.toString(each.backstop(), ""))));
+        HedgeLines.of(netPositions, hedges).forEach(lines);
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         warnings.forEach(warning -> lines.accept("warning: " + warning));
         processes.forEach(row -> row.warnings().forEach(warning -> lines.accept(row.name() + ": " + warning)));

@@ -58,6 +58,7 @@ final class TradingState {
             Pattern.compile("(?m)^lockstep_shard_warning\\{shard=\"(.*?)\",warning=\"(\\w+)\"");
 
     private final @Nullable String metrics;
+    private final HedgeMetrics hedges;
 
     /** For each account of the cell, its state at every gateway that is configured for it. */
     private final Map<Integer, Map<String, GatewayStatus.Account>> accounts = new TreeMap<>();
@@ -65,6 +66,7 @@ final class TradingState {
     /** @param metrics the leader's; null if it did not return them */
     TradingState(@Nullable String metrics, List<CellStatus.Row> processes) {
         this.metrics = metrics;
+        hedges = new HedgeMetrics(Objects.toString(metrics, ""));
         samples(ACCOUNT).forEach(sample -> accounts.put(Integer.valueOf(sample.group(1)), new LinkedHashMap<>()));
         for (final CellStatus.Row row : processes) {
             if (row.kind().equals(ProcessKind.GATEWAY.label()) && row.status() != null) {
@@ -132,14 +134,20 @@ final class TradingState {
             return Headline.unknown(environment, "the leader's release does not report whether strategies can trade");
         }
         return Headline.of(
-                environment,
-                groups,
-                accounts.entrySet().stream()
-                        .filter(each -> !each.getValue().isEmpty()
-                                && each.getValue().values().stream()
-                                        .allMatch(account -> cause(account).isPresent()))
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet()));
+                        environment,
+                        groups,
+                        accounts.entrySet().stream()
+                                .filter(each -> !each.getValue().isEmpty()
+                                        && each.getValue().values().stream()
+                                                .allMatch(account ->
+                                                        cause(account).isPresent()))
+                                .map(Map.Entry::getKey)
+                                .collect(Collectors.toSet()))
+                .with(hedges.problems());
+    }
+
+    HedgeMetrics hedges() {
+        return hedges;
     }
 
     /** A newer leader may have obstacles that this release does not. */
@@ -194,8 +202,15 @@ final class TradingState {
         return samples(WARNING)
                 .flatMap(sample -> Stream.of(ShardWarning.values())
                         .filter(each -> each.name().equals(sample.group(2)))
-                        .map(each -> each.title(sample.group(1)) + ". " + each.advice()))
+                        .map(each ->
+                                each.title(sample.group(1)) + ". " + figures(each, sample.group(1)) + each.advice()))
                 .toList();
+    }
+
+    private String figures(ShardWarning warning, String shard) {
+        return warning == ShardWarning.NEAR_LIQUIDATION
+                ? hedges.marginNeed(shard).map(need -> need.text() + " ").orElse("")
+                : "";
     }
 
     List<CellStatus.Position> positions() {

@@ -65,6 +65,8 @@ final class TradingStateTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
+                        List.of(),
                         VenueEnvironment.PAPER,
                         Headline.unknown(VenueEnvironment.PAPER, ""))
                 .print(lines::add);
@@ -194,5 +196,28 @@ final class TradingStateTest {
                         .headline(VenueEnvironment.LIVE)
                         .text())
                 .isEqualTo("LIVE: NO STRATEGY CAN TRADE");
+    }
+
+    @Test
+    void shouldShowAnUnhedgedPositionWithItsFigures() {
+        final TradingState state = new TradingState("""
+                lockstep_net_position{coin="ETH",} -6.0
+                lockstep_shard_warning{shard="P#1",warning="NEAR_LIQUIDATION",} 1.0
+                lockstep_liquidation_distance_ratio{shard="P#1",} 0.042
+                lockstep_margin_needed{shard="P#1",account="1",asset="USDT",} 2300.0
+                lockstep_funding_rate_ratio{shard="P#1",} 1.0E-4
+                lockstep_funding_interval_seconds{shard="P#1",} 28800.0
+                lockstep_hedge_imbalance{owner="carry",shard="S#0",second="P#1",coin="ETH",} -6.0
+                lockstep_hedge_problem{owner="carry",shard="S#0",problem="UNHEDGED",leg="P#1",cause="NO_GATEWAY",} 1.0
+                lockstep_hedge_leg_position{owner="carry",shard="P#1",} -6.0
+                lockstep_hedge_leg_funding{owner="carry",shard="P#1",asset="USDT",} 12.5
+                """, List.of());
+        assertThat(String.join("\n", state.headline(VenueEnvironment.PAPER).lines()))
+                .contains("UNHEDGED: -6 ETH", "P#1: no gateway");
+        assertThat(state.warnings()).singleElement().asString().contains("4.2% away, and account 1 needs 2300 USDT");
+        assertThat(HedgeLines.of(state.hedges().netPositions(), state.hedges().hedges()))
+                .startsWith("net: -6 ETH")
+                .endsWith(
+                        "  -6 ETH on P#1, funding rate 0.01% per 8 h, funding earned 12.5 USDT, 4.2% from liquidation");
     }
 }

@@ -1,0 +1,126 @@
+package io.lockstep.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lockstep.commands.DefineStrategy;
+import io.lockstep.events.alerts.AlertMonitor;
+import io.lockstep.events.alerts.MonitorState;
+import io.lockstep.events.alerts.Notification;
+import io.lockstep.events.alerts.Thresholds;
+import io.lockstep.events.alerts.Topic;
+import io.lockstep.events.decode.EventDecoder;
+import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.wire.EngineHost;
+import io.lockstep.statemachine.wire.HashGuard;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A pair of 0.01 BTC, as the command line, the API and the notifications show it. */
+@Tag("slow")
+final class HedgeApiTest {
+    private final List<PlayCell.Entry> log = new ArrayList<>();
+    private final PlayCell cell =
+            new PlayCell(1_700_000_000_000_000_000L, 1, CellConfig.load(null, List.of("strategies=[]")), log::add);
+    private final PlayDesk desk = new PlayDesk(cell);
+
+    HedgeApiTest() throws IOException {
+        new Commands(desk, 1_000_000_000).execute(new DefineStrategy("9", "carry", "manual", "0", "1"));
+        command("set carry targetLots 0.01BTC");
+        command("set carry slices 1");
+        command("set carry makerForNs 0ms");
+        command("strategy START carry");
+        pass(4);
+    }
+
+    @Test
+    void shouldNameTheLegThatAnExitWaitsFor() {
+        command("kill --account 1");
+        assertThat(command("exit carry")).contains("both legs wait for BTCUSDT.usdm#1: trading is halted");
+        pass(12);
+        assertThat(notifications(Topic.HEDGE_BLOCKED))
+                .singleElement()
+                .asString()
+                .startsWith("FIRING WARNING The BTC position of carry cannot be closed");
+        assertThat(command("exit carry --force")).doesNotContain("NOT CLOSED");
+        pass(16);
+        assertThat(notifications(Topic.HEDGE_BLOCKED))
+                .hasSize(2)
+                .last()
+                .asString()
+                .startsWith("RESOLVED");
+    }
+
+    @Test
+    void shouldReportTheLegThatAForcedExitLeaves() throws IOException, InterruptedException {
+        cell.atVenue(venue -> venue.abandon(1));
+        pass(10);
+        assertThat(command("exit carry --force")).contains("the leg on BTCUSDT.usdm#1 stays open", "no gateway");
+        pass(13);
+        assertThat(notifications(Topic.UNHEDGED_POSITION))
+                .singleElement()
+                .asString()
+                .contains("FIRING CRITICAL", "-0.01 BTC", "BTCUSDT.usdm#1: no gateway");
+        try (Edge edge = PlayMain.edge(cell, 0);
+                Browser browser = new Browser(edge.linkFor("guest"))) {
+            assertThat(browser.get("/v1/summary").body()).contains("UNHEDGED: -0.01 BTC");
+            assertThat(browser.get("/v1/hedges").body())
+                    .contains("\"imbalance\":\"-0.01\"", "\"cause\":\"NO_GATEWAY\"");
+            assertThat(browser.get("/v1/net-positions").body()).contains("{\"coin\":\"BTC\",\"coins\":\"-0.01\"}");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spot-perp, 0, 3, trades BTC and ETHUSDT.usdm#1 trades ETH",
+        "spot-perp, 1, 0, a spot market first",
+        "manual, 0, , two different shards"
+    })
+    void shouldExplainLegsThatAreNoPair(String kind, String first, @Nullable String second, String expected) {
+        assertThatThrownBy(() ->
+                        new Commands(desk, 1_000_000_000).execute(new DefineStrategy("10", "odd", kind, first, second)))
+                .hasMessageContaining(expected);
+    }
+
+    private String command(String line) {
+        return StopCommandsTest.command(desk, 0, line.split(" "));
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < 5 * seconds; i++) {
+            cell.tick(cell.nowNs() + 200_000_000);
+        }
+    }
+
+    private List<String> notifications(Topic topic) {
+        final List<Notification> all = new ArrayList<>();
+        final List<EventDecoder> sink = new ArrayList<>();
+        final EngineHost host = new EngineHost(
+                Strategies::create,
+                (session, buffer, offset, length) -> sink.getFirst().onOutput(session, buffer, offset, length),
+                new HashGuard(-1),
+                (_, _, _) -> {});
+        sink.add(new EventDecoder(
+                host,
+                new AlertMonitor(
+                        Thresholds.DEFAULT,
+                        MonitorState.startingAt(Instant.EPOCH),
+                        Set::of,
+                        (found, _) -> all.addAll(found))));
+        log.forEach(entry -> entry.applyTo(host, sink.getFirst()));
+        return all.stream()
+                .filter(each -> each.topic() == topic)
+                .map(each -> each.status() + " " + each.severity() + " " + each.title() + ". " + each.text())
+                .toList();
+    }
+}

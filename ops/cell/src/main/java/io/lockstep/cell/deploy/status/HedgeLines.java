@@ -1,0 +1,69 @@
+package io.lockstep.cell.deploy.status;
+
+import io.lockstep.codecs.Unit;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.statemachine.headline.NetPosition;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The lines of {@code status} about net and hedged positions. */
+final class HedgeLines {
+    private HedgeLines() {}
+
+    static List<String> of(List<NetPosition> net, List<HedgeFigures> hedges) {
+        final List<String> lines = new ArrayList<>();
+        if (!net.isEmpty()) {
+            lines.add(net.stream()
+                    .map(each -> NetPosition.text(each.coins(), each.coin()))
+                    .collect(Collectors.joining(", ", "net: ", "")));
+        }
+        for (final HedgeFigures hedge : hedges) {
+            lines.add(summary(hedge));
+            lines.add(leg(hedge.first(), hedge.coin()));
+            lines.add(leg(hedge.second(), hedge.coin()));
+        }
+        return lines;
+    }
+
+    private static String summary(HedgeFigures hedge) {
+        return "hedge: " + hedge.owner()
+                + (hedge.target() == null
+                        ? ", hedges its fills"
+                        : ", target " + NetPosition.text(hedge.target(), hedge.coin()))
+                + ", imbalance " + NetPosition.text(hedge.imbalance(), hedge.coin())
+                + (hedge.basis() == null ? "" : ", basis " + percent(hedge.basis(), 4))
+                + ", unhedged for " + rounded(hedge.unhedgedSeconds(), 3) + " s (longest "
+                + rounded(hedge.longestUnhedgedSeconds(), 3) + " s), slippage "
+                + rounded(hedge.slippage(), 4) + " of " + rounded(hedge.hedgedValue(), 2) + " "
+                + hedge.second().asset();
+    }
+
+    private static String leg(HedgeFigures.Leg leg, String coin) {
+        return "  " + NetPosition.text(leg.coins(), coin) + " on " + leg.shard()
+                + (leg.fundingRate() == null || leg.fundingIntervalSeconds() == null
+                        ? ""
+                        : ", funding rate " + percent(leg.fundingRate(), 4) + " per "
+                                + Unit.NANOSECONDS.format(leg.fundingIntervalSeconds()
+                                        .movePointRight(9)
+                                        .longValue()))
+                + (leg.funding().signum() == 0
+                        ? ""
+                        : ", funding earned " + rounded(leg.funding(), 4) + " " + leg.asset())
+                + (leg.liquidationDistance() == null
+                        ? ""
+                        : ", " + percent(leg.liquidationDistance(), 1) + " from liquidation");
+    }
+
+    private static String percent(BigDecimal ratio, int decimals) {
+        return rounded(ratio.movePointRight(2), decimals) + "%";
+    }
+
+    private static String rounded(BigDecimal number, int decimals) {
+        return number.setScale(decimals, RoundingMode.HALF_UP)
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+}

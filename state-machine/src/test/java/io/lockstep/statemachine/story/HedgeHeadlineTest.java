@@ -1,0 +1,141 @@
+package io.lockstep.statemachine.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
+import io.lockstep.statemachine.engine.risk.Margins;
+import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.statemachine.headline.HedgeProblem;
+import io.lockstep.statemachine.headline.MarginNeed;
+import io.lockstep.statemachine.headline.NetPosition;
+import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.ShardWarning;
+import java.math.BigDecimal;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class HedgeHeadlineTest {
+    private static final String FIRST_FILL = "start 1; fill 1/EA-1 10@101 trade=1 TAKER; ";
+    private static final String OPEN = FIRST_FILL + "fill 2/EA-1 10@99 trade=1 TAKER SELL shard=1; ";
+
+    private final StoryWorld world = new StoryWorld();
+
+    HedgeHeadlineTest() {
+        run(
+                "pair manual | targetLots=10 slices=1 makerForNs=0ms giveUpNs=300ms retryNs=200ms cooldownNs=200ms sliceIntervalNs=0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NO_FILL        | stop 1
+            SHARD_IN_DOUBT | report 2/EA-1 IN_DOUBT shard=1
+            HALTED         | trading HALTED; report 2/EA-1 REJECTED shard=1
+            """)
+    void shouldNameAnImbalanceAfterItsDeadline(String cause, String lines) {
+        run(FIRST_FILL + lines);
+        pass(5);
+        assertThat(headline().alerts()).isEmpty();
+        pass(1);
+        assertThat(HedgeProblem.of(state()).getFirst().cause()).isEqualTo(cause);
+        assertThat(headline().text()).endsWith("UNHEDGED: +10 BTC");
+        assertThat(headline().lines().get(1))
+                .startsWith(
+                        "The BTC position of manual is unhedged. Its legs add up to +10 BTC. It waits for BTCUSDT.usdm#1: ");
+    }
+
+    @Test
+    void shouldNameAnImbalanceAtOnceAfterARestore() {
+        run(FIRST_FILL + "member 0 10; log-loss");
+        assertThat(headline().alerts()).singleElement().asString().contains("+10 BTC", "may have lost records");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            usdm#1: trading is halted | trading HALTED account 1; exit 1
+            usdm#1: no gateway        | release 1 1; exit 1 FORCE
+            spot#0: the venue rejects | exit 1; report 3/EA-1 REJECTED; time +200ms; report 4/EA-1 REJECTED
+            """)
+    void shouldNameTheLegThatBlocksAnExit(String expected, String lines) {
+        run(OPEN + lines);
+        assertThat(headline().alerts()).singleElement().asString().contains("cannot be closed", expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            usdm#1: its account lacks the funds. Deposit | balance 1 USDT 100; venue-margin 1 ISOLATED 5 value 0:10000:0
+            unkill --account 1                           | trading HALTED account 1
+            """)
+    void shouldNotTradeWithOneLegBlocked(String expected, String lines) {
+        run(lines + "; start 1");
+        assertThat(headline().canTrade()).isEqualTo(Headline.Verdict.NO);
+        assertThat(headline().lines().get(1)).containsOnlyOnce(expected);
+    }
+
+    @Test
+    void shouldNameAPauseUntilItIsResumed() {
+        run("start 1");
+        for (int id = 1; id < 15; id += 5) {
+            run(
+                    ("fill %d/EA-1 10@101 trade=%1$d TAKER; report %d/EA-1 REJECTED shard=1; report %d/EA-1 REJECTED shard=1; time +200ms; "
+                                    + "report %d/EA-1 REJECTED shard=1; time +100ms; fill %d/EA-1 10@99 trade=%5$d TAKER SELL")
+                            .formatted(id, id + 1, id + 2, id + 3, id + 4));
+            pass(1);
+        }
+        assertThat(HedgeProblem.of(state()).getFirst().kind()).isEqualTo(HedgeProblem.Kind.PAUSED);
+        assertThat(headline().lines().get(1)).endsWith("lockstep strategy resume manual");
+        run("resume 1");
+        assertThat(headline().canTrade()).isEqualTo(Headline.Verdict.YES);
+    }
+
+    @Test
+    void shouldNameTheMarginThatRestoresASafeDistance() {
+        run("balance 1 USDT 300; venue-margin 1 CROSS 5 value 0:10000:0; " + OPEN + "mark 1 110");
+        final Shard perpetual = state().shards().get(1);
+        assertThat(new ShardWarning.Finder(state()).of(perpetual)).isEmpty();
+        run("mark 1 120");
+        assertThat(new ShardWarning.Finder(state()).of(perpetual)).containsExactly(ShardWarning.NEAR_LIQUIDATION);
+        run("transfer 1 78 " + MarginNeed.of(state(), perpetual).amount().toPlainString() + " USDT");
+        assertThat(new Margins(state()).knownDistancePpm(perpetual)).isBetween(140_000L, 160_000L);
+    }
+
+    @Test
+    void shouldReportTheFigures() {
+        run(
+                FIRST_FILL
+                        + "time +100ms; fill 2/EA-1 10@98 trade=1 TAKER SELL shard=1; funding 1 77 0.5; quote 1 50@101 50@103; mark 1 102 fundingPpb=100000");
+        final HedgeFigures figures = HedgeFigures.of(state()).getFirst();
+        assertThat(figures.target()).isEqualByComparingTo("10");
+        assertThat(figures.basis()).isEqualByComparingTo("0.02");
+        assertThat(figures.unhedgedSeconds()).isEqualByComparingTo("0.1");
+        assertThat(figures.slippage()).isEqualByComparingTo("10");
+        assertThat(figures.second().coins()).isEqualByComparingTo("-10");
+        assertThat(figures.second().funding()).isEqualByComparingTo("0.5");
+        assertThat(figures.second().fundingRate()).isEqualByComparingTo("0.0001");
+        assertThat(NetPosition.of(state())).containsExactly(new NetPosition("BTC", BigDecimal.ZERO));
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            run("time +1000ms; renew 0 1 0; renew 1 1 0; quote 0 50@99 50@101; quote 1 50@99 50@101");
+        }
+    }
+
+    private void run(String lines) {
+        Stream.of(lines.split("; ")).forEach(world::run);
+    }
+
+    private EngineState state() {
+        return world.host().state();
+    }
+
+    private Headline headline() {
+        return Headline.of(VenueEnvironment.PAPER, Obstacles.of(state()), Set.of())
+                .with(HedgeProblem.of(state()));
+    }
+}
