@@ -171,6 +171,7 @@ final class BenchSmokeTest {
                 .containsKeys(
                         "backtest.quotes",
                         "backtest.quotes.engineRatio",
+                        "backtest.exchanges.ratio",
                         "backtest.trades",
                         "backtest.candles",
                         "backtest.candles.ta4j",

@@ -2,11 +2,13 @@ package io.lockstep.backtest;
 
 import io.lockstep.backtest.bot.BotBacktest;
 import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.run.CellFile;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.venue.InstrumentName;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.python.BotException;
@@ -117,7 +119,9 @@ final class BotArguments {
             return market;
         }
         options.symbols = selected.stream()
-                .map(each -> each.symbol() + (isSpot(each) ? ".spot" : ".usdm"))
+                .map(each -> !VenueRegistry.DEFAULT.venues().contains(each.venue())
+                        ? Sources.name(each).qualified()
+                        : each.symbol() + (isSpot(each) ? ".spot" : ".usdm"))
                 .toList();
         return opener.open();
     }

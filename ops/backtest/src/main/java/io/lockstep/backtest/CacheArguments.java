@@ -1,9 +1,12 @@
 package io.lockstep.backtest;
 
+import io.lockstep.backtest.data.DataChoice;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
 import io.lockstep.backtest.run.Backtest;
+import io.lockstep.backtest.run.CellFile;
 import io.lockstep.backtest.run.TrialCell;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.cache.DataKind;
 import io.lockstep.history.cache.Selection;
 import io.lockstep.history.cache.Symbol;
@@ -18,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,18 +42,13 @@ final class CacheArguments {
 
     PastMarket open(Arguments arguments, Backtest.Span span, TextOptions reading, Consumer<String> warnings)
             throws IOException {
+        final DataChoice choice = choice(arguments);
         if (!arguments.sources.isEmpty()) {
             if (venue != null || cache.folder() != null) {
                 throw new IllegalArgumentException(
                         "--venue and --cache select from the history cache: remove them, or --source");
             }
-            return Sources.open(
-                    arguments.sources,
-                    arguments.symbols,
-                    span.dataFromNs(),
-                    span.toNs(),
-                    reading,
-                    arguments.bot.freqtrade().exchange());
+            return Sources.open(arguments.sources, choice, span.dataFromNs(), span.toNs(), reading);
         }
         if (arguments.symbols.isEmpty()) {
             throw new IllegalArgumentException("no market data is selected: use --symbol for the history cache (see"
@@ -61,7 +60,7 @@ final class CacheArguments {
         final TimeRange period = TimeRange.ALL.intersection(new TimeRange(
                 TimeUnit.NANOSECONDS.toMillis(span.dataFromNs()), TimeUnit.NANOSECONDS.toMillis(span.toNs())));
         final Selection selection = selection(reading);
-        final PastMarket market = open(span, selection.files(symbols, period, 0, warnings));
+        final PastMarket market = open(span, choice, selection.files(symbols, period, 0, warnings));
         // Portfolio strategies warm up from the data before --from, and only their constructors know how much they
         // need.
         final long lookbackNs = arguments.from == null
@@ -69,13 +68,28 @@ final class CacheArguments {
                 : TrialCell.lookbackNs(market.instruments(), Setup.plan(arguments, Map.of(), market, _ -> {}));
         return lookbackNs == 0
                 ? market
-                : open(span, selection.files(symbols, period, TimeUnit.NANOSECONDS.toMillis(lookbackNs), _ -> {}));
+                : open(
+                        span,
+                        choice,
+                        selection.files(symbols, period, TimeUnit.NANOSECONDS.toMillis(lookbackNs), _ -> {}));
     }
 
-    private static PastMarket open(Backtest.Span span, List<Path> files) throws IOException {
+    private static DataChoice choice(Arguments arguments) throws IOException {
+        final Set<String> exchanges = arguments.configuredExchanges();
+        if (arguments.cell != null) {
+            CellFile.read(arguments.cell)
+                    .instruments()
+                    .forEach(each ->
+                            exchanges.add(VenueRegistry.exchange(each.venue()).name()));
+        }
+        return new DataChoice(
+                arguments.symbols, arguments.bot.freqtrade().exchange(), exchanges, arguments.cell != null);
+    }
+
+    private static PastMarket open(Backtest.Span span, DataChoice choice, List<Path> files) throws IOException {
         return Sources.open(
                 files.stream().map(Path::toString).toList(),
-                List.of(),
+                choice.withoutSymbols(),
                 span.dataFromNs(),
                 span.toNs(),
                 TextOptions.NONE);

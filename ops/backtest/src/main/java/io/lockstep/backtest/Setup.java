@@ -2,6 +2,7 @@ package io.lockstep.backtest;
 
 import io.lockstep.backtest.bot.BotBacktest;
 import io.lockstep.backtest.cell.PerExchange;
+import io.lockstep.backtest.data.DataChoice;
 import io.lockstep.backtest.data.LoggedCell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the command-line options into a plan. Invalid options throw an IOException or an IllegalArgumentException. */
@@ -117,7 +118,10 @@ final class Setup {
         }
         final int legs = legs(options.legs, choice, instruments, warnings);
         // The included pairs expect spot as their first leg.
-        final List<String> order = Strategies.isIncluded(choice.name()) ? List.of() : options.symbols;
+        final boolean isAcrossExchanges = instruments.stream().allMatch(each -> each.kind() != InstrumentKind.SPOT)
+                && instruments.getFirst().venue() != instruments.getLast().venue();
+        final List<String> order =
+                Strategies.isIncluded(choice.name()) && !isAcrossExchanges ? List.of() : options.symbols;
         return PlainCell.of(
                 legs == 2 ? inLegOrder(instruments, order) : instruments,
                 choice.kind(),
@@ -158,17 +162,11 @@ final class Setup {
 
     /** In the order of the symbols, then spot before perpetual. */
     private static List<FeedInstrument> inLegOrder(List<FeedInstrument> instruments, List<String> symbols) {
-        return instruments.stream()
-                .sorted(Comparator.comparingInt((FeedInstrument each) -> position(each, symbols))
-                        .thenComparing(each -> each.kind() != InstrumentKind.SPOT))
+        final List<FeedInstrument> spotFirst = instruments.stream()
+                .sorted(Comparator.comparing(each -> each.kind() != InstrumentKind.SPOT))
                 .toList();
-    }
-
-    private static int position(FeedInstrument instrument, List<String> symbols) {
-        final boolean isSpot = instrument.kind() == InstrumentKind.SPOT;
-        return IntStream.range(0, symbols.size())
-                .filter(i -> Sources.isWanted(instrument.symbol(), isSpot, List.of(symbols.get(i))))
-                .findFirst()
-                .orElse(symbols.size());
+        return Stream.concat(DataChoice.of(symbols).select(spotFirst, Sources::name).stream(), spotFirst.stream())
+                .distinct()
+                .toList();
     }
 }

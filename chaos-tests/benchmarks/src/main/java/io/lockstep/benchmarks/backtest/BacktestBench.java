@@ -8,6 +8,7 @@ import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Median;
+import io.lockstep.benchmarks.workload.SyntheticFiles;
 import io.lockstep.marketfiles.MarketFiles;
 import io.lockstep.marketfiles.events.EventSource;
 import io.lockstep.marketfiles.packed.PackedFile;
@@ -16,10 +17,13 @@ import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Measures a backtest of a file, and for comparison the time of only reading it. */
 final class BacktestBench {
@@ -68,6 +72,31 @@ final class BacktestBench {
         measure(figures, "backtest." + name + ".onlyRead", () -> read(packed));
     }
 
+    /** The same two files at one exchange, and at two. Their symbols are listed nowhere, so the trading rules are equal too. */
+    void runAcrossExchanges(Figures figures) throws IOException {
+        final String first = quotes("binance", "AAAUSDT", 1);
+        final List<String> one = List.of(first, quotes("binance", "BBBUSDT", 2));
+        final List<String> two = List.of(first, quotes("bybit", "BBBUSDT", 2));
+        final Set<Long> fills = new HashSet<>();
+        final double[][] perSecond = alternate(
+                () -> fills.add(backtest(one, List.of())),
+                () -> fills.add(backtest(two, List.of("binance:AAAUSDT", "bybit:BBBUSDT"))));
+        if (fills.size() > 1) {
+            throw new IOException("one exchange and two gave different numbers of fills: " + fills);
+        }
+        final double[] ratios = new double[rounds];
+        Arrays.setAll(ratios, round -> perSecond[1][round] / perSecond[0][round]);
+        figures.add("backtest.exchanges.one", Median.of(perSecond[0]), "events/s");
+        figures.add("backtest.exchanges.two", Median.of(perSecond[1]), "events/s");
+        figures.add("backtest.exchanges.ratio", Median.of(ratios), "ratio");
+    }
+
+    private String quotes(String exchange, String symbol, long seed) throws IOException {
+        final Path own = Files.createDirectories(folder.resolve(exchange));
+        return pack(exchange + "-" + symbol, SyntheticFiles.quotes(own, rows / 2, symbol, seed))
+                .toString();
+    }
+
     private Path pack(String name, Path file) throws IOException {
         final Path packed = folder.resolve(name + PackedFile.SUFFIX);
         try (EventSource source = MarketFiles.open(List.of(file), TextOptions.NONE)) {
@@ -114,7 +143,12 @@ final class BacktestBench {
     }
 
     private static void backtest(Path file) throws IOException {
-        final PastMarket market = Sources.open(List.of(file.toString()), List.of());
+        backtest(List.of(file.toString()), List.of());
+    }
+
+    /** Returns the number of fills. */
+    private static long backtest(List<String> files, List<String> symbols) throws IOException {
+        final PastMarket market = Sources.open(files, symbols);
         final Plan plan = new Plan(
                 PlainCell.of(market.instruments(), STRATEGY, STRATEGY, false, market.pauseNs()),
                 PARAMETERS,
@@ -127,5 +161,6 @@ final class BacktestBench {
         if (result.dealing().fills() == 0) {
             throw new IOException("the strategy had no fills, so there is nothing to measure");
         }
+        return result.dealing().fills();
     }
 }

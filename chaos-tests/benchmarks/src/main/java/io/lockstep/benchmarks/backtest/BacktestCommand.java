@@ -43,6 +43,11 @@ public final class BacktestCommand implements Callable<Integer> {
                     "Run only the portfolio strategy, on 1 to 3650 days of one-minute candles of 50 instruments, in one round.")
     private @Nullable Integer portfolioDays;
 
+    @Option(
+            names = "--exchanges",
+            description = "Run only the comparison of the same quotes at one exchange and at two.")
+    private boolean onlyExchanges;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -62,6 +67,11 @@ public final class BacktestCommand implements Callable<Integer> {
             }
             final int rows = options.quick() ? 20_000 : 2_000_000;
             final BacktestBench bench = new BacktestBench(folder, rows, options.orDefault(rounds, 5, 1));
+            if (onlyExchanges) {
+                bench.runAcrossExchanges(figures);
+                figures.print();
+                return 0;
+            }
             // Candles come first: code that the JIT compiled for ticks would slow them down, and not ta4j.
             bench.runBesideTa4j(figures, "candles", SyntheticFiles.candles(folder, rows));
             SearchBench.run(figures, folder, 2 * rows, options.orDefault(rounds, 5, 1));
@@ -72,6 +82,7 @@ public final class BacktestCommand implements Callable<Integer> {
             bench.run(figures, "trades", SyntheticFiles.trades(folder, rows));
             PortfolioBench.run(figures, folder, rows / PortfolioBench.INSTRUMENTS, options.orDefault(rounds, 5, 1));
             MeteringBench.run(figures, folder, rows / 2, options.orDefault(rounds, 5, 1));
+            bench.runAcrossExchanges(figures);
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

@@ -74,7 +74,11 @@ public final class SyntheticFiles {
     }
 
     public static Path quotes(Path folder, int rows) throws IOException {
-        return write(folder.resolve("BTCUSDT-bookTicker-2024-01.csv"), rows, 1, (line, i, cents, random) -> {
+        return quotes(folder, rows, "BTCUSDT", 1);
+    }
+
+    public static Path quotes(Path folder, int rows, String symbol, long seed) throws IOException {
+        return write(folder.resolve(symbol + "-bookTicker-2024-01.csv"), rows, seed, (line, i, cents, random) -> {
             price(line.append(3_800_000_000_000L + i).append(','), cents).append(',');
             quantity(line, random).append(',');
             price(line, cents + 10).append(',');

@@ -162,10 +162,12 @@ final class VirtualFeed implements MarketData {
 
     /** Exchanges change a contract's interval between 1 and 8 hours, and a live feed then defines the instrument again. */
     private void followFundingInterval(Book book, long nextFundingNs) {
-        if (Math.abs(log.nowNs() - book.nextFundingNs()) > ANNOUNCED_NS) {
+        if (book.nextFundingNs() == 0
+                || book.nextFundingNs() > log.nowNs() + ANNOUNCED_NS
+                || log.nowNs() - book.markedNs() > ANNOUNCED_NS) {
             return;
         }
-        final long stepNs = nextFundingNs - book.nextFundingNs();
+        final long stepNs = nextFundingNs - log.nowNs();
         final long intervalNs = Math.clamp((stepNs + HOUR_NS / 2) / HOUR_NS, 1, 8) * HOUR_NS;
         if (Math.abs(stepNs - intervalNs) <= ANNOUNCED_NS
                 && intervalNs != book.instrument().fundingIntervalNs()) {

@@ -1,11 +1,13 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.marketfiles.SampleCandles;
 import io.lockstep.marketfiles.text.FreqtradeFolders;
 import io.lockstep.marketfiles.text.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,14 +20,17 @@ final class DataFolders {
     private static final String SYNTHETIC = "the candles are synthetic: this result says nothing about a real market";
 
     private final String exchange;
-    private final List<String> symbols;
+    private final Set<String> symbols = new HashSet<>();
+    private final boolean namesExchanges;
 
-    /** @param exchange empty if none is configured */
-    DataFolders(String exchange, List<String> symbols) {
-        this.exchange = exchange.toLowerCase(Locale.ROOT);
-        this.symbols = symbols.stream()
-                .map(each -> each.replaceFirst("(?i)\\.(?:spot|usdm)$", ""))
-                .toList();
+    DataFolders(DataChoice choice) {
+        exchange = choice.folder().toLowerCase(Locale.ROOT);
+        namesExchanges = !choice.namedExchanges().isEmpty();
+        for (final String text : choice.symbols()) {
+            final InstrumentName name = InstrumentName.tryParse(text);
+            symbols.add(
+                    DataChoice.joined(name == null ? text.replaceFirst("(?i)\\.(?:spot|usdm)$", "") : name.symbol()));
+        }
     }
 
     /** Keeps the files of other symbols if there are no others, so that an error can list them. */
@@ -40,9 +45,10 @@ final class DataFolders {
         for (final Path file : wanted) {
             final String pair = String.valueOf(file.getFileName()).replaceFirst("-.*", "");
             final String other = exchangeOf(file).isEmpty() ? null : exchanges.put(pair, exchangeOf(file));
-            if (other != null && !other.equals(exchangeOf(file))) {
+            if (!namesExchanges && other != null && !other.equals(exchangeOf(file))) {
                 throw new IOException("the data has " + pair + " from both " + other + " and " + exchangeOf(file)
-                        + ": set --source to the folder of one exchange");
+                        + ": set --source to the folder of one exchange, or name the exchanges in --symbol, as " + other
+                        + ":SYMBOL");
             }
         }
         return wanted.isEmpty() ? ofExchange : wanted;
@@ -69,7 +75,7 @@ final class DataFolders {
 
     private boolean mayBeWanted(Path file) {
         final String symbol = TextTable.freqtradeSymbol(String.valueOf(file.getFileName()));
-        return symbol == null || symbols.contains(symbol) || Sources.isWanted(symbol, true, symbols);
+        return symbol == null || symbols.isEmpty() || symbols.contains(DataChoice.joined(symbol));
     }
 
     private String exchangeOf(Path file) {

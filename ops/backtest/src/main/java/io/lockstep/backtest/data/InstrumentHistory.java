@@ -22,6 +22,7 @@ final class InstrumentHistory {
     private static final double BREAK_RATIO = 5;
 
     private final SourceInstrument instrument;
+    private final String label;
     private final long fromNs;
     private final long toNs;
     private final Defect gaps = new Defect("gaps in the candles of %s, during which no stop can trigger");
@@ -57,11 +58,12 @@ final class InstrumentHistory {
         }
 
         private String text() {
-            return format.formatted(instrument.symbol()) + ": " + count + ", the first at " + EventText.time(firstNs);
+            return format.formatted(label) + ": " + count + ", the first at " + EventText.time(firstNs);
         }
     }
 
-    InstrumentHistory(SourceInstrument instrument, long fromNs, long toNs) {
+    InstrumentHistory(SourceInstrument instrument, String label, long fromNs, long toNs) {
+        this.label = label;
         this.instrument = instrument;
         this.fromNs = fromNs;
         this.toNs = toNs;
@@ -162,12 +164,11 @@ final class InstrumentHistory {
         final List<String> warnings = new ArrayList<>();
         final String frozen = "a position in it ends at its last price";
         if (breakNs != 0) {
-            warnings.add(instrument.symbol() + " resumes at " + EventText.time(breakNs)
+            warnings.add(label + " resumes at " + EventText.time(breakNs)
                     + " with an unrelated price, as a reused ticker does. Its later data is skipped, and " + frozen
                     + ". Test the later period with --from");
         } else if (isStale(Math.min(endNs, toNs))) {
-            warnings.add("the prices of " + instrument.symbol() + " end early, at " + EventText.time(pricedNs) + ": "
-                    + frozen);
+            warnings.add("the prices of " + label + " end early, at " + EventText.time(pricedNs) + ": " + frozen);
         }
         Stream.of(gaps, offGrid, dead, unpriced, unfunded)
                 .filter(defect -> defect.count > 0)

@@ -23,9 +23,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +54,7 @@ final class LoggedMarket implements PastMarket {
     private final EngineState first;
     private final EngineState last;
 
-    private LoggedMarket(History history, Playhead first, Playhead last, List<String> symbols) throws IOException {
+    private LoggedMarket(History history, Playhead first, Playhead last, DataChoice choice) throws IOException {
         archive = history.archive();
         begin = first.position();
         beginNs = first.state().clock().nowNs();
@@ -60,17 +62,20 @@ final class LoggedMarket implements PastMarket {
         this.first = first.state();
         this.last = last.state();
         cell = LoggedCell.of(last.state(), KeptStrategies.besideArchive(archive));
+        final List<FeedInstrument> all = IntStream.range(0, last.state().books().end())
+                .mapToObj(last.state().books()::find)
+                .filter(Objects::nonNull)
+                .map(book -> rules(book.instrument(), book.instrument().instrumentId()))
+                .toList();
+        choice.requireExchanges(all.stream().map(Sources::name).toList());
+        final Set<FeedInstrument> wanted = Set.copyOf(choice.select(all, Sources::name));
         final Set<String> defined = new TreeSet<>();
-        for (int id = 0; id < last.state().books().end(); id++) {
-            final Book book = last.state().books().find(id);
-            if (book != null) {
-                final InstrumentTerms terms = book.instrument().terms();
-                defined.add(terms.symbol());
-                if (Sources.isWanted(terms.symbol(), terms.kind().isSpot(), symbols)) {
-                    instruments.add(rules(book.instrument(), instruments.size()));
-                    cellNumbers.add(id);
-                    books.add(first.state().books().find(id));
-                }
+        for (final FeedInstrument each : all) {
+            defined.add(each.symbol());
+            if (wanted.contains(each)) {
+                instruments.add(each.withId(instruments.size()));
+                cellNumbers.add(each.instrumentId());
+                books.add(first.state().books().find(each.instrumentId()));
             }
         }
         if (defined.isEmpty()) {
@@ -78,8 +83,8 @@ final class LoggedMarket implements PastMarket {
                     + " defines no instrument: use the data directory of a cell that has received market data");
         }
         if (instruments.isEmpty()) {
-            throw new IOException("no data for " + String.join(", ", symbols) + " in the log: set --symbol to one of "
-                    + String.join(", ", defined));
+            throw new IOException("no data for " + String.join(", ", choice.symbols())
+                    + " in the log: set --symbol to one of " + String.join(", ", defined));
         }
     }
 
@@ -87,12 +92,11 @@ final class LoggedMarket implements PastMarket {
      * Reads what was known at both ends of a time.
      *
      * @param dataDirectory of a cell, or of one of its members
-     * @param symbols what of it is wanted; all where there is none
      * @param fromNs {@link Long#MIN_VALUE} is the beginning of the log
      * @param toNs {@link Long#MAX_VALUE} is its end
      * @throws IOException where no log can be read, or it has nothing of them
      */
-    static LoggedMarket of(Path dataDirectory, List<String> symbols, long fromNs, long toNs) throws IOException {
+    static LoggedMarket of(Path dataDirectory, DataChoice choice, long fromNs, long toNs) throws IOException {
         final History history = History.open(dataDirectory, null);
         final long from = fromNs == Long.MIN_VALUE ? 0 : LogTimes.before(Instant.ofEpochSecond(0, fromNs), history);
         final long to =
@@ -101,7 +105,7 @@ final class LoggedMarket implements PastMarket {
             throw new IOException(
                     "the log in " + history.archive() + " has no data in the selected period: check --from and --to");
         }
-        return new LoggedMarket(history, history.at(from, NOBODY), history.at(to, NOBODY), symbols);
+        return new LoggedMarket(history, history.at(from, NOBODY), history.at(to, NOBODY), choice);
     }
 
     static FeedInstrument rules(Instrument logged, int number) {

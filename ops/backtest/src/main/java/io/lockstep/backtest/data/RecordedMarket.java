@@ -1,6 +1,7 @@
 package io.lockstep.backtest.data;
 
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedAdapter;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -19,7 +20,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Recordings of what exchanges send, read by the same protocol core as in a live feed. */
 public final class RecordedMarket implements PastMarket {
@@ -46,32 +51,33 @@ public final class RecordedMarket implements PastMarket {
 
     /**
      * @param others how many files beside them are left out
-     * @param symbols what of it is wanted; all where there is none
      * @throws IOException where a file cannot be read, or nobody knows an instrument's rules
      */
-    static RecordedMarket of(List<Path> files, int others, List<String> symbols) throws IOException {
+    static RecordedMarket of(List<Path> files, int others, DataChoice choice) throws IOException {
         final RecordedMarket market = new RecordedMarket(new ArrayList<>());
         if (others > 0) {
             market.notes.add("skipped " + others + (others == 1 ? " file" : " files")
                     + ": WebSocket recordings cannot be combined with other data");
         }
-        final List<InstrumentKey> keys = new ArrayList<>();
+        final Map<Path, InstrumentKey> recorded = new LinkedHashMap<>();
         for (final Path file : files) {
-            if (RecordingName.isExchangeInfo(file)) {
-                continue;
-            }
-            final RecordingName name = RecordingName.of(file);
-            if (Sources.isWanted(name.symbol(), VenueRegistry.isSpot(name.venue()), symbols)) {
-                market.files.add(file);
-                if (keys.stream()
-                        .noneMatch(key ->
-                                key.venue() == name.venue() && key.symbol().equals(name.symbol()))) {
-                    keys.add(new InstrumentKey(keys.size(), name.venue(), name.symbol()));
-                }
+            if (!RecordingName.isExchangeInfo(file)) {
+                final RecordingName name = RecordingName.of(file);
+                recorded.put(file, new InstrumentKey(0, name.venue(), name.symbol()));
             }
         }
+        final List<InstrumentKey> all = recorded.values().stream().distinct().toList();
+        final Function<InstrumentKey, InstrumentName> nameOf = key -> InstrumentName.of(key.venue(), key.symbol());
+        choice.requireExchanges(all.stream().map(nameOf).toList());
+        recorded.values().retainAll(choice.select(all, nameOf));
+        market.files.addAll(recorded.keySet());
+        final List<InstrumentKey> keys = new ArrayList<>();
+        recorded.values().stream()
+                .distinct()
+                .forEachOrdered(key -> keys.add(new InstrumentKey(keys.size(), key.venue(), key.symbol())));
         if (keys.isEmpty()) {
-            throw new IOException("no data for " + String.join(", ", symbols) + " in " + files + ": check --symbol");
+            throw new IOException(
+                    "no data for " + String.join(", ", choice.symbols()) + " in " + files + ": check --symbol");
         }
         for (final RecordingRules.Found found : RecordingRules.find(files, keys)) {
             market.instruments.add(found.instrument());

@@ -9,7 +9,6 @@ import io.lockstep.marketfiles.text.TextOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 
 /** Finds the market data that people mean. */
 public final class Sources {
@@ -19,38 +18,35 @@ public final class Sources {
      * Looks at files, folders and patterns, or at the data directory of a cell. Where there are recordings, they are played alone, as a
      * running feed reads the venue.
      *
-     * @param symbols what of it is wanted, as BTCUSDT, BTCUSDT.spot or BTCUSDT.usdm; all where there is none
      * @param fromNs of a cell's log nothing is read from long before
      * @param toNs a cell's log tells what the cell was like then
      * @param options for reading tables
-     * @param exchange whose files to use if a folder has several; may be empty
      * @throws IOException if data is missing or cannot be read
      */
-    public static PastMarket open(
-            List<String> sources, List<String> symbols, long fromNs, long toNs, TextOptions options, String exchange)
+    public static PastMarket open(List<String> sources, DataChoice choice, long fromNs, long toNs, TextOptions options)
             throws IOException {
         if (sources.size() == 1
                 && !sources.getFirst().isBlank()
                 && MemberDirectories.isAny(Path.of(sources.getFirst()))) {
             refuseOptions(options, "the log of a cell");
-            return LoggedMarket.of(Path.of(sources.getFirst()), symbols, fromNs, toNs);
+            return LoggedMarket.of(Path.of(sources.getFirst()), choice, fromNs, toNs);
         }
         final List<Path> files = MarketFiles.paths(sources);
         final List<Path> recordings = files.stream().filter(RecordedMarket::is).toList();
         final List<Path> others =
                 files.stream().filter(file -> !recordings.contains(file)).toList();
         if (recordings.stream().allMatch(RecordingName::isExchangeInfo)) {
-            final DataFolders folders = new DataFolders(exchange, symbols);
+            final DataFolders folders = new DataFolders(choice);
             final List<Path> marks = MarketFiles.markPaths(sources);
             final List<Path> traded =
                     others.stream().filter(file -> !marks.contains(file)).toList();
             final List<Path> selected = folders.select(traded.isEmpty() ? others : traded);
-            return TableMarket.of(selected, folders.marksOf(selected, marks), symbols, options)
+            return TableMarket.of(selected, folders.marksOf(selected, marks), choice, options)
                     .during(fromNs, toNs)
                     .warning(folders.warnings(selected));
         }
         refuseOptions(options, "WebSocket recordings");
-        return RecordedMarket.of(recordings, others.size(), symbols);
+        return RecordedMarket.of(recordings, others.size(), choice);
     }
 
     private static void refuseOptions(TextOptions options, String source) throws IOException {
@@ -64,7 +60,7 @@ public final class Sources {
     public static PastMarket open(
             List<String> sources, List<String> symbols, long fromNs, long toNs, TextOptions options)
             throws IOException {
-        return open(sources, symbols, fromNs, toNs, options, "");
+        return open(sources, DataChoice.of(symbols), fromNs, toNs, options);
     }
 
     /** Without reading options. */
@@ -76,20 +72,6 @@ public final class Sources {
     /** All that there is, of all times. */
     public static PastMarket open(List<String> sources, List<String> symbols) throws IOException {
         return open(sources, symbols, Long.MIN_VALUE, Long.MAX_VALUE);
-    }
-
-    /** Whether a symbol of a market is one of those that are wanted. */
-    public static boolean isWanted(String symbol, boolean isSpot, List<String> wanted) {
-        final String known = normalised(symbol);
-        final String qualified = known + (isSpot ? ".SPOT" : ".USDM");
-        return wanted.isEmpty()
-                || wanted.stream()
-                        .map(Sources::normalised)
-                        .anyMatch(name -> name.equals(known) || name.equals(qualified));
-    }
-
-    private static String normalised(String symbol) {
-        return symbol.toUpperCase(Locale.ROOT).replace("-", "").replace("/", "").replace("_", "");
     }
 
     public static InstrumentName name(FeedInstrument instrument) {

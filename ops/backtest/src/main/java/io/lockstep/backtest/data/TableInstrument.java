@@ -3,6 +3,7 @@ package io.lockstep.backtest.data;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.gatewayingress.feed.MarketData;
 import io.lockstep.marketfiles.events.MarketFile;
 import io.lockstep.marketfiles.events.SourceInstrument;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** An instrument on its way from a table to a cell: says in ticks and lots what the table says, and guesses what it has not. */
 final class TableInstrument {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
     private final FeedInstrument instrument;
     private final int number;
@@ -30,6 +32,9 @@ final class TableInstrument {
     private long updatedNs;
     private boolean hasMarks;
     private long nextFundingNs;
+    private long fundedNs;
+    private long fundingGapNs;
+    private long fundingIntervalNs;
     private long lastTicks;
 
     /** What a position is worth, where there is no mark: the latest price of any kind. */
@@ -45,6 +50,7 @@ final class TableInstrument {
         this.instrument = instrument;
         this.to = to;
         number = instrument.instrumentId();
+        fundingIntervalNs = instrument.terms().fundingIntervalNs();
         hasQuotes = sample.hasQuotes();
         hasDepth = sample.hasDepth();
         candles = new TableCandles(this, sample.hasVolumes(), new MarkCandles(marks, instrument));
@@ -202,12 +208,34 @@ final class TableInstrument {
 
     /** Funding is paid when a mark announces a later one: here nobody knew the rate before it was due. */
     void funding(long timeNs, long ratePpb) {
-        if (hasMarks || worthTicks == 0) {
+        final boolean isRepeated = timeNs == fundedNs;
+        if (!isRepeated) {
+            followInterval(timeNs);
+        }
+        if (hasMarks || worthTicks == 0 || isRepeated) {
             return;
         }
         begin();
-        to.mark(timeNs, number(), worthTicks, 0, ratePpb, nextFundingNs == 0 ? timeNs : nextFundingNs);
-        nextFundingNs = timeNs + instrument.terms().fundingIntervalNs();
+        to.mark(
+                timeNs,
+                number(),
+                worthTicks,
+                0,
+                ratePpb,
+                nextFundingNs == 0 ? timeNs : Math.min(timeNs, nextFundingNs));
+        nextFundingNs = timeNs + fundingIntervalNs;
         to.mark(timeNs, number(), worthTicks, 0, ratePpb, nextFundingNs);
+    }
+
+    /** A shorter interval applies at once. A longer one must occur twice, because a single long gap may be a missing row. */
+    private void followInterval(long timeNs) {
+        final long gapNs = (timeNs - fundedNs + HOUR_NS / 2) / HOUR_NS * HOUR_NS;
+        if (gapNs > 0
+                && FeedTerms.EIGHT_HOURS_NS % gapNs == 0
+                && (gapNs < fundingIntervalNs || gapNs == fundingGapNs)) {
+            fundingIntervalNs = gapNs;
+        }
+        fundingGapNs = gapNs;
+        fundedNs = timeNs;
     }
 }

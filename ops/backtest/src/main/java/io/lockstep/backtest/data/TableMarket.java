@@ -2,7 +2,8 @@ package io.lockstep.backtest.data;
 
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.TickCandle;
-import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.InstrumentName;
+import io.lockstep.codecs.venue.VenueMarket;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedFilters;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ final class TableMarket implements PastMarket {
 
     private final List<FeedInstrument> instruments = new ArrayList<>();
     private final Map<Integer, FeedInstrument> byPlace = new HashMap<>();
+    private final Map<Integer, String> labels = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private long pauseNs = LEAST_PAUSE_NS;
     private long fromNs = Long.MIN_VALUE;
@@ -59,11 +62,11 @@ final class TableMarket implements PastMarket {
     }
 
     /**
-     * @param symbols what of it is wanted; all where there is none
      * @throws IOException that says which file cannot be read or understood, and why
      */
-    static TableMarket of(List<Path> paths, List<Path> markPaths, List<String> symbols, TextOptions options)
+    static TableMarket of(List<Path> paths, List<Path> markPaths, DataChoice choice, TextOptions options)
             throws IOException {
+        final List<String> symbols = choice.symbols();
         final List<MarketFile> found = find(paths, options);
         final List<MarketFile> files =
                 isUnnamed(found, symbols) ? find(paths, named(symbols.getFirst(), options)) : found;
@@ -74,9 +77,9 @@ final class TableMarket implements PastMarket {
         for (final SampledFile file : market.files) {
             file.samples().forEach((place, sample) -> samples.merge(place, sample, Sample::and));
         }
-        market.addAll(samples, paths, symbols);
+        market.addAll(samples, paths, choice);
         if (market.instruments.isEmpty()) {
-            throw new IOException(nothingToTrade(all, symbols));
+            throw new IOException(nothingToTrade(all, choice));
         }
         return market;
     }
@@ -191,17 +194,17 @@ final class TableMarket implements PastMarket {
     }
 
     private static TextOptions named(String symbol, TextOptions options) {
-        final String name = symbol.replaceFirst("(?i)\\.(?:spot|usdm)$", "");
-        final boolean isSpot = symbol.substring(name.length()).equalsIgnoreCase(".spot");
+        final InstrumentName typed = InstrumentName.tryParse(symbol);
+        final String name = typed == null ? symbol.replaceFirst("(?i)\\.(?:spot|usdm)$", "") : typed.spelling();
+        final boolean isSpot =
+                typed == null ? symbol.matches("(?i).*\\.spot") : typed.market() == VenueMarket.Kind.SPOT;
         return (isSpot ? options.withMarket(Market.SPOT) : options).withSymbol(name);
     }
 
-    private static String nothingToTrade(List<SourceInstrument> all, List<String> symbols) {
-        final List<SourceInstrument> wanted = all.stream()
-                .filter(each -> Sources.isWanted(each.symbol(), each.market() == Market.SPOT, symbols))
-                .toList();
+    private static String nothingToTrade(List<SourceInstrument> all, DataChoice choice) {
+        final List<SourceInstrument> wanted = choice.select(all, SourceInstrument::name);
         if (wanted.isEmpty()) {
-            return "no data for " + String.join(", ", symbols) + ": set --symbol to one of " + names(all);
+            return "no data for " + String.join(", ", choice.symbols()) + ": set --symbol to one of " + names(all);
         }
         return wanted.stream().allMatch(each -> each.market() == Market.INVERSE)
                 ? "inverse contracts cannot be backtested (" + names(wanted) + "): use spot or linear (USD-M) data"
@@ -210,76 +213,99 @@ final class TableMarket implements PastMarket {
     }
 
     private static String names(List<SourceInstrument> instruments) {
+        final boolean hasSeveral =
+                instruments.stream().map(SourceInstrument::exchange).distinct().count() > 1;
         return instruments.stream()
-                .map(each -> each.symbol() + (each.market() == Market.SPOT ? ".spot" : ""))
+                .map(each -> hasSeveral
+                        ? each.name().qualified()
+                        : each.symbol() + (each.market() == Market.SPOT ? ".spot" : ""))
                 .collect(Collectors.joining(", "));
     }
 
-    private void addAll(Map<Integer, Sample> samples, List<Path> paths, List<String> symbols) throws IOException {
+    private void addAll(Map<Integer, Sample> samples, List<Path> paths, DataChoice choice) throws IOException {
+        final List<SourceInstrument> priced = IntStream.range(0, all.size())
+                .filter(place ->
+                        samples.containsKey(place) && samples.get(place).price() != 0)
+                .mapToObj(all::get)
+                .filter(each -> each.market() != Market.INVERSE)
+                .toList();
+        choice.requireExchanges(priced.stream().map(SourceInstrument::name).toList());
+        final List<SourceInstrument> selected = choice.select(priced, SourceInstrument::name);
+        final TableVenues venues = new TableVenues(selected, priced, choice);
+        notes.addAll(venues.notes());
         final Map<Integer, InstrumentKey> traded = new TreeMap<>();
         for (int place = 0; place < all.size(); place++) {
             final SourceInstrument source = all.get(place);
-            final Sample sample = samples.get(place);
-            final boolean isSpot = source.market() == Market.SPOT;
-            if (sample != null
-                    && sample.price() != 0
-                    && source.market() != Market.INVERSE
-                    && Sources.isWanted(source.symbol(), isSpot, symbols)) {
-                final Venue venue = isSpot ? VenueRegistry.DEFAULT.spot() : VenueRegistry.DEFAULT.perpetual();
-                traded.put(place, new InstrumentKey(traded.size(), venue, source.symbol()));
+            if (selected.contains(source)) {
+                traded.put(place, new InstrumentKey(traded.size(), venues.of(source), source.symbol()));
             }
         }
         final var rules = RecordingRules.findListed(paths, List.copyOf(traded.values()));
-        final List<String> names =
-                traded.values().stream().map(InstrumentKey::symbol).toList();
+        final List<String> symbols =
+                selected.stream().map(SourceInstrument::symbol).toList();
         for (int place = 0; place < all.size(); place++) {
             final InstrumentKey key = traded.get(place);
             if (key == null) {
                 makers.add(_ -> null);
-            } else {
-                add(all.get(place), Objects.requireNonNull(samples.get(place)), key.venue(), rules.get(key), names);
+                continue;
             }
+            final SourceInstrument source = all.get(place);
+            final Sample sample = Objects.requireNonNull(samples.get(place));
+            final RecordingRules.Found listed = rules.get(key);
+            // Today's price bounds and market order sizes say nothing about the time of the table.
+            final FeedInstrument instrument = listed == null
+                    ? TableRules.of(key.instrumentId(), source, sample, key.venue(), symbols)
+                    : listed.instrument().withFilters(FeedFilters.NONE);
+            add(source, sample, TableRules.withFunding(instrument, source), choice.inContracts());
+            labels.put(place, venues.label(source));
+            note(venues.label(source), source, sample, listed);
         }
+        choice.select(all, SourceInstrument::name).stream()
+                .filter(each -> each.market() != Market.INVERSE
+                        && symbols.contains(each.symbol())
+                        && !priced.contains(each)
+                        && !each.exchange().isEmpty())
+                .forEach(each -> selectionWarnings.add(
+                        "the funding rates of " + each.name().qualified()
+                                + " are not used, because it has no prices: add its candles or quotes, in a folder named "
+                                + each.exchange()));
     }
 
-    private void add(
-            SourceInstrument source,
-            Sample sample,
-            Venue venue,
-            RecordingRules.@Nullable Found listed,
-            List<String> symbols)
-            throws IOException {
-        final boolean isSpot = source.market() == Market.SPOT;
-        final int number = instruments.size();
-        // Today's price bounds and market order sizes say nothing about the time of the table.
-        final FeedInstrument instrument = listed == null
-                ? TableRules.of(number, source, sample, venue, symbols)
-                : listed.instrument().withFilters(FeedFilters.NONE);
-        instruments.add(instrument);
+    /** @param instrument counts the base asset, as the files do */
+    private void add(SourceInstrument source, Sample sample, FeedInstrument instrument, boolean inContracts) {
+        final FeedInstrument traded =
+                inContracts && VenueRegistry.market(instrument.venue()).countsContracts()
+                        ? TableRules.inContracts(instrument, source.contractUnits())
+                        : instrument;
+        if (traded == null) {
+            selectionWarnings.add(
+                    "the cell's limits and parameters of " + instrument.symbol() + " are read as "
+                            + instrument.baseAsset()
+                            + " instead of contracts, because the data states no usable contract size: use the data of lockstep data download");
+        }
+        instruments.add(traded == null ? instrument : traded);
         byPlace.put(makers.size(), instrument);
         final List<MarketFile> ownMarks = marks.stream()
-                .filter(file ->
-                        !isSpot && file.instruments().getFirst().symbol().equals(source.symbol()))
+                .filter(file -> source.market() != Market.SPOT
+                        && file.instruments().getFirst().isSame(source))
                 .toList();
         makers.add(to -> new TableInstrument(source, instrument, sample, ownMarks, to));
         pauseNs = Math.max(pauseNs, sample.pauseNs());
-        note(source, sample, listed);
     }
 
-    private void note(SourceInstrument source, Sample sample, RecordingRules.@Nullable Found listed) {
+    private void note(String label, SourceInstrument source, Sample sample, RecordingRules.@Nullable Found listed) {
         if (source.market() == Market.UNKNOWN) {
-            notes.add("the files name no market for " + source.symbol()
+            notes.add("the files name no market for " + label
                     + ": assuming a linear perpetual (for spot, add --market spot)");
         }
         if (listed == null) {
-            notes.add("no trading rules are known for " + source.symbol()
-                    + ": tick and lot sizes are inferred from the data");
+            notes.add("no trading rules are known for " + label + ": tick and lot sizes are inferred from the data");
         }
         if (sample.hasCandles()) {
             notes.add(
                     "fills on candles follow an assumed price path, adverse extreme first: see ops/docs/research/backtest-model.md");
         } else if (!sample.hasQuotes() && !sample.hasDepth()) {
-            notes.add("bid and ask of " + source.symbol() + " are estimated from trades");
+            notes.add("bid and ask of " + label + " are estimated from trades");
         }
     }
 
@@ -310,10 +336,8 @@ final class TableMarket implements PastMarket {
         final EventSource source = SampledFile.merge(files, all);
         final List<@Nullable InstrumentHistory> histories = new ArrayList<>();
         for (int i = 0; i < playing.size(); i++) {
-            histories.add(
-                    playing.get(i) == null
-                            ? null
-                            : new InstrumentHistory(source.instruments().get(i), fromNs, toNs));
+            final String label = labels.get(i);
+            histories.add(label == null ? null : new InstrumentHistory(all.get(i), label, fromNs, toNs));
         }
         return new TablePlayback(
                 new ListedEvents(source, histories, found -> warnings = found), new TableEvents(playing));

@@ -3,6 +3,7 @@ package io.lockstep.backtest.data;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.FeedTerms;
@@ -11,12 +12,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Infers the tick and lot size of an instrument without known trading rules from its data. There is no minimum notional. */
 final class TableRules {
-    /** An asset precedes those that are a suffix of it. */
-    private static final List<String> QUOTE_ASSETS =
-            List.of("FDUSD", "USDT", "USDC", "BUSD", "TUSD", "USD", "EUR", "GBP", "JPY", "TRY", "BTC", "ETH", "BNB");
 
     private static final String USUAL_ASSET = "USDT";
     private static final long MAX_LOTS = 1_000_000_000_000L;
@@ -38,7 +37,9 @@ final class TableRules {
     static FeedInstrument of(int number, SourceInstrument instrument, Sample sample, Venue venue, List<String> symbols)
             throws IOException {
         final String symbol = instrument.symbol();
-        final String quoteAsset = quoteAsset(symbol, symbols);
+        final String quoteAsset = !instrument.quoteAsset().isEmpty() && symbol.endsWith(instrument.quoteAsset())
+                ? instrument.quoteAsset()
+                : quoteAsset(symbol, symbols);
         final boolean isSpot = VenueRegistry.isSpot(venue);
         final String settleAsset = quoteAsset.isEmpty() ? USUAL_ASSET : quoteAsset;
         final String baseAsset = symbol.substring(0, symbol.length() - quoteAsset.length());
@@ -51,7 +52,7 @@ final class TableRules {
                 number,
                 venue,
                 isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
-                symbol,
+                quoteAsset.isEmpty() ? symbol : VenueRegistry.market(venue).symbol(baseAsset, quoteAsset),
                 baseAsset,
                 settleAsset,
                 priceExponent(instrument, sample),
@@ -64,9 +65,49 @@ final class TableRules {
                 isSpot ? FeedTerms.spot(settleAsset) : FeedTerms.perpetual(settleAsset));
     }
 
+    static FeedInstrument withFunding(FeedInstrument rules, SourceInstrument source) {
+        return rules.kind() == InstrumentKind.SPOT || source.fundingIntervalNs() == 0
+                ? rules
+                : rules.withTerms(rules.terms().withFundingInterval(source.fundingIntervalNs()));
+    }
+
+    /** Inferred rules with the same lots, as parts of a contract; null unless its size is a power of ten. */
+    static @Nullable FeedInstrument inContracts(FeedInstrument rules, long contractUnits) {
+        final int exponent = rules.quantityExponent() + zeros(FeedTerms.AMOUNTS) - zeros(contractUnits);
+        if (contractUnits != Math.powExact(10L, zeros(contractUnits)) || Math.abs(exponent) > MAX_LOT_EXPONENT) {
+            return null;
+        }
+        final FeedTerms terms = rules.terms();
+        return new FeedInstrument(
+                rules.instrumentId(),
+                rules.venue(),
+                rules.kind(),
+                rules.symbol(),
+                rules.baseAsset(),
+                rules.quoteAsset(),
+                rules.priceExponent(),
+                exponent,
+                1,
+                1,
+                1,
+                MAX_LOTS,
+                0,
+                new FeedTerms(
+                        terms.status(),
+                        terms.settleAsset(),
+                        0,
+                        contractUnits,
+                        0,
+                        0,
+                        0,
+                        0,
+                        terms.fundingIntervalNs(),
+                        0));
+    }
+
     /** BNBUSD can be BN in BUSD or BNB in USD. An asset that all symbols of the backtest end with is preferred. */
     private static String quoteAsset(String symbol, List<String> symbols) {
-        return QUOTE_ASSETS.stream()
+        return InstrumentName.QUOTE_ASSETS.stream()
                 .filter(asset -> symbol.length() > asset.length() && symbol.endsWith(asset))
                 .max(Comparator.comparing(asset -> symbols.stream().allMatch(other -> other.endsWith(asset))))
                 .orElse("");

@@ -70,6 +70,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final EngineState engine;
     private final Valuation valuation;
     private final Days days;
+    private final ShardLabels names;
     private boolean hasBegun;
     private boolean isSettling;
 
@@ -85,6 +86,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         this.engine = engine;
         this.valuation = valuation;
         this.days = days;
+        names = new ShardLabels(engine);
         trades = new Trades(valuation, days, closedTrades.andThen(labels::onClosed));
         for (int id = 0; id < engine.strategies().end(); id++) {
             final StrategySlot strategy = engine.strategies().find(id);
@@ -109,7 +111,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     }
 
     private String symbol(int shardId) {
-        return engine.shards().get(shardId).instrument().symbol();
+        return names.of(shardId);
     }
 
     Funnel funnel() {
@@ -166,15 +168,16 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
             return;
         }
         final Target target = leg.target();
-        final String symbol = proposal.shard().instrument().symbol();
+        final int shardId = proposal.shard().shardId();
         final long missingLots = target.value() - leg.lots() - proposal.terms().quantityLots();
         if (reason != RejectReason.NONE && reason != RejectReason.HALTED) {
-            incidents.onMissedTarget(nowNs(), symbol, "the order of a target was rejected: " + reason.meaning());
+            incidents.onMissedTarget(
+                    nowNs(), symbol(shardId), "the order of a target was rejected: " + reason.meaning());
         } else if (target.kind() == Target.Kind.WEIGHTED_LOTS
                 && target.isLastOrder()
                 && missingLots > TOLERATED_SHORTFALL * Math.abs(target.value())) {
             incidents.onMissedTarget(
-                    nowNs(), symbol, "target reduced to the free cash: spot weights must add up to 1 or less");
+                    nowNs(), symbol(shardId), "target reduced to the free cash: spot weights must add up to 1 or less");
         }
     }
 
@@ -202,13 +205,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     @Override
     public void onLog(int strategyId, int shardId, String message) {
         if (hasBegun) {
-            funnel.signals()
-                    .log(
-                            nowNs(),
-                            shardId == Shard.NONE
-                                    ? ""
-                                    : engine.shards().get(shardId).instrument().symbol(),
-                            message);
+            funnel.signals().log(nowNs(), shardId == Shard.NONE ? "" : names.of(shardId), message);
             signals.add(strategyId, shardId, nowNs(), message, 0, null, 0);
             if (shardId != Shard.NONE
                     && (message.startsWith("target dropped: ") || message.startsWith("target not traded: "))) {

@@ -62,9 +62,10 @@ public final class CellFile {
                 .filter(each -> ids.containsAll(each.shardIds()))
                 .toList();
         if (strategies.isEmpty()) {
-            throw new IOException("no strategy of the cell can run on this data: the cell trades "
-                    + names(cell.instruments()) + ", but the data has " + names(known)
-                    + ". Add the missing instruments to --source, or set the market of the files with --market");
+            throw new IOException(
+                    "no strategy of the cell can run on this data: the cell trades "
+                            + names(cell.instruments()) + ", but the data has " + names(known)
+                            + ". Add the missing instruments to --source, or set the market of the files with --market. A folder named after an exchange assigns its files to it");
         }
         return new CellConfig(known, shards, strategies);
     }

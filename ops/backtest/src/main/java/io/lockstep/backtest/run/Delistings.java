@@ -3,6 +3,7 @@ package io.lockstep.backtest.run;
 import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Measurements;
+import io.lockstep.backtest.result.ShardLabels;
 import io.lockstep.statemachine.engine.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class Delistings {
                 cell.delist(shard);
                 measurements.setSettling(false);
                 if (shard.position().lots() == 0) {
-                    warnings.add(shard.instrument().symbol()
+                    warnings.add(new ShardLabels(cell.engine()).of(id)
                             + " counts as delisted: its position was closed at the last price,"
                             + " which a real holder may not have got");
                 }

@@ -2,6 +2,7 @@ package io.lockstep.backtest.run;
 
 import io.lockstep.backtest.cell.TickCandle;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.gatewayingress.feed.FeedTerms;
 import io.lockstep.history.pairs.Candidate;
 import io.lockstep.history.pairs.Ticker;
 import java.util.ArrayDeque;
@@ -27,7 +28,8 @@ final class PastCandidate {
     PastCandidate(FeedInstrument instrument) {
         this.instrument = instrument;
         tickSize = Math.pow(10, instrument.priceExponent());
-        lotSize = Math.pow(10, instrument.quantityExponent());
+        lotSize = Math.pow(10, instrument.quantityExponent())
+                * ((double) instrument.terms().contractUnits() / FeedTerms.AMOUNTS);
     }
 
     void add(TickCandle candle) {

@@ -51,7 +51,10 @@ final class PastSelections {
             if (rule.isPerpetual() == (each.kind() != InstrumentKind.SPOT)
                     && each.quoteAsset().equalsIgnoreCase(rule.quote())) {
                 byInstrument.put(each.instrumentId(), new PastCandidate(each));
-                shardIds.put(each.baseAsset(), shardId);
+                if (shardIds.put(each.baseAsset(), shardId) != null) {
+                    throw new IOException("a pair list selects at one exchange, but the data has " + each.baseAsset()
+                            + " from several: set --source to the files of one");
+                }
             }
         }
         if (shardIds.isEmpty()) {

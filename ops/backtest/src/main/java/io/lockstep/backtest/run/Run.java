@@ -7,6 +7,7 @@ import io.lockstep.backtest.cell.Cell;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Measurements;
 import io.lockstep.backtest.result.Result;
+import io.lockstep.backtest.result.ShardLabels;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.MarketData;
@@ -305,7 +306,7 @@ final class Run {
                     && shard.position().lots() != 0
                     && nowNs - shard.book().updatedNs() >= longGapNs) {
                 notes.add(
-                        "the data of " + shard.instrument().symbol()
+                        "the data of " + new ShardLabels(cell.engine()).of(id)
                                 + " ends early, while a position is open: it cannot be closed, and is valued at its last price");
             }
         }

@@ -1,6 +1,7 @@
 package io.lockstep.backtest.drift;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.lockstep.backtest.cell.EventTap;
 import io.lockstep.backtest.cell.PaperCell;
@@ -16,10 +17,12 @@ import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.commands.ClosePosition;
 import io.lockstep.commands.CloseTrade;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.stream.StreamStart;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.hosting.HostedStrategy;
@@ -31,6 +34,7 @@ import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +42,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,6 +70,7 @@ final class DriftTest {
     private long sequence;
     private long fundingNs;
     private int starts;
+    private final List<FeedInstrument> others = new ArrayList<>();
 
     private final class Scripted implements PortfolioStrategy {
         Scripted(Portfolio portfolio) {
@@ -83,7 +89,9 @@ final class DriftTest {
     }
 
     private void open(String symbol, Fees fees, Latency.Bounds latency) throws IOException {
-        final List<FeedInstrument> instruments = List.of(TrialCell.instrument(0, symbol));
+        final List<FeedInstrument> instruments = Stream.concat(
+                        Stream.of(TrialCell.instrument(0, symbol)), others.stream())
+                .toList();
         cell = new PaperCell(
                 nowNs,
                 new PaperCell.Settings(
@@ -104,7 +112,7 @@ final class DriftTest {
     private void fork(Fees fees) throws IOException {
         fork = new ForkedCell(
                 strategy(),
-                new ForkedCell.Version("s", List.of(0), code, Map.of()),
+                new ForkedCell.Version("s", strategy().shardIds(), code, Map.of()),
                 PerExchange.all(fees),
                 PerExchange.all(FAST));
         fork.start(nowNs, simulated.listener());
@@ -166,6 +174,31 @@ final class DriftTest {
 
     private void limitPosition(long lots) {
         cell.engine().shards().get(0).scope().set(RiskLimit.MAX_POSITION_LOTS, lots);
+    }
+
+    @Test
+    void shouldSuggestOptionsForTheExchangeThatTraded() throws IOException {
+        others.add(TrialCell.instrument(1, "okx:BTC/USDT:USDT"));
+        open("bybit:BTC/USDT:USDT", new Fees(0, 0, 0, 1_000), FAST);
+        fork(FREE);
+        bar(100, BUY);
+
+        assertThat(report().suggestion().options())
+                .isEqualTo("--latency=bybit=3ms,3ms --slippage=bybit=0bp --fees=bybit=10bp");
+    }
+
+    @Test
+    void shouldContinueAPositionWithItsIsolatedMargin() throws IOException {
+        open("okx:BTC/USDT:USDT", FREE, FAST);
+        cell.commands().execute(new SetLeverage("0", MarginMode.ISOLATED, "5", false));
+        bar(100, BUY);
+        fork(FREE);
+        IntStream.range(0, 16).forEach(_ -> bar(100, WAIT)); // until the opening mark price has expired
+        bar(70, WAIT);
+
+        // The margin is a fifth of 200. The two venues round the bankruptcy price to different ticks.
+assertThat(report().backtest().pnl().doubleValue()).isCloseTo(-40, within(0.02));
+assertThat(Objects.requireNonNull(fork).failure()).contains("liquidated");
     }
 
     @Test
