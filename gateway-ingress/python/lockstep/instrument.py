@@ -19,11 +19,13 @@ _PPB = 10**9
 class Instrument:
     """One of a bot's instruments. `Bot.instrument` returns it."""
 
-    def __init__(self, leg: int, symbol: str, rules: list[int]) -> None:
+    def __init__(self, leg: int, symbol: str, rules: list[int], exchange: str = "") -> None:
         self.leg = leg
         self.price_exponent, self.units_per_lot, price_step, self._step_lots, min_lots, min_notional, can_short = rules
         self.symbol = symbol
         """As the bot declares it."""
+        self.exchange = exchange
+        """Such as "okx"."""
         self.tick_size = self.price(price_step)
         self.lot_size = self.quantity(self._step_lots)
         self.min_quantity = self.quantity(min_lots)

@@ -94,3 +94,27 @@ def test_a_liquidated_trial_is_marked_and_ranks_last(engine: Engine) -> None:
     assert list(zip(trials.weight, trials.halted, strict=True)) == [(1, False), (8, True)]
     assert trials.attrs["walkForwardParams"][-1] == {"weight": "1"} and trials.attrs["walkForwardProfit"] < 0
     assert min(returns) == pytest.approx(-0.2, abs=0.001)
+
+
+@pytest.mark.slow
+def test_a_bot_trades_at_two_exchanges(engine: Engine) -> None:
+    class Spread(lockstep.Bot):
+        symbols = ["bybit:BTC/USDT:USDT", "okx:BTC/USDT:USDT"]
+        timeframe = "1h"
+
+        def on_bar(self, bar: lockstep.Bar) -> None:
+            self.target_position(bar.symbol, bar["wanted"])
+
+    frame = random_candles(1, 20)
+    candles = {
+        "binance:BTC/USDT:USDT": frame,
+        "BTCUSDT.linear": frame.assign(wanted=0.25),
+        "okx:BTC/USDT:USDT": frame.assign(wanted=-0.5),
+    }
+
+    result = lockstep.backtest(Spread, candles, fees={"okx": 0.001}, capital={"bybit": 5_000})
+
+    fills = result.fills
+    assert list(fills.fee / fills.coins / fills.price) == pytest.approx([0.0005, 0.001])
+    assert result.positions.groupby("exchange").coins.last().to_dict() == {"bybit": 0.25, "okx": -0.5}
+    assert result.summary["capital"] == 15_000

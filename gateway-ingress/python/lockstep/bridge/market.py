@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from lockstep.bars import BarBuffer
-from lockstep.bridge.names import Names
+from lockstep.bridge.names import Names, parse
 from lockstep.instrument import Instrument
 
 
@@ -34,7 +34,9 @@ class Market:
         self._legs_by_name: dict[str, int] = {}
         declared = self._names.assign(symbols)
         self.instruments = [
-            Instrument(leg, declared.get(leg) or self._name(leg, each.names), each.rules)
+            Instrument(
+                leg, declared.get(leg) or self._name(leg, each.names), each.rules, parse(each.names[-1]).home.lower()
+            )
             for leg, each in enumerate(legs)
         ]
         self.by_symbol = {each.symbol: each for each in self.instruments}

@@ -28,6 +28,11 @@ class Name(NamedTuple):
         return re.sub(r"[-/_]", "", _DERIVATIVE.sub("", self.spelling))
 
     @property
+    def home(self) -> str:
+        """The named exchange, or else the one whose instruments have this suffix in a cell."""
+        return self.exchange or _EXCHANGE_OF_SUFFIX.get(self.suffix, "")
+
+    @property
     def market(self) -> str:
         if (
             self.suffix in ("USDM", "LINEAR", "PERP")

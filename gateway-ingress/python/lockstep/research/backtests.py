@@ -20,8 +20,11 @@ from lockstep.amounts import Amount, Number
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning
 from lockstep.research.frames import (
+    Capital,
     PathLike,
+    Rate,
     Time,
+    by_exchange,
     option_text,
     options_of,
     parameter_text,
@@ -83,9 +86,9 @@ def backtest(
     params: Mapping[str, Number] | None = None,
     start: Time = None,
     end: Time = None,
-    capital: Number | None = None,
-    fees: str | float | None = None,
-    slippage: str | float | None = None,
+    capital: Capital = None,
+    fees: Rate = None,
+    slippage: Rate = None,
     market: str = "spot",
     report: PathLike | None = None,
     freqtrade_config: PathLike | None = None,
@@ -96,6 +99,7 @@ def backtest(
 
     The data is `candles` (a DataFrame, or a dict of them by symbol, traded as `market`), the files of `source`, or
     else the history cache. `options` are further options of `lockstep backtest`. `exact` gives decimals, not floats.
+    `capital`, `fees` and `slippage` can be dicts by exchange.
     """
     values = {name: parameter_text(value) for name, value in (params or {}).items()}
     for name, text in values.items():
@@ -138,9 +142,9 @@ def search(
     symbols: str | Sequence[str] | None = None,
     start: Time = None,
     end: Time = None,
-    capital: Number | None = None,
-    fees: str | float | None = None,
-    slippage: str | float | None = None,
+    capital: Capital = None,
+    fees: Rate = None,
+    slippage: Rate = None,
     market: str = "spot",
     report: PathLike | None = None,
     freqtrade_config: PathLike | None = None,
@@ -180,9 +184,9 @@ def backtest_arguments(
     values: Mapping[str, str],
     start: Time,
     end: Time,
-    capital: Number | None,
-    fees: str | float | None,
-    slippage: str | float | None,
+    capital: Capital,
+    fees: Rate,
+    slippage: Rate,
     report: PathLike | None,
 ) -> list[str]:
     sources = source if isinstance(source, Sequence) and not isinstance(source, str) else [source]
@@ -190,7 +194,7 @@ def backtest_arguments(
     return [
         *(option for each in sources for option in options_of({"source": each})),
         *(f"--set={name}={text}" for name, text in values.items()),
-        *options_of({"symbol": names, "from": start, "to": end, "capital": capital, "report": report}),
+        *options_of({"symbol": names, "from": start, "to": end, "capital": by_exchange(capital), "report": report}),
         *options_of({"fees": rate_text("fees", fees), "slippage": rate_text("slippage", slippage)}),
     ]
 

@@ -12,10 +12,14 @@ from typing import TypeAlias
 import numpy as np
 import pandas as pd
 
-from lockstep.amounts import Amount, exact
+from lockstep.amounts import Amount, Number, exact
+from lockstep.bridge.names import parse
+from lockstep.signals.extras import exchange_of
 
 Time: TypeAlias = str | date | None
 PathLike: TypeAlias = str | os.PathLike[str]
+Rate: TypeAlias = str | float | Mapping[str, str | float] | None
+Capital: TypeAlias = Number | Mapping[str, Number] | None
 
 
 def option_text(value: object) -> str:
@@ -31,8 +35,17 @@ def parameter_text(value: object) -> str:
     return option_text((round(float(value), 8) or float(value)) if isinstance(value, (float, np.floating)) else value)
 
 
-def rate_text(name: str, rate: str | float | None) -> str | None:
+def by_exchange(value: object) -> object:
+    """Turns a dict by exchange into the option's form EXCHANGE=VALUE."""
+    if isinstance(value, Mapping):
+        return ";".join(f"{name}={option_text(each)}" for name, each in value.items()) or None
+    return value
+
+
+def rate_text(name: str, rate: Rate) -> object:
     """A number is a fraction of the traded value."""
+    if isinstance(rate, Mapping):
+        return by_exchange({exchange: rate_text(name, each) for exchange, each in rate.items()})
     if rate is None or isinstance(rate, str):
         return rate
     if not abs(rate) < 0.02:
@@ -72,9 +85,11 @@ def write_candles(candles: pd.DataFrame | Mapping[str, pd.DataFrame], market: st
     for number, (symbol, frame) in enumerate(frames.items()):
         if not isinstance(frame, pd.DataFrame) or frame.empty:
             raise ValueError(f"the candles{' of ' + symbol if symbol else ''} must be a DataFrame with rows")
-        name, _, suffix = symbol.rpartition(".") if symbol.endswith((".spot", ".usdm")) else (symbol, "", market)
-        if "/" in name and ":" in name:  # CCXT's name of a perpetual, BTC/USDT:USDT
-            suffix = "usdm"
+        typed_name = parse(symbol)
+        name = typed_name.spelling
+        suffix = {"derivative": "usdm", "spot": "spot"}.get(typed_name.market, market)
+        if exchange := exchange_of(symbol):
+            frame = frame.assign(exchange=exchange)
         if isinstance(frame.index, pd.MultiIndex):
             frame = frame.reset_index()
         if isinstance(frame.index, pd.DatetimeIndex):

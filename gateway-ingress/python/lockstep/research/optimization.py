@@ -12,12 +12,11 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, cast
 
-from lockstep.amounts import Number
 from lockstep.bot import Bot
 from lockstep.errors import BacktestWarning
 from lockstep.research import objectives
 from lockstep.research.backtests import Candles, backtest_arguments
-from lockstep.research.frames import PathLike, Time, option_text, write_candles
+from lockstep.research.frames import Capital, PathLike, Rate, Time, option_text, write_candles
 from lockstep.research.walk_forward import OptimizeResult
 from lockstep.runtime.loading import load_bot
 from lockstep.runtime.spec import Spec
@@ -45,9 +44,9 @@ def optimize(
     symbols: str | Sequence[str] | None = None,
     start: Time = None,
     end: Time = None,
-    capital: Number | None = None,
-    fees: str | float | None = None,
-    slippage: str | float | None = None,
+    capital: Capital = None,
+    fees: Rate = None,
+    slippage: Rate = None,
     market: str = "spot",
     freqtrade_config: PathLike | None = None,
     options: Sequence[str] = (),

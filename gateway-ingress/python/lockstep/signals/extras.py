@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -10,6 +9,7 @@ import numpy as np
 import pandas as pd
 
 from lockstep.bars import FIELDS, BarBuffer
+from lockstep.bridge.names import parse
 from lockstep.errors import warn
 from lockstep.signals.calculation import nanoseconds, take
 
@@ -20,6 +20,8 @@ _TIMES = ("open_time", "opentime", "open time", "timestamp", "datetime", "date",
 def extra_columns(candles: pd.DataFrame | Mapping[str, pd.DataFrame]) -> dict[str, pd.DataFrame]:
     """Returns them by symbol, indexed by open time; "" stands for any symbol."""
     extras = {}
+    # The data of a single exchange may be traded under another's names, so its keys omit the exchange.
+    has_several = not isinstance(candles, pd.DataFrame) and len(set(map(exchange_of, candles)) - {""}) > 1
     for key, frame in ({"": candles} if isinstance(candles, pd.DataFrame) else candles).items():
         frame = frame.reset_index() if isinstance(frame.index, pd.MultiIndex) else frame
         lower = {name.lower(): name for name in frame if isinstance(name, str)}
@@ -34,7 +36,7 @@ def extra_columns(candles: pd.DataFrame | Mapping[str, pd.DataFrame]) -> dict[st
         column = next((lower[each] for each in _SYMBOLS if each in lower and not key), None)
         for symbol, rows in frame.groupby(column, observed=True) if column else [(key, frame)]:
             if len(unique := _without_repetitions(rows[names])) > 1:
-                extras[_key(str(symbol))] = unique.sort_index()
+                extras[_key(str(symbol), exchange_of(key) if has_several else "")] = unique.sort_index()
     return extras
 
 
@@ -64,14 +66,24 @@ def _without_repetitions(frame: pd.DataFrame) -> pd.DataFrame:
     return frame[~repeated]
 
 
-def _key(symbol: str) -> str:
-    return re.sub(r"[-/_]", "", re.sub(r":.*", ".usdm", symbol).upper())
+def exchange_of(symbol: str) -> str:
+    """The exchange that a key of the candles names, if any. The suffixes .spot and .usdm name only a market."""
+    name = parse(symbol)
+    return (name.exchange if name.suffix in ("SPOT", "USDM") else name.home).lower()
+
+
+def _key(symbol: str, exchange: str) -> str:
+    name = parse(symbol)
+    market = {"derivative": ".USDM", "spot": ".SPOT"}.get(name.market, "")
+    return (f"{exchange}:" if exchange else "") + name.pair + market
 
 
 def with_extras(candles: pd.DataFrame, buffer: BarBuffer, extras: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
     """Each bar gets the last source row that closed within it."""
-    symbol = _key(buffer.instrument.symbol).partition(".")[0]
-    keys = (symbol + (".USDM" if buffer.instrument.can_short else ".SPOT"), symbol, "")
+    instrument = buffer.instrument
+    pair = parse(instrument.symbol).pair
+    names = (pair + (".USDM" if instrument.can_short else ".SPOT"), pair)
+    keys = (*(f"{instrument.exchange}:{each}" for each in names), *names, "")
     source = next((extras[key] for key in keys if key in extras), None)
     if source is None:
         return candles

@@ -7,7 +7,6 @@ import io.lockstep.backtest.run.CellFile;
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
 import io.lockstep.codecs.log.InstrumentKind;
-import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
@@ -136,7 +135,7 @@ final class BotArguments {
 
     private static List<FeedInstrument> select(BotSpec spec, PastMarket market) throws BotException {
         try {
-            return spec.select(market.instruments(), each -> InstrumentName.of(each.venue(), each.symbol()));
+            return spec.select(market.instruments(), Sources::name);
         } catch (BotException e) {
             final boolean lacksSpot = spec.symbols().stream().anyMatch(symbol -> symbol.endsWith(".spot"))
                     && market.instruments().stream().noneMatch(BotArguments::isSpot);

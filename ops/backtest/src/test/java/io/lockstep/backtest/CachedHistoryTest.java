@@ -54,7 +54,8 @@ final class CachedHistoryTest {
     private int backtest(String options) {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
-        final List<String> words = new ArrayList<>(List.of(("--strategy momentum --json " + options).split(" +")));
+        final List<String> words = new ArrayList<>(List.of(
+                ((options.contains("--cell") ? "--json " : "--strategy momentum --json ") + options).split(" +")));
         if (!options.contains("--source")) {
             words.addAll(List.of("--cache", folder + "/cache"));
         }
@@ -114,5 +115,30 @@ final class CachedHistoryTest {
         importCandles("okx", "linear", 24);
         assertThat(backtest(options)).isEqualTo(2);
         assertThat(errors).contains(message);
+    }
+
+    @Test
+    void shouldTradeTwoExchangesAndCountTheContractsOfACellFile() throws IOException {
+        importCandles("okx", "linear", 4);
+        importCandles("bybit", "linear", 4);
+        Files.writeString(folder.resolve("cache/okx/linear/BTCUSDT/contract-size"), "0.01\n");
+        final Path cell = Files.writeString(folder.resolve("cell.conf"), """
+                cell {
+                  instruments = [{ id = 0, venue = OKX_SWAP, symbol = BTC-USDT-SWAP }, { id = 1, venue = BYBIT_LINEAR, symbol = BTCUSDT }]
+                  wide = { max-order = "100", max-order-notional = "100000", price-collar-ppm = 100000, max-position = "100"
+                           max-orders = 50, window = 1s, stale-after = 9h, place-within = 1s }
+                  shards = [{ id = 0, account = 0, instrument = 0, limits = ${cell.wide} }
+                            { id = 1, account = 1, instrument = 1, limits = ${cell.wide} }]
+                  strategies = [{ id = 1, name = pair, kind = perp-perp, shard = 0, other-shard = 1, start = true
+                                  parameters = { targetLots = "20", enterPpm = -1000, makerForNs = 0s } }]
+                }
+                """);
+
+        assertThat(backtest("--symbol okx:BTC/USDT:USDT,bybit:BTC/USDT:USDT --to 2024-01-04 --cell " + cell))
+                .as(errors)
+                .isZero();
+
+        assertThat(result().get("tradeList").findValuesAsText("quantity")).containsExactly("20", "0.2");
+        assertThat(result().get("tradeList").findValuesAsText("coins")).containsExactly("0.2", "0.2");
     }
 }

@@ -7,6 +7,8 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.strategyapi.Bars;
+import io.lockstep.strategyapi.PortfolioStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -142,5 +144,26 @@ final class PaperExchangesTest {
                 .hasMessageContainingAll("kraken", "bybit");
         assertThatThrownBy(() -> PaperMarket.builder().fees("bybit=1bp").strategy(this::spread, BINANCE, OKX))
                 .hasMessageContaining("bybit have no effect");
+    }
+
+    @Test
+    void shouldLetAPortfolioNameItsExchanges() {
+        final PaperMarket market = PaperMarket.portfolio(
+                portfolio -> {
+                    final var okx = portfolio.instrument(OKX);
+                    portfolio.timeframe("1h", 1);
+                    return new PortfolioStrategy() {
+                        @Override
+                        public void onBar(Bars bars) {
+                            okx.targetPosition(-2);
+                        }
+                    };
+                },
+                BINANCE,
+                OKX);
+
+        market.bars("1 h", new PaperMarket.Bar(BINANCE, "1000"), new PaperMarket.Bar(OKX, "1001"));
+
+        assertThat(market.events()).containsExactly(OKX + " SELL 2 at 1001");
     }
 }

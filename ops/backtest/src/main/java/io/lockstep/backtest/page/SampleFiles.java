@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class SampleFiles implements SampleListener, Closeable {
         Files.createDirectories(folder);
         profits = Files.newBufferedWriter(folder.resolve("profit.csv")).append("time,profit\n");
         positions = Files.newBufferedWriter(folder.resolve("positions.csv"))
-                .append("time,symbol,market,quantity,value,weight\n");
+                .append("time,symbol,market,quantity,value,weight,exchange,coins,coin\n");
     }
 
     @Override
@@ -44,13 +45,17 @@ public final class SampleFiles implements SampleListener, Closeable {
         final String time = Tables.time(sample.timeNs);
         profits.write(time + "," + Tables.money(sample.profitUnits).setScale(8).toPlainString() + "\n");
         for (final OpenPosition each : sample.positions) {
-            positions.write(Table.csv(Tables.row(
-                            time,
-                            each.instrument().symbol(),
-                            Words.market(each.instrument()),
-                            Tables.quantity(each.lots(), each.instrument()),
-                            Tables.money(each.valueUnits()),
-                            Tables.ratio((double) each.valueUnits() / sample.equityUnits)))
+            final BigDecimal quantity = Tables.quantity(each.lots(), each.instrument());
+            positions.write(Table.csv(Tables.withCoins(
+                            each.instrument(),
+                            quantity,
+                            Tables.row(
+                                    time,
+                                    each.instrument().symbol(),
+                                    Words.market(each.instrument()),
+                                    quantity,
+                                    Tables.money(each.valueUnits()),
+                                    Tables.ratio((double) each.valueUnits() / sample.equityUnits))))
                     + "\n");
         }
     }

@@ -197,8 +197,8 @@ final class DriftTest {
         bar(70, WAIT);
 
         // The margin is a fifth of 200. The two venues round the bankruptcy price to different ticks.
-assertThat(report().backtest().pnl().doubleValue()).isCloseTo(-40, within(0.02));
-assertThat(Objects.requireNonNull(fork).failure()).contains("liquidated");
+        assertThat(report().backtest().pnl().doubleValue()).isCloseTo(-40, within(0.02));
+        assertThat(Objects.requireNonNull(fork).failure()).contains("liquidated");
     }
 
     @Test
