@@ -45,14 +45,14 @@ package_image() {
     JAVA_HOME="$jdk" "$home/ops/package/build" --image "$@"
 }
 
-# Installs the libraries that strategy projects compile and test against; the engine with sources and Javadoc.
+# Installs the libraries that strategy projects compile and test against, with sources and Javadoc.
 install_libraries() {
     local stamp="$home/target/.installed" now
     now="$(fingerprint) $version"
     if [ "$(cat "$stamp" 2>/dev/null)" != "$now" ] || [ ! -d "$HOME/.m2/repository/io/lockstep/backtest/$version" ]; then
         echo "lockstep: installing into the local Maven repository (a minute or two) …" >&2
         maven -q install -pl ops/backtest -am -DskipTests -Dmaven.test.skip=true
-        maven -q install -Pwith-sources -pl state-machine,state-machine/strategy-api -DskipTests -Dmaven.test.skip=true
+        maven -q install -Pwith-sources -pl state-machine,state-machine/strategy-api,ops/backtest -DskipTests -Dmaven.test.skip=true
         mkdir -p "$home/target"
         echo "$now" >"$stamp"
     fi

@@ -57,7 +57,7 @@ def package_files() -> Files:
 def engine_files(installation: Path, has_runtime: bool = False) -> Files:
     """The engine without its extras, and without AOT caches, which need file times that pip does not keep."""
     files: Files = {}
-    for pattern in ("*", "bin/*", "ops/**/*", *(["runtime/**/*"] if has_runtime else [])):
+    for pattern in ("*", "api/*", "bin/*", "ops/**/*", *(["runtime/**/*"] if has_runtime else [])):
         files |= tree(installation, ENGINE, pattern)
     for pattern in ("commit", "*.jar", "cell/*.jar"):
         files |= tree(installation / "lib", LIB, pattern)

@@ -45,6 +45,7 @@ def test_the_wheel_replaces_the_old_distribution_and_names_its_extras(engine: En
     assert "Usage: lockstep connect" in user.run("lockstep", "connect", "--help").stdout
     assert not any((user.site_packages / name).exists() for name in stale)
     assert not list(user.site_packages.glob("lockstep-*"))
+    assert len(list((user.site_packages / wheels.ENGINE).glob("api/*.jar"))) == 6
     assert all(wheel.stat().st_size < wheels.MAX_BYTES for wheel in (main, connectors, bench))
 
 

@@ -75,14 +75,15 @@ final class BuildCommand implements Callable<Integer> {
     private void installLockstep() throws IOException {
         final Path home = Path.of(System.getProperty("lockstep.home", "."));
         if (!Files.isRegularFile(home.resolve("pom.xml"))) {
-            LocalRepository.ofUser(
-                            Path.of(System.getProperty("user.home")),
-                            System.getenv().getOrDefault("MAVEN_OPTS", "") + " "
-                                    + System.getenv().getOrDefault("MAVEN_ARGS", ""))
-                    .install(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                            .filter(entry -> entry.endsWith(".jar"))
-                            .map(Path::of)
-                            .toList());
+            final LocalRepository repository = LocalRepository.ofUser(
+                    Path.of(System.getProperty("user.home")),
+                    System.getenv().getOrDefault("MAVEN_OPTS", "") + " "
+                            + System.getenv().getOrDefault("MAVEN_ARGS", ""));
+            repository.installDocumentation(home.resolve("api"));
+            repository.install(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                    .filter(entry -> entry.endsWith(".jar"))
+                    .map(Path::of)
+                    .toList());
         } else if (run(home, home.resolve("lockstep").toString(), "package", "--install") != 0) {
             throw new IOException("Lockstep could not be installed into the local Maven repository: see above");
         }

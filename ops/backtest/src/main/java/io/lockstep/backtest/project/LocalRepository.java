@@ -57,6 +57,29 @@ record LocalRepository(Path root) {
         install(GROUP, BACKTEST, require(own, BACKTEST), dependency(GROUP, ENGINE));
     }
 
+    /** @param directory of the installation, with their sources and Javadoc. The container image has none */
+    void installDocumentation(Path directory) throws IOException {
+        for (final String artifact : List.of(API, ENGINE, BACKTEST)) {
+            for (final String classifier : List.of("sources", "javadoc")) {
+                final String name = artifact + "-" + Release.VERSION + "-" + classifier + ".jar";
+                if (Files.exists(directory.resolve(name))) {
+                    copy(directory.resolve(name), folder(GROUP, artifact).resolve(name));
+                }
+            }
+        }
+    }
+
+    private Path folder(String group, String artifact) throws IOException {
+        return Files.createDirectories(
+                root.resolve(group.replace('.', '/')).resolve(artifact).resolve(Release.VERSION));
+    }
+
+    private static void copy(Path jar, Path target) throws IOException {
+        if (!Files.exists(target) || Files.mismatch(jar, target) >= 0) {
+            Files.copy(jar, target, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
     private static Path require(Map<String, Path> own, String artifact) throws IOException {
         final Path jar = own.get(artifact);
         if (jar == null) {
@@ -75,12 +98,8 @@ record LocalRepository(Path root) {
     }
 
     private void install(String group, String artifact, Path jar, String dependencies) throws IOException {
-        final Path folder = Files.createDirectories(
-                root.resolve(group.replace('.', '/')).resolve(artifact).resolve(Release.VERSION));
-        final Path target = folder.resolve(artifact + OWN_SUFFIX);
-        if (!Files.exists(target) || Files.mismatch(jar, target) >= 0) {
-            Files.copy(jar, target, StandardCopyOption.REPLACE_EXISTING);
-        }
+        final Path folder = folder(group, artifact);
+        copy(jar, folder.resolve(artifact + OWN_SUFFIX));
         Files.writeString(folder.resolve(artifact + "-" + Release.VERSION + ".pom"), """
             <project xmlns="http://maven.apache.org/POM/4.0.0">
               <modelVersion>4.0.0</modelVersion>

@@ -84,6 +84,11 @@ final class ProjectTest {
             jars.add(Files.writeString(folder.resolve(name + "-" + Release.VERSION + ".jar"), name));
         }
         LocalRepository.ofUser(folder, "-Xmx1g").install(jars);
+        final String sources = "backtest-" + Release.VERSION + "-sources.jar";
+        Files.writeString(folder.resolve(sources), "sources");
+        LocalRepository.ofUser(folder, "").installDocumentation(folder);
+        assertThat(folder.resolve("repo/io/lockstep/backtest/" + Release.VERSION + "/" + sources))
+                .hasContent("sources");
         assertThat(resolve("io.lockstep", "strategy-api")).containsExactly("strategy-api");
         assertThat(resolve("io.lockstep", "backtest"))
                 .containsExactlyInAnyOrder("backtest", "state-machine", "strategy-api", "codecs", "agrona");

@@ -31,7 +31,7 @@ public final class HoldingsSample {
     /**
      * Adds a holding; at most {@link #CAPACITY} fit.
      *
-     * @param shardId of a position; {@link Shard#NONE} for a wallet
+     * @param shardId of a position; {@code Shard.NONE} for a wallet
      * @param amount lots of a position, the low units of a wallet
      */
     public void add(int shardId, long assetHead, int assetTail, long amount, long amountWraps) {
