@@ -185,6 +185,7 @@ public final class ReferenceCell {
             case FEED -> 120 + id;
             case EDGE -> 130;
             case CONNECT -> 140 + id;
+            case CALC -> 150 + id;
             case RUNNER -> 160 + id;
             case BACKUP, OFFSITE, RISK ->
                 throw new IllegalArgumentException("the reference cell has no " + kind.label());

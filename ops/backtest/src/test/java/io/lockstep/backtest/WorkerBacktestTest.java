@@ -33,9 +33,13 @@ final class WorkerBacktestTest {
     }
 
     private static String block(String language) throws IOException {
+        return block(language, 1);
+    }
+
+    private static String block(String language, int number) throws IOException {
         final String text = Files.readString(
                 Path.of(System.getProperty("lockstep.root", "."), "ops", "docs", "strategies/python-models.md"));
-        return text.split("```" + language + "\n", -1)[1].split("```", -1)[0];
+        return text.split("```" + language + "\n", -1)[number].split("```", -1)[0];
     }
 
     private Path candles() throws IOException {
@@ -85,5 +89,13 @@ final class WorkerBacktestTest {
         backtest(jar, 1, "--worker", model("def trend(closes):\n    return float('nan')\n"));
         assertThat(errors.toString())
                 .contains("model.py:1: trend must return 1 to 16 finite numbers, but returned nan", "{INVALID=");
+    }
+
+    @Test
+    void shouldServeATickStrategy() throws IOException {
+        final Path jar = JarBuilder.build("Fair", block("java", 2), folder);
+
+        assertThat(backtest(jar, 0, "--worker", model("def fairTicks(quote):\n    return quote[1] * 1.01\n")))
+                .anyMatch(line -> line.matches(" *fills +1\\b.*"));
     }
 }

@@ -14,7 +14,7 @@ public record DeployedProcess(ProcessKind kind, int id, HostPort address) {
     /** Such as {@code member-0} or {@code edge}. Members, feeds and gateways authenticate under this name. */
     public String name() {
         return kind.label()
-                + (kind.hasIdOption() || kind == ProcessKind.CONNECT || kind == ProcessKind.RUNNER ? "-" + id : "");
+                + (kind.hasIdOption() || kind.isIdentifiedByAddress() || kind == ProcessKind.RUNNER ? "-" + id : "");
     }
 
     public String host() {

@@ -166,6 +166,7 @@ public record Deployment(
         all.addAll(single(config, "edge", ProcessKind.EDGE));
         all.addAll(numbered(config, "risk", ProcessKind.RISK, MAX_RISK_ID));
         all.addAll(listed(config, "connectors", ProcessKind.CONNECT, 1));
+        all.addAll(listed(config, "calc", ProcessKind.CALC, 1));
         all.addAll(numbered(config, "runners", ProcessKind.RUNNER, MAX_RUNNER_ID));
         return List.copyOf(all);
     }
@@ -296,7 +297,7 @@ public record Deployment(
                     case MEMBER, FEED, GATEWAY, RISK, RUNNER -> List.of("--id", Integer.toString(process.id()));
                     case BACKUP ->
                         List.of("--follow", "--to", dataDirOf(process).toString());
-                    case CONNECT ->
+                    case CONNECT, CALC ->
                         List.of("--set", "http-port=" + process.status().port());
                     case VENUE, OFFSITE, EDGE -> List.<String>of();
                 });

@@ -79,13 +79,13 @@ public final class DerivedSettings {
         derived.put("data-dir", deployment.dataDir().resolve(section).toString());
     }
 
-    /** Empty for an unlisted connector or runner, which can run anywhere. */
+    /** Empty for an unlisted connector, calc process or runner, which can run anywhere. */
     private Optional<DeployedProcess> select(ProcessKind kind) {
         final List<DeployedProcess> listed = deployment.all(kind);
         if (kind == ProcessKind.EDGE) {
             return Optional.of(listed.isEmpty() ? unlistedEdge() : listed.getFirst());
         }
-        if (kind == ProcessKind.CONNECT) {
+        if (kind.isIdentifiedByAddress()) {
             return listed.stream()
                     .filter(process ->
                             !isExplicit.test("http-port") || process.status().port() == settings.getInt("http-port"))
@@ -144,7 +144,7 @@ public final class DerivedSettings {
             case EDGE -> deriveEdge(process);
             case RISK -> usePrincipal(process.name());
             case CONNECT -> derived.put("notify.gateways", gatewayAddresses());
-            case MEMBER, BACKUP, OFFSITE -> {}
+            case MEMBER, BACKUP, OFFSITE, CALC -> {}
         }
     }
 

@@ -21,6 +21,7 @@ public enum ProcessKind {
     EDGE("edge", "edge", 0),
     RISK("risk", "risk", 0),
     CONNECT("connect", "connect", 0),
+    CALC("calc", "calc", 0),
     RUNNER("bot runner", "runner", 0);
 
     private final String command;
@@ -50,6 +51,11 @@ public enum ProcessKind {
     /** Whether its command needs {@code --id}, and it authenticates under its numbered name. */
     public boolean hasIdOption() {
         return this == MEMBER || this == FEED || this == GATEWAY || this == RISK;
+    }
+
+    /** Whether a deployment has a plain list of them, so that only its address identifies one. */
+    boolean isIdentifiedByAddress() {
+        return this == CONNECT || this == CALC;
     }
 
     /** Whether it uses the nine ports after its own. */

@@ -87,14 +87,14 @@ public enum ServiceKind {
             case MEMBER, GATEWAY, RISK -> config.getString("id");
             case FEED -> config.getString("source-id");
             case RUNNER -> config.getString("name");
-            case CONNECT -> listedConnector(deployment, config.getInt("http-port"));
-            case EDGE, CALC -> "";
+            case CONNECT, CALC -> listedId(deployment, config.getInt("http-port"));
+            case EDGE -> "";
         };
         return id.isEmpty() ? label() : label() + "-" + id;
     }
 
-    private static String listedConnector(Deployment deployment, int port) {
-        return deployment.all(ProcessKind.CONNECT).stream()
+    private String listedId(Deployment deployment, int port) {
+        return deployment.all(ProcessKind.valueOf(name())).stream()
                 .filter(process -> process.status().port() == port && process.isLocal())
                 .map(process -> Integer.toString(process.id()))
                 .findFirst()

@@ -186,4 +186,20 @@ final class DeploymentTest {
                 .containsEntry("deployment", plain.get("deployment"))
                 .doesNotContainEntry("node", plain.get("node"));
     }
+
+    @Test
+    void shouldRunTheListedCalcProcesses() throws IOException {
+        assertThat(ConfigFiles.load("calc", write(""), List.of()).getInt("http-port"))
+                .isEqualTo(20150);
+
+        final Path file = write("deployment.calc = [\"192.0.2.1:21150\", \"127.0.0.1:21151\"]");
+        final Deployment deployment = Deployment.load(file);
+        final DeployedProcess calc = deployment.local().getLast();
+
+        assertThat(calc.name()).isEqualTo("calc-2");
+        assertThat(deployment.arguments(calc))
+                .containsExactly("calc", "--config", file.toString(), "--set", "http-port=21151");
+        assertThat(ConfigFiles.load("calc", file, List.of()).getInt("http-port"))
+                .isEqualTo(21151);
+    }
 }

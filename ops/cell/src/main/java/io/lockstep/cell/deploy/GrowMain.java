@@ -99,6 +99,8 @@ public final class GrowMain extends DeploymentCommand {
         final Map<ProcessKind, String> others = Map.of(
                 ProcessKind.CONNECT,
                 "connectors",
+                ProcessKind.CALC,
+                "calc",
                 ProcessKind.BACKUP,
                 "backup",
                 ProcessKind.OFFSITE,

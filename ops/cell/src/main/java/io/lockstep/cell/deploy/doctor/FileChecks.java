@@ -54,6 +54,14 @@ final class FileChecks {
         attempt(() -> Firm.load(FirmFile.withoutCell(deployment.file())).requireDisjointCells(), errors);
         deployment.local().forEach(process -> attempt(() -> load(process), errors));
         errors.forEach(error -> findings.fail(SETTINGS, error, "correct " + deployment.file()));
+        if (deployment.all(ProcessKind.CALC).isEmpty()
+                && file.content().root().get("calc") instanceof Map<?, ?> calc
+                && calc.containsKey("worker")) {
+            findings.warn(
+                    SETTINGS,
+                    "calc.worker is set, but no listed process runs it",
+                    "add deployment.calc = [\"" + deployment.hosts().getFirst() + ":20150\"]");
+        }
         findings.otherwiseOk(SETTINGS, deployment.file() + " is valid");
     }
 
@@ -140,7 +148,17 @@ final class FileChecks {
             case EDGE -> EdgeConfig.load(file, List.of(egress));
             case RISK -> RiskConfig.load(file, List.of("id=" + process.id(), egress));
             case OFFSITE -> ConfigFiles.load(process.kind().section(), file, List.of());
+            case CALC ->
+                requireWorker(ConfigFiles.load(process.kind().section(), file, List.of(egress))
+                        .getString("worker"));
             case CONNECT, RUNNER -> ConfigFiles.load(process.kind().section(), file, List.of(egress));
+        }
+    }
+
+    private void requireWorker(String worker) {
+        if (!Files.isRegularFile(deployment.file().resolveSibling(worker))) {
+            throw new IllegalArgumentException("calc.worker is \"" + worker
+                    + "\", but must name a Python file on this machine, because deployment.calc lists it");
         }
     }
 

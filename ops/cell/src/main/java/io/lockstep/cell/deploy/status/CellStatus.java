@@ -206,6 +206,8 @@ public record CellStatus(
                         + (status.path("books").size() + status.path("unserved").size()) + " books in sync";
             case CONNECT -> String.join(", ", status.path("connectors").findValuesAsText("name"));
             case RISK -> status.path("active").asBoolean() ? "active" : "standby";
+            case CALC ->
+                status.path("workers") + " workers, " + status.path("results").path("ok") + " results";
             case RUNNER -> String.join(", ", status.path("bots").findValuesAsText("name"));
             case VENUE ->
                 status.path("markets").findValuesAsText("problem").stream()

@@ -99,13 +99,16 @@ public final class UpMain extends DeploymentCommand {
         final boolean sharesKeys = mode != Mode.PAPER
                 && !usesSystemd
                 && !separateRunner.isSet()
-                && cell.local().stream()
-                        .map(DeployedProcess::kind)
-                        .toList()
-                        .containsAll(List.of(ProcessKind.GATEWAY, ProcessKind.RUNNER));
+                && isBesideGateway(cell, ProcessKind.RUNNER);
         if (sharesKeys && !ConfigFiles.loadPartly("runner", cell.file()).getBoolean("beside-gateway")) {
             throw new IllegalArgumentException(
                     "the bots would run as this user, and could read the exchange keys. Use up --systemd, or accept that with runner.beside-gateway = true");
+        }
+        if (mode != Mode.PAPER
+                && isBesideGateway(cell, ProcessKind.CALC)
+                && !ConfigFiles.loadPartly("calc", cell.file()).getBoolean("beside-gateway")) {
+            throw new IllegalArgumentException(
+                    "the Python models would run as the gateway's user, and could read the exchange keys. Move deployment.calc to another machine, or accept that with calc.beside-gateway = true");
         }
         if (mode != null) {
             print("starting " + cell.name() + " in " + cell.banner(mode));
@@ -113,6 +116,13 @@ public final class UpMain extends DeploymentCommand {
         if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) {
             print("to keep it running after a logout or reboot: sudo \"$(command -v lockstep)\" up --systemd");
         }
+    }
+
+    private static boolean isBesideGateway(Deployment cell, ProcessKind kind) {
+        return cell.local().stream()
+                .map(DeployedProcess::kind)
+                .toList()
+                .containsAll(List.of(ProcessKind.GATEWAY, kind));
     }
 
     private int install(List<Launcher> launchers) throws IOException {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class Machines implements Platform {
     /** Sections that only their own processes read. A change in any other may concern every process. */
     private static final Set<String> PRIVATE_SECTIONS =
-            Set.of("node", "feed", "gateway", "edge", "risk", "connect", "offsite", "operator");
+            Set.of("node", "feed", "gateway", "edge", "risk", "connect", "calc", "offsite", "operator");
 
     private final Deployment deployment;
     private final ProcessProbe client;
