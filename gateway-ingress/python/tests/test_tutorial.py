@@ -47,7 +47,7 @@ def test_every_example_trades_and_is_labelled_synthetic(engine: Engine) -> None:
 
     results = [json.loads(engine.run(*backtest, "--json").stdout) for backtest in backtests]
 
-    assert len(results) == len(list(EXAMPLES.rglob("*.py")))
+    assert len(results) == len({*EXAMPLES.rglob("*.py")} - {EXAMPLES / "funding.py"})  # test_hedging.py runs that
     assert all(result["trades"] > 2 and "synthetic" in result["warnings"][0] for result in results)
 
 

@@ -56,7 +56,7 @@ final class DirectOrders {
     void send(PlaceRequest request, PaperGateway gateway) {
         final boolean isImmediate = request.type() == OrderType.MARKET || request.timeInForce() == TimeInForce.IOC;
         final Shard shard = log.state().shards().get(request.id().shardId());
-        leverages.apply(gateway.session().account(), shard);
+        leverages.apply(gateway.session(), shard);
         if (isEnabled
                 && isImmediate
                 && !request.postOnly()

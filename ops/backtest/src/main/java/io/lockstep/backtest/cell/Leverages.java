@@ -3,6 +3,7 @@ package io.lockstep.backtest.cell;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.account.UsdmSettings;
@@ -34,7 +35,8 @@ final class Leverages {
         return own > 0 ? own : terms.leverage();
     }
 
-    void apply(PaperAccount account, Shard shard) {
+    void apply(PaperSession session, Shard shard) {
+        final PaperAccount account = session.account();
         final double leverage = of(shard);
         if (leverage == 0) {
             return;
@@ -62,5 +64,18 @@ final class Leverages {
         if (terms.isIsolated()) {
             instrument.margin().isolate(account, leverage);
         }
+        if (isHedgedLeg(shard)) { // the engine needs its real liquidation price
+            shard.setMargin(terms.isIsolated() ? MarginMode.ISOLATED : MarginMode.CROSS, settings.leverage(listing));
+            session.margins().setIsolated(listing, terms.isIsolated());
+        }
+    }
+
+    private static boolean isHedgedLeg(Shard shard) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            if (owner.hedge() != null) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -36,11 +36,15 @@ final class PaperMargins {
             return new VenueAnswer.Refused<>(
                     refusal.error().code(), refusal.error().message());
         }
-        if (change.isIsolated()) {
+        setIsolated(listing, change.isIsolated());
+        return new VenueAnswer.Ok<>(true);
+    }
+
+    void setIsolated(Listing listing, boolean isIsolated) {
+        if (isIsolated) {
             isolated.add(listing);
         } else {
             isolated.remove(listing);
         }
-        return new VenueAnswer.Ok<>(true);
     }
 }

@@ -378,6 +378,10 @@ final class PaperSession implements VenueSession {
         return new VenuePosition(listing.symbol(), VenuePosition.Side.BOTH, listing.baseUnits(lots), 0);
     }
 
+    PaperMargins margins() {
+        return margins;
+    }
+
     PaperAccount account() {
         if (paperAccount == null) {
             paperAccount = venue.account(account);

@@ -66,6 +66,9 @@ final class QuietCandles {
         }
         final SyntheticOrders orders = state.orders();
         for (SyntheticOrder order = orders.firstOpen(); order != null; order = orders.after(order)) {
+            if (order.shard().owners().hedge(order.ownerId()) != null) {
+                return candles; // the checks of its hedge need current prices of other instruments
+            }
             final int id = order.shard().instrument().instrumentId();
             final TickCandle candle = byInstrument[id];
             if (candle != null) {

@@ -33,8 +33,8 @@ final class NewCommand implements Callable<Integer> {
             paramLabel = "TEMPLATE",
             converter = Template.Converter.class,
             description =
-                    "The example to start from: the portfolio strategies ema-rsi, pairs, rotation or grid; or dip-buyer, which"
-                            + " uses the single-instrument API (default: dip-buyer).")
+                    "The example to start from: the portfolio strategies ema-rsi, pairs, rotation or grid; or the tick strategies"
+                            + " dip-buyer or hedged-maker (default: dip-buyer).")
     private Template template = Template.DIP_BUYER;
 
     @Spec

@@ -12,7 +12,8 @@ enum Template {
     EMA_RSI("BTCUSDT,ETHUSDT,SOLUSDT"),
     PAIRS("ETHUSDT.usdm,BTCUSDT.usdm"),
     ROTATION("BTCUSDT,ETHUSDT,SOLUSDT,BNBUSDT,XRPUSDT"),
-    GRID("BTCUSDT");
+    GRID("BTCUSDT"),
+    HEDGED_MAKER("");
 
     /** Converts the value of {@code --template}. */
     static final class Converter implements ITypeConverter<Template> {
@@ -27,7 +28,7 @@ enum Template {
         }
     }
 
-    /** The instruments to try it on; empty for the template that uses the single-instrument API and needs quotes. */
+    /** The instruments to try it on; empty for the tick strategies, which need quotes. */
     private final String symbols;
 
     Template(String symbols) {

@@ -91,7 +91,10 @@ final class FullyInvestedTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Template.class)
+    @EnumSource(
+            value = Template.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = "HEDGED_MAKER") // it needs two markets of one coin
     void shouldRunATemplate(Template template) throws IOException {
         final Path project = folder.resolve("project");
         Project.named("example", template).write(project);
@@ -114,8 +117,8 @@ final class FullyInvestedTest {
         JarBuilder.pack(folder.resolve("classes"), folder.resolve("example.jar"));
         final String strategy = "--strategy=" + folder.resolve("example.jar");
         if (source.contains(".calculation(")) {
-            final String model =
-                    blocks(ROOT.resolve("ops/docs/strategies/python-models.md")).getFirst();
+            final String model = blocks(ROOT.resolve("ops/docs/strategies/python-models.md"))
+                            .getFirst() + "\ndef fairTicks(quote):\n    return 2 * quote[1]\n";
             check(
                     false,
                     strategy,

@@ -8,6 +8,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.LeaseRenewEncoder;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
@@ -23,6 +24,7 @@ import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.StrategyCommandEncoder;
 import io.lockstep.codecs.log.StrategyParameterSetEncoder;
 import io.lockstep.codecs.log.TradeEncoder;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
@@ -174,6 +176,21 @@ final class TestLog {
                 FEED,
                 PlainInstrument.encode(begin(new InstrumentDefinedEncoder()), 1, "ETH", 1_000_000)
                         .symbol("ETHUSDT"));
+        addSecondShard();
+    }
+
+    /** The same, with BTC's perpetual in place of ETH. */
+    void defineSpotAndPerpetual() {
+        send(
+                FEED,
+                PlainInstrument.encode(begin(new InstrumentDefinedEncoder()), 1, "BTC", 1_000_000)
+                        .symbol("BTCUSDT")
+                        .venue(Venue.BINANCE_USDM)
+                        .kind(InstrumentKind.LINEAR_PERPETUAL));
+        addSecondShard();
+    }
+
+    private void addSecondShard() {
         send(
                 OPERATOR,
                 begin(new ShardDefinedEncoder()).shardId(1).instrumentId(1).positionSide(PositionSide.NET));
