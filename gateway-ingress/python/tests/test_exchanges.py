@@ -77,7 +77,7 @@ class Machine:
 
     def pay_funding(self) -> None:
         for index in range(len(self._urls)):
-            urlopen(f"http://127.0.0.1:{self._base + 181 + 2 * index}/admin/event?funding-in=5", b"", 60).close()
+            urlopen(f"http://127.0.0.1:{self._base + 181 + 2 * index}/admin/event?funding-in=1", b"", 60).close()
         wait_for(lambda: all(Ledger(name).funding for name in self._urls), TIMEOUT_SECONDS, 1)
 
     def init(self, options: str) -> None:
@@ -199,3 +199,4 @@ def test_a_running_bot_gains_exchanges(machine: Machine) -> None:
     machine.run("go-live --testnet", key("bybit") + "n\ny\n")
     machine.run("apply --yes")
     await_position("bybit")
+    assert "other settings" not in machine.run("doctor")

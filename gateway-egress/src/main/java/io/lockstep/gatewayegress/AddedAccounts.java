@@ -3,10 +3,12 @@ package io.lockstep.gatewayegress;
 import com.typesafe.config.Config;
 import io.lockstep.gatewayegress.venue.protocol.VenueKey;
 import io.lockstep.gatewayingress.feed.ChangedFile;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.secrets.SecretWatch;
+import io.lockstep.process.status.ProcessInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,6 +37,8 @@ final class AddedAccounts implements AutoCloseable {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(AddedAccounts.class);
+    private static final String SECTION = "gateway";
+    private static final String ACCOUNTS = "accounts";
     private static final long INTERVAL_SECONDS = 2;
 
     private final GatewayConfig running;
@@ -58,11 +62,26 @@ final class AddedAccounts implements AutoCloseable {
         final Supplier<Config> content = new ChangedFile<>(
                 FirmFile.withoutCell(file), () -> SettingsFile.read(file).content());
         final Map<Config, GatewayConfig> loaded = new HashMap<>();
+        final Config atStart = ConfigFiles.loadPartly(SECTION, file);
         return () -> {
             final Config current = content.get();
             loaded.keySet().retainAll(Set.of(current));
-            return loaded.computeIfAbsent(current, _ -> GatewayConfig.load(file, settings));
+            return loaded.computeIfAbsent(current, _ -> {
+                final GatewayConfig next = GatewayConfig.load(file, settings);
+                if (onlyAddsAccounts(atStart, ConfigFiles.loadPartly(SECTION, file))) {
+                    ProcessInfo.reloaded(SECTION, SettingsFile.read(file).checksums());
+                }
+                return next;
+            });
         };
+    }
+
+    /** Such an edit needs no restart, so doctor must not advise one. */
+    private static boolean onlyAddsAccounts(Config before, Config after) {
+        return before.isResolved()
+                && after.isResolved()
+                && before.withoutPath(ACCOUNTS).equals(after.withoutPath(ACCOUNTS))
+                && after.getList(ACCOUNTS).containsAll(before.getList(ACCOUNTS));
     }
 
     void start() {

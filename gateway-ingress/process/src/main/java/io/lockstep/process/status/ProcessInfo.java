@@ -4,6 +4,7 @@ import io.lockstep.codecs.Release;
 import io.lockstep.process.ProcessClock;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,13 @@ public record ProcessInfo(
 
     public static void startedWith(Map<String, String> checksums) {
         startSettings = checksums;
+    }
+
+    /** The process has taken up every change of one section. */
+    public static void reloaded(String section, Map<String, String> checksums) {
+        final Map<String, String> next = new TreeMap<>(startSettings);
+        next.compute(section, (_, _) -> checksums.get(section));
+        startSettings = next;
     }
 
     /** The process's {@link Release#BUILD}. */

@@ -202,7 +202,7 @@ public final class InitMain implements Callable<Integer> {
         try {
             trading = Trading.load(file);
             final DerivedCell first = new DerivedCell(trading);
-
+            first.requireUnambiguousBots();
             first.addPaperAccounts();
             first.write();
         } catch (IOException | RuntimeException e) {

@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.codecs.venue.InstrumentName;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellConfig;
@@ -12,6 +14,7 @@ import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.SelectedInstruments;
+import io.lockstep.python.BotSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +105,34 @@ public final class DerivedCell {
         listedAccounts.ifPresent(listed -> listed.venues().forEach(accountIds::keep));
         ids.keySet().forEach(pair -> accountIds.of(pair.venue()));
         strategies = new DerivedStrategies(trading, ids, loggedStrategies, cell.getConfigList("strategies"));
+    }
+
+    /** A bot finds its symbols among all shards of the cell, without the settings, so another exchange can change their meaning. */
+    public void requireUnambiguousBots() throws IOException {
+        final List<CellConfig.Instrument> all = List.copyOf(instruments.values());
+        if (all.stream()
+                        .map(each -> VenueRegistry.exchange(each.venue()))
+                        .distinct()
+                        .count()
+                < 2) {
+            return;
+        }
+        for (final ListedStrategy.Bot bot : trading.all(ListedStrategy.Bot.class)) {
+            final List<Pair> pairs = bot.pairs(trading.quote());
+            final BotSpec spec = bot.code().spec();
+            if (bot.pairList() == null
+                    && !spec.select(all, each -> InstrumentName.of(each.venue(), each.symbol())).stream()
+                            .map(CellConfig.Instrument::id)
+                            .toList()
+                            .equals(pairs.stream().map(ids::get).toList())) {
+                throw new IOException(
+                        bot.name() + ": " + bot.symbols() + " would select another exchange of this cell. "
+                                + (spec.freqtrade().isPresent()
+                                        ? "Set exchange.name in its configuration to "
+                                                + pairs.getFirst().exchange()
+                                        : "Write them as " + pairs));
+            }
+        }
     }
 
     DerivedStrategies strategies() {

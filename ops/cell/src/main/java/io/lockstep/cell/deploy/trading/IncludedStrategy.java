@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.trading;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.log.StrategyDefinedEncoder;
+import io.lockstep.codecs.venue.Coin;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.pairs.PairRule;
 import java.math.BigDecimal;
@@ -91,7 +92,8 @@ public record IncludedStrategy(
                 requireSymbols().stream().map(each -> Pair.parse(each, quote)).distinct();
         if (kind.hasTwoLegs()) {
             return named
-                    .collect(Collectors.groupingBy(Pair::base, LinkedHashMap::new, Collectors.toList()))
+                    .collect(Collectors.groupingBy(
+                            pair -> Coin.of(pair.base()).name(), LinkedHashMap::new, Collectors.toList()))
                     .entrySet()
                     .stream()
                     .map(coin -> copy(coin.getKey(), legs(coin.getValue())))

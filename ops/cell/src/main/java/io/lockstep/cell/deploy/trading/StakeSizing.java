@@ -1,12 +1,15 @@
 package io.lockstep.cell.deploy.trading;
 
 import io.lockstep.codecs.Unit;
+import io.lockstep.codecs.venue.Coin;
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.commands.cell.CellQueries;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.Commands;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +26,7 @@ record StakeSizing(Commands commands) {
     private static final long PRICE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** @param lot one lot, in the base asset */
+    /** @param lot in coins, and the price is that of one coin */
     record Leg(String name, BigDecimal lot, long stepLots, BigDecimal price) {
         BigDecimal step() {
             return lot.multiply(BigDecimal.valueOf(stepLots));
@@ -63,12 +66,12 @@ record StakeSizing(Commands commands) {
     }
 
     private static BigDecimal lot(Directory.Shard shard) throws IOException {
-
-        if (!shard.quantities().symbol().equals(shard.baseAsset())) {
+        final QuantityUnit unit = QuantityUnit.ofLabel(shard.quantities().symbol());
+        if (!unit.asset().equals(shard.baseAsset())) {
             throw new IOException("the cell has not reported the contract size of " + shard.name()
                     + ", which a stake needs: run lockstep command upgrade, and apply again");
         }
-        return BigDecimal.ONE.scaleByPowerOfTen(shard.quantities().exponent());
+        return unit.coins(BigDecimal.ONE).scaleByPowerOfTen(shard.quantities().exponent());
     }
 
     private Leg awaitPrice(Directory.Shard shard) throws IOException {
@@ -82,7 +85,11 @@ record StakeSizing(Commands commands) {
                         shard.name(),
                         lot(shard),
                         status.stepLots(),
-                        new BigDecimal(shard.prices().number(status.askTicks())));
+                        new BigDecimal(shard.prices().number(status.askTicks()))
+                                .divide(
+                                        BigDecimal.valueOf(
+                                                Coin.of(shard.baseAsset()).multiple()),
+                                        MathContext.DECIMAL128));
             }
             LockSupport.parkNanos(POLL_NS);
         }

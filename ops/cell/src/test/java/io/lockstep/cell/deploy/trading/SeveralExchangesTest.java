@@ -98,6 +98,7 @@ final class SeveralExchangesTest {
             delimiter = '|',
             value = {
                 "perp-perp --pairs=bybit:BTC/USDT:USDT,BTC-USDT-SWAP.okx | perp-perp-btc [BYBIT_LINEAR, OKX_SWAP]",
+                "perp-perp --pairs=binance:1000SHIB/USDT:USDT,okx:SHIB/USDT:USDT | perp-perp-shib [BINANCE_USDM, OKX_SWAP]",
                 "spot-perp --exchange=okx --pairs=BTC/USDT | spot-perp-btc [OKX_SPOT, OKX_SWAP]",
                 "spot-perp --exchange=okx,bybit --pairs=BTC/USDT:USDT | spot-perp-btc [OKX_SPOT, BYBIT_LINEAR]",
                 "spot-perp --pairs=okx:BTC/USDT:USDT,BTC/USDT | spot-perp-btc [BINANCE_SPOT, OKX_SWAP]",

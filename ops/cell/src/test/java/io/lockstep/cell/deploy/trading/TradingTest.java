@@ -252,5 +252,10 @@ final class TradingTest {
         assertThat(Principals.read(Path.of(section("runner", "id=1").getString("principals")))
                         .all())
                 .hasToString("[BOT:bot-buy-dips]");
+
+        append("trading.strategies.m { kind = momentum, stake = 500, pairs = [\"bybit:ETH/USDT\"] }");
+        append("trading.strategies.buy-dips.parameters.capital = 500");
+        assertThatThrownBy(new DerivedCell(Trading.load(file()))::requireUnambiguousBots)
+                .hasMessageContainingAll("ambiguous symbol ETHUSDT", "ETHUSDT.bybit");
     }
 }
