@@ -107,7 +107,7 @@ def test_a_bot_trades_at_two_exchanges(engine: Engine) -> None:
 
     frame = random_candles(1, 20)
     candles = {
-        "binance:BTC/USDT:USDT": frame,
+        "BTCUSDT.usdm": frame,
         "BTCUSDT.linear": frame.assign(wanted=0.25),
         "okx:BTC/USDT:USDT": frame.assign(wanted=-0.5),
     }

@@ -14,7 +14,7 @@ import pandas as pd
 
 from lockstep.amounts import Amount, Number, exact
 from lockstep.bridge.names import parse
-from lockstep.signals.extras import exchange_of
+from lockstep.signals.extras import exchanges_of
 
 Time: TypeAlias = str | date | None
 PathLike: TypeAlias = str | os.PathLike[str]
@@ -82,13 +82,14 @@ def write_candles(candles: pd.DataFrame | Mapping[str, pd.DataFrame], market: st
     if market not in ("spot", "usdm"):
         raise ValueError(f"market must be 'spot' or 'usdm', but is {market!r}")
     frames = {"": candles} if isinstance(candles, pd.DataFrame) else candles
+    exchanges = exchanges_of(frames)
     for number, (symbol, frame) in enumerate(frames.items()):
         if not isinstance(frame, pd.DataFrame) or frame.empty:
             raise ValueError(f"the candles{' of ' + symbol if symbol else ''} must be a DataFrame with rows")
         typed_name = parse(symbol)
         name = typed_name.spelling
         suffix = {"derivative": "usdm", "spot": "spot"}.get(typed_name.market, market)
-        if exchange := exchange_of(symbol):
+        if exchange := exchanges.get(symbol):
             frame = frame.assign(exchange=exchange)
         if isinstance(frame.index, pd.MultiIndex):
             frame = frame.reset_index()

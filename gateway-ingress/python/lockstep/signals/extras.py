@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 import numpy as np
@@ -20,8 +20,9 @@ _TIMES = ("open_time", "opentime", "open time", "timestamp", "datetime", "date",
 def extra_columns(candles: pd.DataFrame | Mapping[str, pd.DataFrame]) -> dict[str, pd.DataFrame]:
     """Returns them by symbol, indexed by open time; "" stands for any symbol."""
     extras = {}
+    exchanges = {} if isinstance(candles, pd.DataFrame) else exchanges_of(candles)
     # The data of a single exchange may be traded under another's names, so its keys omit the exchange.
-    has_several = not isinstance(candles, pd.DataFrame) and len(set(map(exchange_of, candles)) - {""}) > 1
+    has_several = len(set(exchanges.values())) > 1
     for key, frame in ({"": candles} if isinstance(candles, pd.DataFrame) else candles).items():
         frame = frame.reset_index() if isinstance(frame.index, pd.MultiIndex) else frame
         lower = {name.lower(): name for name in frame if isinstance(name, str)}
@@ -36,7 +37,7 @@ def extra_columns(candles: pd.DataFrame | Mapping[str, pd.DataFrame]) -> dict[st
         column = next((lower[each] for each in _SYMBOLS if each in lower and not key), None)
         for symbol, rows in frame.groupby(column, observed=True) if column else [(key, frame)]:
             if len(unique := _without_repetitions(rows[names])) > 1:
-                extras[_key(str(symbol), exchange_of(key) if has_several else "")] = unique.sort_index()
+                extras[_key(str(symbol), exchanges[key] if has_several else "")] = unique.sort_index()
     return extras
 
 
@@ -66,10 +67,12 @@ def _without_repetitions(frame: pd.DataFrame) -> pd.DataFrame:
     return frame[~repeated]
 
 
-def exchange_of(symbol: str) -> str:
-    """The exchange that a key of the candles names, if any. The suffixes .spot and .usdm name only a market."""
-    name = parse(symbol)
-    return (name.exchange if name.suffix in ("SPOT", "USDM") else name.home).lower()
+def exchanges_of(keys: Iterable[str]) -> dict[str, str]:
+    """The exchange of each key of the candles; empty if none names one. Alone, .spot and .usdm name only a market."""
+    names = {key: parse(key) for key in keys}
+    if not any(name.exchange or name.suffix == "LINEAR" for name in names.values()):
+        return {}
+    return {key: name.home.lower() or "binance" for key, name in names.items()}
 
 
 def _key(symbol: str, exchange: str) -> str:

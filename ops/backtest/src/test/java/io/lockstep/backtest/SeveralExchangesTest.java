@@ -172,6 +172,17 @@ final class SeveralExchangesTest {
     }
 
     @Test
+    void shouldWarnWhenPricesWithoutAnExchangeJoinAnother() throws IOException {
+        candles("bybit", "ABCUSDT", 1_000);
+        candles("mine", "ABCUSDT", 1_010);
+
+        assertThat(Sources.open(List.of(folder.toString()), List.of()).warnings())
+                .singleElement()
+                .asString()
+                .contains("merged with those of bybit");
+    }
+
+    @Test
     void shouldUseTheExchangesAndMarginOfACellFile() throws IOException {
         candles("bybit", "ABCUSDT", 1_000);
         candles("okx", "ABCUSDT", 1_010);

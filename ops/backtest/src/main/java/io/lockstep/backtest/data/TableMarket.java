@@ -258,6 +258,7 @@ final class TableMarket implements PastMarket {
                     : listed.instrument().withFilters(FeedFilters.NONE);
             add(source, sample, TableRules.withFunding(instrument, source), choice.inContracts());
             labels.put(place, venues.label(source));
+            warnOfJoinedPrices(place);
             note(venues.label(source), source, sample, listed);
         }
         choice.select(all, SourceInstrument::name).stream()
@@ -269,6 +270,23 @@ final class TableMarket implements PastMarket {
                         "the funding rates of " + each.name().qualified()
                                 + " are not used, because it has no prices: add its candles or quotes, in a folder named "
                                 + each.exchange()));
+    }
+
+    /** A file without an exchange joins the only one that has its symbol, although its prices may be another's. */
+    private void warnOfJoinedPrices(int place) {
+        final SourceInstrument source = all.get(place);
+        final long origins = files.stream()
+                .filter(each -> each.samples().containsKey(place) && each.hasPrices())
+                .flatMap(each -> each.file().instruments().stream())
+                .filter(source::isSame)
+                .map(SourceInstrument::exchange)
+                .distinct()
+                .count();
+        if (origins > 1) {
+            selectionWarnings.add(
+                    "prices of " + source.symbol() + " from files without an exchange are merged with those of "
+                            + source.exchange() + ": put these files in a folder named after their exchange");
+        }
     }
 
     /** @param instrument counts the base asset, as the files do */
