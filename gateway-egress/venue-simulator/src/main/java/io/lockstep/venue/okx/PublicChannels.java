@@ -1,6 +1,7 @@
 package io.lockstep.venue.okx;
 
 import io.lockstep.venue.exchange.PaperVenue;
+import io.lockstep.venue.exchange.account.PaperMark;
 import io.lockstep.venue.exchange.book.MarketTape;
 import io.lockstep.venue.exchange.book.PaperBook;
 import io.lockstep.venue.exchange.common.Json;
@@ -62,6 +63,7 @@ final class PublicChannels implements MarketTape.Listener {
     /** What was last told, without the time. */
     private final Map<Channel, List<String>> told = new HashMap<>();
 
+    private final Map<Channel, Long> fundingTimesNs = new HashMap<>();
     private boolean isRunning;
     private long rounds;
 
@@ -169,7 +171,14 @@ final class PublicChannels implements MarketTape.Listener {
     }
 
     private boolean isTime(Channel channel) {
-        return rounds % OTHERS.getOrDefault(channel.name, Integer.MAX_VALUE) == 0;
+        return takeNewFundingTime(channel) || rounds % OTHERS.getOrDefault(channel.name, Integer.MAX_VALUE) == 0;
+    }
+
+    /** A payment that {@code funding-in} brings forward can be over before the channel's next regular message. */
+    private boolean takeNewFundingTime(Channel channel) {
+        final PaperMark mark =
+                channel.name.equals("funding-rate") ? venue.funding().mark(channel.instrument.listing()) : null;
+        return mark != null && !Objects.equals(fundingTimesNs.put(channel, mark.nextFundingNs()), mark.nextFundingNs());
     }
 
     private static List<String> values(Row row) {
