@@ -85,7 +85,7 @@ final class HostedPortfolio implements Portfolio {
         }
         instruments = List.<Instrument>of(all);
         ranking = new Ranking(all);
-        calculations = context.host().openCalculations(engine.blocks(), listener);
+        calculations = context.host().openCalculations(engine, listener);
     }
 
     void endDeclarations() {

@@ -81,7 +81,12 @@ public final class PortfolioHost {
         return traces.trace();
     }
 
-    /** To be called once. */
+    /** To be called once, while the strategy is constructed. */
+    public Calculations openCalculations(StrategyPortfolio opened, Calculations.Listener listener) {
+        return openCalculations(opened.blocks(), listener);
+    }
+
+    /** For a tick strategy, at its first request. */
     public Calculations openCalculations(StateBlocks blocks, Calculations.Listener listener) {
         calculations = new Calculations(strategyId, blocks, clock, agenda, out, listener);
         return calculations;
