@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<SyntheticSource.Frames> market) {
     private static final Pattern EVENT = Pattern.compile("([a-z-]+)=([a-z0-9.]+)(?:&symbol=(spot|usdm):([^&]+))?");
     private static final String FORMS =
-            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, price-level=N, funding-in=SECONDS, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, quantity-step=N"
+            "maintenance=on, maintenance=off, keys-expire-in=SECONDS, price-level=N, funding-in=SECONDS, or one of fee-coin=on, fee-coin=off, delist-in=SECONDS, deleverage=FRACTION, quantity-step=N"
                     + " and price-step=N followed by &symbol=spot:NAME or &symbol=usdm:NAME";
 
     private static final long MIN_LEVEL_PPB = 500_000_000;
@@ -46,6 +46,7 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<
             case "price-level" -> movePrices(value);
             case "funding-in" -> synthetic("funding-in").fundIn(delayNs(value));
             case "keys-expire-in" -> venue.expireKeysIn(delayNs(value));
+            case "deleverage of a symbol" -> deleverage(listing(event), value);
             case "delist-in of a symbol" -> delist(listing(event), delayNs(value));
             case "quantity-step of a symbol" -> changeStep(listing(event), value, false);
             case "price-step of a symbol" -> changeStep(listing(event), value, true);
@@ -91,6 +92,14 @@ public record ExchangeEvents(PaperVenue venue, VenueHandlers handlers, Optional<
                     "symbol must be one of " + venue.listings().all() + ", but is " + event.group(4));
         }
         return listing;
+    }
+
+    private void deleverage(Listing listing, String fraction) {
+        final long ppm = Decimals.parse(fraction, -6);
+        if (ppm <= 0 || ppm > 1_000_000) {
+            throw new IllegalArgumentException("deleverage must be 0.000001 to 1, but is " + fraction);
+        }
+        venue.margins().liquidation().deleverage(listing, ppm);
     }
 
     private void delist(Listing listing, long delayNs) {

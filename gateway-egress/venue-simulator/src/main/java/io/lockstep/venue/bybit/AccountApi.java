@@ -94,8 +94,7 @@ record AccountApi(PaperVenue venue, Restrictions restrictions, boolean hasLastPa
         for (final Listing listing : call.listings()) {
             for (final PaperTrade trade : account.holding(listing).trades()) {
                 final PaperOrder order = venue.orders().find(trade.orderId());
-                if (isNamed(call, number, order)
-                        && call.matches("execType", order != null && order.isForced() ? "BustTrade" : "Trade")) {
+                if (isNamed(call, number, order) && call.matches("execType", OrderRows.executionType(order))) {
                     page.add(trade.timeNs(), trade.tradeId(), () -> OrderRows.execution(listing, trade, order));
                 }
             }

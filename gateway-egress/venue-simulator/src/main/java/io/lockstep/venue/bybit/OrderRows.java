@@ -149,7 +149,7 @@ final class OrderRows {
                 .put("orderId", orderId(listing, trade.orderId()))
                 .put("orderLinkId", linkId(order))
                 .put("side", side(trade.side()))
-                .put("execType", order != null && order.isForced() ? "BustTrade" : "Trade")
+                .put("execType", executionType(order))
                 .put("execPrice", price(listing, trade.priceTicks()))
                 .put("execQty", size(listing, trade.quantityLots()))
                 .put("execValue", money(trade.quoteUnits()))
@@ -173,5 +173,12 @@ final class OrderRows {
                 .put("execFee", money(-income.units()))
                 .put("execTime", VenueTime.toMs(income.timeNs()))
                 .empty("orderLinkId side execPrice execQty");
+    }
+
+    static String executionType(@Nullable PaperOrder order) {
+        if (order == null || !order.isForced()) {
+            return "Trade";
+        }
+        return order.isDeleveraging() ? "AdlTrade" : "BustTrade";
     }
 }

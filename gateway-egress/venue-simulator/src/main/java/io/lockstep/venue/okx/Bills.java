@@ -58,6 +58,15 @@ final class Bills {
         return isBuy == isLong ? (isLong ? 3 : 4) : (isLong ? 5 : 6);
     }
 
+    /** The same for auto-deleveraging. */
+    static int deleveragingKind(PaperTrade trade) {
+        return switch (trade.positionSide()) {
+            case LONG -> 125;
+            case SHORT -> 126;
+            case BOTH -> trade.side() == OrderSide.BUY ? 127 : 128;
+        };
+    }
+
     /** Those that a request wants, the latest first. */
     List<Row> rows(PaperAccount account, Args args) throws Refusal {
         final Page page = Page.of(args);

@@ -84,7 +84,7 @@ final class OrderRows {
                 .put("avgPx", order.filledLots() == 0 ? "" : average(order))
                 .put("lever", instrument.isSpot() ? "" : modes.leverage(order.account(), order.listing()))
                 .put("reduceOnly", Boolean.toString(terms.isReduceOnly()))
-                .put("category", order.isForced() ? "full_liquidation" : "normal")
+                .put("category", order.isDeleveraging() ? "adl" : order.isForced() ? "full_liquidation" : "normal")
                 .put("cancelSource", cancelSource(order, ""))
                 .put("cancelSourceReason", "")
                 .put("stpMode", "cancel_maker")
@@ -168,7 +168,11 @@ final class OrderRows {
                 .put("ordId", trade.orderId())
                 .put("clOrdId", order == null ? "" : name(order))
                 .put("billId", Bills.number(trade))
-                .put("subType", Bills.kind(trade, isForced))
+                .put(
+                        "subType",
+                        order != null && order.isDeleveraging()
+                                ? Bills.deleveragingKind(trade)
+                                : Bills.kind(trade, isForced))
                 .put("tag", order == null ? "" : order.text("tag", ""))
                 .put("fillPx", instrument.price(trade.priceTicks()))
                 .put("fillSz", instrument.size(trade.quantityLots()))

@@ -37,7 +37,7 @@ final class GeneralApi {
                 switchedOff(parameters, "multiAssetsMargin", new Outcome.Refused(VenueError.USDM_ASSET_MODE_SAME));
             case "GET feeBurn" -> flag("feeBurn");
             case "POST feeBurn" -> switchedOff(parameters, "feeBurn", new Outcome.Done());
-            // nobody is deleveraged, and margin is cross
+            // there is no deleveraging queue, and margin is cross
             case "GET adlQuantile", "GET positionMargin/history" -> new Outcome.Told(CommonJson.EMPTY_LIST);
             case "POST positionMargin" -> new Outcome.Refused(VenueError.USDM_NOT_ISOLATED);
             case "GET leverageBracket" -> brackets(parameters);

@@ -151,9 +151,14 @@ public final class PaperOrder {
         return terms.quantityLots() - filledLots;
     }
 
-    /** Whether it is the venue's own, by which it closes a position that its owner cannot keep. */
+    /** Whether the venue has placed it, to liquidate or deleverage a position. */
     public boolean isForced() {
-        return listing().market() == Market.USDM && clientOrderId.startsWith(ClientOrderIds.FORCED);
+        return isDeleveraging()
+                || (listing().market() == Market.USDM && clientOrderId.startsWith(ClientOrderIds.FORCED));
+    }
+
+    public boolean isDeleveraging() {
+        return listing().market() == Market.USDM && clientOrderId.equals(ClientOrderIds.DELEVERAGING);
     }
 
     /** The position that it changes. */

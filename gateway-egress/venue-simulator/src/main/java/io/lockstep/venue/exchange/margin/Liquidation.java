@@ -71,6 +71,34 @@ public final class Liquidation {
         recorder.commit();
     }
 
+    /** Auto-deleveraging: closes a part of every position in a contract at its mark price, rounded up to the step. Their orders expire. */
+    public void deleverage(Listing listing, long partPpm) {
+        final PaperMark mark = funding.mark(listing);
+        if (mark == null) {
+            throw new IllegalArgumentException(
+                    "deleverage needs a perpetual with a mark price, but " + listing + " has none");
+        }
+        final long step = listing.rules().quantityStepLots();
+        for (final PaperAccount account : List.copyOf(table.accounts())) {
+            final Holding holding = account.findHolding(listing);
+            if (holding == null || holding.isFlat()) {
+                continue;
+            }
+            expireOrders(holding);
+            for (final Position position : List.copyOf(holding.held())) {
+                final long heldLots = Math.abs(position.lots());
+                final long lots = Math.min(
+                        heldLots, Math.max(1, Math.ceilDiv(Decimals.product(heldLots, partPpm, -6), step)) * step);
+                recorder.onFill(
+                        place(account, position, mark.markTicks(), lots, ClientOrderIds.DELEVERAGING),
+                        mark.markTicks(),
+                        lots,
+                        false);
+            }
+        }
+        recorder.commit();
+    }
+
     /** Whether {@link #closeIsolated} has placed this order since the venue started. */
     public boolean isIsolated(PaperOrder order) {
         return isolatedOrderIds.contains(order.orderId());
@@ -123,11 +151,15 @@ public final class Liquidation {
     }
 
     private PaperOrder place(PaperAccount account, Position position, long limitTicks, long lots) {
+        return place(account, position, limitTicks, lots, ClientOrderIds.FORCED + table.nextOrderId());
+    }
+
+    private PaperOrder place(PaperAccount account, Position position, long limitTicks, long lots, String name) {
         final Listing listing = position.listing();
         final Parameters parameters = new Parameters();
         try {
             parameters.put("symbol", listing.symbol());
-            parameters.put("newClientOrderId", ClientOrderIds.FORCED + table.nextOrderId());
+            parameters.put("newClientOrderId", name);
             parameters.put("side", position.lots() > 0 ? "SELL" : "BUY");
             parameters.put("type", "LIMIT");
             parameters.put("timeInForce", "IOC");

@@ -11,6 +11,9 @@ public final class ClientOrderIds {
     /** The prefix reserved for liquidation orders. */
     public static final String FORCED = "autoclose-";
 
+    /** The name of every auto-deleveraging order. */
+    public static final String DELEVERAGING = "adl_autoclose";
+
     private static final int CHARS = 36;
     private static final Pattern SPOT = Pattern.compile("[a-zA-Z0-9-_]{1,36}");
     private static final Pattern USDM = Pattern.compile("[.A-Z:/a-z0-9_-]{1,36}");
@@ -25,7 +28,7 @@ public final class ClientOrderIds {
         if (market == Market.SPOT && !SPOT.matcher(id).matches()) {
             throw new Refusal(VenueError.illegal(parameter, "^[a-zA-Z0-9-_]{1,36}$"));
         }
-        if (market == Market.USDM && id.startsWith(FORCED)) {
+        if (market == Market.USDM && (id.startsWith(FORCED) || id.startsWith(DELEVERAGING))) {
             throw new Refusal(VenueError.ILLEGAL_CHARACTERS);
         }
         if (market == Market.USDM && id.length() > CHARS) {

@@ -58,13 +58,13 @@ public final class OrderHistory {
     public void forced(Caller caller, Parameters parameters, Outcome.Answer answer) {
         path.ask(caller, Operation.FORCED, parameters, answer, _ -> {
             final List<PaperOrder> forced = new ArrayList<>();
-            if (!"ADL".equals(parameters.find("autoCloseType"))) {
-                for (final Listing listing : wanted(caller, parameters)) {
-                    final Holding holding = path.account(caller).holding(listing);
-                    OrderQuery.parse(parameters).select(holding).stream()
-                            .filter(PaperOrder::isForced)
-                            .forEach(forced::add);
-                }
+            final String type = parameters.find("autoCloseType");
+            for (final Listing listing : wanted(caller, parameters)) {
+                final Holding holding = path.account(caller).holding(listing);
+                OrderQuery.parse(parameters).select(holding).stream()
+                        .filter(PaperOrder::isForced)
+                        .filter(order -> type == null || type.equals("ADL") == order.isDeleveraging())
+                        .forEach(forced::add);
             }
             return new Outcome.Orders(forced);
         });
