@@ -323,8 +323,14 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
     @Override
     public void onTrade(VenueShard shard, VenueTrade trade) {
         final AttemptId id = tradeReader.onStreamed(shard, trade);
-        if (id != null) {
-            sender.onTrade(id, shard, trade);
+        if (id == null) {
+            return;
+        }
+        sender.onTrade(id, shard, trade);
+        if (shard.isSpot() && !tradeReader.wasRead(shard) && id.orderId() != 0 && !orders.isWorked(id)) {
+            // After a restore, a sale that is booked before its purchase would take another owner's coins.
+            tradeReader.afterFirstRead(shard, () -> report(id, trade));
+        } else {
             report(id, trade);
         }
     }

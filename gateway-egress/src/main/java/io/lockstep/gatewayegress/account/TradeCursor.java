@@ -3,8 +3,10 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.statemachine.engine.SeenIds;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +20,7 @@ final class TradeCursor {
     /** The cursor of each reported fill that a read may return again, by trade id. */
     private final SequencedMap<Long, Long> reported = new LinkedHashMap<>();
 
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
     private long cursor;
     private long completeNs;
     private boolean wasRead;
@@ -43,6 +46,17 @@ final class TradeCursor {
 
     void onLastPage() {
         wasRead = true;
+        while (!waiting.isEmpty()) {
+            waiting.remove().run();
+        }
+    }
+
+    void afterFirstRead(Runnable action) {
+        if (wasRead) {
+            action.run();
+        } else {
+            waiting.add(action);
+        }
     }
 
     /** Reads can overlap, so a response may contain fills that the cursor has passed meanwhile. */

@@ -212,6 +212,11 @@ final class TradeReader {
         });
     }
 
+    /** Runs an action once the earlier fills of the shard are reported. A new lease drops it, and reads all fills again. */
+    void afterFirstRead(VenueShard shard, Runnable action) {
+        cursor(shard.shardId()).afterFirstRead(action);
+    }
+
     boolean wasRead(VenueShard shard) {
         return cursor(shard.shardId()).wasRead();
     }

@@ -82,6 +82,15 @@ final class TradeReaderTest {
     }
 
     @Test
+    void shouldHoldAStreamedFillUntilTheEarlierOnesAreReported() {
+        reader.startAt(3, 4);
+        venue.trades.add(trade("", 0, 5, FillOrigin.ORDER));
+        reader.afterFirstRead(SHARD, () -> told.add("streamed"));
+        assertThat(read()).containsExactly("5 of 0 ORDER", "streamed");
+        assertThat(read()).isEmpty();
+    }
+
+    @Test
     void shouldNotAskForAnOrderWhereThereIsNone() {
         venue.trades.add(trade("", 0, 5, FillOrigin.ORDER));
         assertThat(read()).as("a block trade").containsExactly("5 of 0 ORDER");

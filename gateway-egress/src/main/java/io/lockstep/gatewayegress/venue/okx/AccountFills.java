@@ -6,7 +6,6 @@ import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,9 @@ record AccountFills(OkxDialect dialect, OkxPages pages, List<VenueShard> shards)
         return rows.stream()
                 .flatMap(List::stream)
                 .distinct()
-                .sorted(Comparator.comparingLong(fill -> fill.trade.tradeId()))
-                .collect(Collectors.groupingBy(Fill::shardId, Collectors.mapping(Fill::trade, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        Fill::shardId,
+                        Collectors.mapping(
+                                Fill::trade, Collectors.collectingAndThen(Collectors.toList(), FillSequence::sort))));
     }
 }

@@ -216,11 +216,10 @@ final class OkxQueries implements AccountQueries {
         final Predicate<VenueTrade> isBefore = trade -> trade.tradeId() > 0 && trade.tradeId() < fromTradeId;
         final Consumer<VenueAnswer<List<VenueTrade>>> sorted = answer -> then.accept(
                 answer instanceof VenueAnswer.Ok<List<VenueTrade>>(var trades)
-                        ? new VenueAnswer.Ok<>(trades.stream()
+                        ? new VenueAnswer.Ok<>(FillSequence.sort(trades.stream()
                                 .filter(isBefore.negate())
                                 .distinct()
-                                .sorted((a, b) -> Long.compare(a.tradeId(), b.tradeId()))
-                                .toList())
+                                .toList()))
                         : answer);
         final Map<String, String> older = new LinkedHashMap<>(params);
         pages.read(nowNs, TRADE + "fills", 1, params, fill, isBefore, new LinkedHashMap<>(), answer -> {

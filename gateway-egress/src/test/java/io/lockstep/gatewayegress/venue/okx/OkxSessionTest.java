@@ -232,11 +232,11 @@ final class OkxSessionTest {
         assertThat(trades)
                 .extracting(VenueTrade::tradeId, VenueTrade::venueOrderId, VenueTrade::origin, VenueTrade::isMaker)
                 .containsExactly(
-                        tuple(-12L, 77L, FillOrigin.LIQUIDATION, false),
-                        tuple(-11L, 77L, FillOrigin.DELEVERAGING, false),
                         tuple(950L, 77L, FillOrigin.ORDER, true),
-                        tuple(951L, 0L, FillOrigin.ORDER, false));
-        assertThat(trades.getFirst().feeUnits()).isZero();
+                        tuple(951L, 0L, FillOrigin.ORDER, false),
+                        tuple(-12L, 77L, FillOrigin.LIQUIDATION, false),
+                        tuple(-11L, 77L, FillOrigin.DELEVERAGING, false));
+        assertThat(trades.getLast().feeUnits()).isZero();
         assertThat(venue.session.anomalies().total()).isZero();
     }
 
