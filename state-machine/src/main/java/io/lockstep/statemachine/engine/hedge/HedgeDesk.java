@@ -3,7 +3,6 @@ package io.lockstep.statemachine.engine.hedge;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
-import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -81,8 +80,10 @@ public final class HedgeDesk {
         position.obstacle = RejectReason.NONE;
         balancer.observe(position, hasLostLeg);
         reviewLeaving(position);
-        if (!position.isSuspended && isKnown(position, position.first()) && isKnown(position, position.second())) {
-            balancer.balance(position);
+        if (!position.isSuspended) {
+            if (orders.areLegsKnown(position)) {
+                balancer.balance(position);
+            }
             ownOrders.review(position);
             slicer.work(position, slot != null && slot.state() == StrategyState.RUNNING);
         }
@@ -93,17 +94,6 @@ public final class HedgeDesk {
         schedule(position);
     }
 
-    /** After a loss of records, an imbalance may only be a fill that has not been recovered yet. */
-    private boolean isKnown(HedgedPosition position, HedgeLeg leg) {
-        final Shard shard = leg.shard();
-        return orders.passes(
-                position,
-                leg,
-                state.recovery().awaitsComparison(shard.account().accountId())
-                        ? RejectReason.SHARD_IN_DOUBT
-                        : shard.owners().unowned().exists() ? RejectReason.UNOWNED_POSITION : RejectReason.NONE);
-    }
-
     private void reviewLeaving(HedgedPosition position) {
         position.isNearLiquidation =
                 isNearLiquidation(position, position.first()) || isNearLiquidation(position, position.second());
@@ -111,6 +101,11 @@ public final class HedgeDesk {
             position.isLeaving = false;
             position.wakeOwner();
         } else if (position.isNearLiquidation && !position.isFlat()) {
+            if (!position.isLeaving && position.failedNs != 0) {
+                // The liquidation would not wait for the cooldown of an earlier failure.
+                position.failedNs =
+                        Math.min(position.failedNs, state.clock().nowNs() - position.get(HedgeSetting.COOLDOWN_NS));
+            }
             leave(position);
             position.coolDown();
         }

@@ -92,17 +92,36 @@ final class HedgeOrders {
 
     /** Whether the second leg could hedge a trade of the first. It records the obstacle if not. */
     boolean canHedge(HedgedPosition position, Side firstSide, long units) {
+        if (!areLegsKnown(position)) {
+            return false;
+        }
         final HedgeLeg second = position.second();
         final Side side = firstSide.opposite();
-        long lots = second.nearestLots(side, units, false);
-        if (lots == 0
-                && second.freeLots(side) == 0
-                && firstSide.sign() * position.first().units() < 0) {
+        // The hedge also removes the tolerated imbalance, such as a fee in the coin.
+        final long carriedUnits = position.isImbalanced() ? 0 : firstSide.sign() * position.imbalanceUnits();
+        final boolean reduces = second.freeLots(side) > 0 && !second.isFlat();
+        long lots = second.nearestLots(side, Math.max(0, units + carriedUnits), false);
+        if (lots == 0 && !reduces && firstSide.sign() * position.first().units() < 0) {
             return true; // it closes a remainder that was too small to be hedged
         } else if (lots == 0) {
-            lots = second.nearestLots(side, second.minUnits(), false);
+            lots = second.nearestLots(side, second.minUnits(), reduces);
         }
         return passes(position, second, checkSlice(position, second, side, lots));
+    }
+
+    /** After a loss of records, an imbalance may only be a fill that has not been recovered yet. */
+    boolean areLegsKnown(HedgedPosition position) {
+        return isKnown(position, position.first()) && isKnown(position, position.second());
+    }
+
+    private boolean isKnown(HedgedPosition position, HedgeLeg leg) {
+        final Shard shard = leg.shard();
+        return passes(
+                position,
+                leg,
+                state.recovery().awaitsComparison(shard.account().accountId())
+                        ? RejectReason.SHARD_IN_DOUBT
+                        : shard.owners().unowned().exists() ? RejectReason.UNOWNED_POSITION : RejectReason.NONE);
     }
 
     /** Records an obstacle, and returns whether there is none. */
