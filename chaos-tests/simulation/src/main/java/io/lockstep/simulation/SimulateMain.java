@@ -4,8 +4,10 @@ import io.lockstep.cell.audit.ResultTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.venue.ExchangeNames;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.simulation.hedge.HedgeWorlds;
 import io.lockstep.simulation.month.Months;
 import io.lockstep.simulation.world.Checker;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,8 +17,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -116,6 +123,12 @@ public final class SimulateMain implements Callable<Integer> {
                     "Run only worlds of 30 days with an exchange's ordinary events, each seed on every exchange, on one thread.")
     private boolean hasMonths;
 
+    @Option(
+            names = "--hedges",
+            description =
+                    "Run only worlds with a hedged position on two exchanges that fail separately. With --level 9, today's rules are still checked.")
+    private boolean hasHedges;
+
     @Option(names = "--keep-going", description = "Continue after a failure.")
     private boolean isToGoOn;
 
@@ -168,6 +181,9 @@ public final class SimulateMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--venue must be one of " + VenueRegistry.names() + ", but is " + venue);
         }
+        if (hasHedges) {
+            return hedges();
+        }
         if (hasMonths) {
             return months();
         }
@@ -178,11 +194,7 @@ public final class SimulateMain implements Callable<Integer> {
             return checkers();
         }
         hasPositions |= hasBackstops || showsCoverage;
-        final int lowest = hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST;
-        if (level != null && (level < lowest || level > Levels.NEWEST)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--level must be " + lowest + " to " + Levels.NEWEST + ", but is " + level);
-        }
+        requireLevel(hasPositions ? Knobs.FIRST_POSITION_LEVEL : Levels.FIRST);
         final Totals totals = new Totals(hasPositions);
         if (trace != null) {
             replay(trace, totals);
@@ -222,6 +234,53 @@ public final class SimulateMain implements Callable<Integer> {
         spec.commandLine().getOut().println(json ? months.json() : months.text());
         spec.commandLine().getOut().flush();
         return months.failures().isEmpty() ? 0 : WRONG;
+    }
+
+    private int hedges() {
+        final int lowest = Behaviour.HEDGED_POSITIONS.level() - 1;
+        requireLevel(lowest);
+        if (venue != null
+                || hasMonths
+                || hasPositions
+                || hasBackstops
+                || showsCoverage
+                || isOfMutants
+                || isOfCheckers
+                || trace != null
+                || store != null
+                || record != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--hedges takes only --seed, --seeds, --minutes, --threads, --level, --keep-going, --story and --json");
+        }
+        final HedgeWorlds worlds = new HedgeWorlds(level == null ? Levels.NEWEST : level);
+        final long startNs = System.nanoTime();
+        final AtomicLong next = new AtomicLong();
+        final Runnable worker = () -> {
+            for (long i = next.getAndIncrement();
+                    i < seedCount()
+                            && !isOver(startNs)
+                            && (isToGoOn || worlds.failures().isEmpty());
+                    i = next.getAndIncrement()) {
+                worlds.run(firstSeed() + i, isStoryWanted ? System.err::println : null);
+            }
+        };
+        try (ExecutorService pool = Executors.newCachedThreadPool()) {
+            Stream.generate(() -> CompletableFuture.runAsync(worker, pool))
+                    .limit(isStoryWanted ? 1 : Math.max(1, threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        spec.commandLine().getOut().println(json ? worlds.json() : worlds.text());
+        spec.commandLine().getOut().flush();
+        return worlds.failures().isEmpty() ? 0 : WRONG;
+    }
+
+    private void requireLevel(int lowest) {
+        if (level != null && (level < lowest || level > Levels.NEWEST)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--level must be " + lowest + " to " + Levels.NEWEST + ", but is " + level);
+        }
     }
 
     private long seedCount() {

@@ -20,6 +20,7 @@ enum DayEvent {
     EXPIRED_KEY("renew the key at the exchange"),
     UNLISTED_CHANGE("accept-balances, because no history explains the change"),
     LEVERAGE_CHANGED_IN_THE_APP("request the leverage again"),
+    DELEVERAGING("unkill the shard"),
     LIQUIDATION("unkill the shard");
 
     /** Empty if trading must resume by itself. */

@@ -1,35 +1,27 @@
 package io.lockstep.simulation.month;
 
-import io.lockstep.cell.Harness;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.outbox.RejectReason;
-import io.lockstep.commands.DecideChange;
-import io.lockstep.commands.DefineShard;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.commands.PlaceOrder;
-import io.lockstep.commands.SetLimit;
-import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.SetStop;
-import io.lockstep.commands.cell.EngineQueries;
-import io.lockstep.commands.validation.CommandValidator;
-import io.lockstep.commands.validation.Conventions;
 import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
-import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.feed.FeedInstrument;
 import io.lockstep.gatewayingress.feed.MarketDataWriter;
 import io.lockstep.gatewayingress.feed.SettledMarket;
 import io.lockstep.gatewayingress.feed.Units;
 import io.lockstep.simulation.world.CommandText;
 import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
 import io.lockstep.statemachine.engine.protection.Protection;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.lockstep.statemachine.engine.strategy.Strategies;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -49,11 +41,11 @@ final class MonthCell implements AutoCloseable {
     private final MonthLog.Session feed;
     private final MarketDataWriter prices;
     private final SettledMarket settled;
-    private final MonthLog.Session operator;
-    private final MonthLog.Session approver;
-    private final CommandValidator validator;
-    private @Nullable MonthGateway gateway;
-    private int gatewayId = 1;
+    private final Operators operators;
+    /** By account. */
+    private final List<StrictExchange> exchanges = new ArrayList<>();
+
+    private final List<GatewayPair> gateways = new ArrayList<>();
     private boolean isSlow;
 
     MonthCell(Venue market, int symbols, long responseNs, Path directory, @Nullable Consumer<String> story) {
@@ -70,20 +62,16 @@ final class MonthCell implements AutoCloseable {
             @Nullable Consumer<String> story) {
         this.directory = directory;
         exchange = new StrictExchange(time, market, symbols, responseNs);
-        log = new MonthLog(time, story);
+        log = new MonthLog(time, Levels.NEWEST, Strategies::create, story);
+        exchanges.add(exchange);
+        gateways.add(new GatewayPair(0, time, log, exchange, directory));
         feed = log.open("FEED:feed", 1);
         prices = new MarketDataWriter(feed.writer);
         settled = new SettledMarket(prices);
         IntStream.range(0, symbols).forEach(id -> settled.settle(id, new Units(-2, lotExponent)));
-        operator = log.open("OPERATOR:one", 2);
-        approver = log.open("OPERATOR:two", 3);
-        validator = new CommandValidator(
-                new EngineQueries(log), Conventions.JSON.strict(Harness.SIMULATION.isStrict()), time::nowNs);
+        operators = new Operators(log, time);
         IntStream.range(0, symbols).forEach(this::readRules);
-        Harness.SIMULATION
-                .cellLimits(BigDecimal.valueOf(StrictExchange.WALLET_USDT))
-                .values()
-                .forEach(this::command);
+        operators.setCellLimits();
     }
 
     void readRules(int id) {
@@ -93,49 +81,37 @@ final class MonthCell implements AutoCloseable {
     }
 
     void addShard(int id) {
-        command(DefineShard.class, "id=" + id + " account=0 instrument=" + id);
-        final CellConfig.Limits limits = Harness.SIMULATION.pairLimits(BigDecimal.valueOf(StrictExchange.WALLET_USDT));
-        command(new SetShardLimits(
-                Integer.toString(id),
-                limits.maxOrder(),
-                limits.maxOrderNotional(),
-                limits.priceCollarPpm() + "ppm",
-                limits.maxPosition(),
-                Long.toString(limits.maxOrders()),
-                limits.windowNs() + "ns",
-                limits.staleAfterNs() + "ns",
-                limits.placeWithinNs() + "ns"));
-        command(SetLimit.class, "limit=GROSS_EXPOSURE_UNITS shard=" + id + " value=" + limits.maxPositionNotional());
+        operators.addShard(id, 0);
+    }
+
+    /** Adds an account with a gateway, and a shard for the exchange's only instrument. */
+    void addExchange(StrictExchange other) {
+        final FeedInstrument instrument = other.definition(0);
+        settled.settle(instrument.instrumentId(), new Units(-2, -3));
+        settled.define(instrument);
+        exchanges.add(other);
+        publishPrices();
+        operators.addShard(instrument.instrumentId(), gateways.size());
+        gateways.add(new GatewayPair(gateways.size(), time, log, other, directory));
+        gateways.getLast().start(false);
     }
 
     void startGateway(boolean isOther) {
-        gatewayId = isOther ? 3 - gatewayId : gatewayId;
-        try {
-            gateway = new MonthGateway(gatewayId, time, log, exchange, directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        gateways.getFirst().start(isOther);
     }
 
     List<String> shutDownGateway(GracefulShutdown.Policy policy) {
-        final List<String> warnings = Objects.requireNonNull(gateway).shutDown(policy, this::tick);
+        final List<String> warnings = gateways.getFirst().running().shutDown(policy, this::tick);
         killGateway();
         return warnings;
     }
 
     void killGateway() {
-        try {
-            if (gateway != null) {
-                gateway.kill();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        gateway = null;
+        gateways.getFirst().kill();
     }
 
     AccountGateway gateway() {
-        return Objects.requireNonNull(gateway).account;
+        return gateways.getFirst().running().account;
     }
 
     /** A round trip then takes about a second. */
@@ -148,23 +124,11 @@ final class MonthCell implements AutoCloseable {
     }
 
     void command(OperatorCommand command) {
-        final RejectReason reason = attempt(command);
-        require(reason == RejectReason.NONE, command + " was rejected with " + reason);
-    }
-
-    /** The second operator approves what needs it. */
-    private RejectReason attempt(OperatorCommand command) {
-        log.note(command.toString().replaceAll(", \\w+=(null|false)", ""));
-        final RejectReason reason = operator.send(validator.validate(command).input());
-        return reason != RejectReason.SECOND_PERSON
-                ? reason
-                : approver.send(validator
-                        .validate(new DecideChange(log.state().changes().lastChangeId(), DecideChange.Decision.APPROVE))
-                        .input());
+        operators.command(command);
     }
 
     RejectReason buy(int id, long units) {
-        return attempt(CommandText.parse(
+        return operators.attempt(CommandText.parse(
                 PlaceOrder.class, "side=BUY type=MARKET shard=" + id + " quantity=" + BigDecimal.valueOf(units, 8)));
     }
 
@@ -177,10 +141,12 @@ final class MonthCell implements AutoCloseable {
         return log.state().shards().get(id);
     }
 
+    /** Those of the first account. */
     List<Shard> shards() {
         return IntStream.range(0, log.state().shards().end())
                 .filter(id -> log.state().shards().find(id) != null)
                 .mapToObj(this::shard)
+                .filter(shard -> shard.account().accountId() == 0)
                 .toList();
     }
 
@@ -201,8 +167,10 @@ final class MonthCell implements AutoCloseable {
     void skip(long durationNs) {
         for (long leftNs = durationNs; leftNs > 0; leftNs -= StrictExchange.FUNDING_NS) {
             time.advance(Math.min(leftNs, StrictExchange.FUNDING_NS));
-            exchange.poll();
-            exchange.publish(exchange.venue.marketData());
+            for (StrictExchange each : exchanges) {
+                each.poll();
+                each.publish(each.venue.marketData());
+            }
         }
     }
 
@@ -241,8 +209,10 @@ final class MonthCell implements AutoCloseable {
     }
 
     void publishPrices() {
-        exchange.publish(exchange.venue.marketData());
-        exchange.publish(settled);
+        for (StrictExchange each : exchanges) {
+            each.publish(each.venue.marketData());
+            each.publish(settled);
+        }
         prices.poll();
         feed.flush();
     }
@@ -250,24 +220,19 @@ final class MonthCell implements AutoCloseable {
     void tick() {
         time.advance(TICK_NS);
         final boolean carries = !isSlow || time.nowNs() % SLOW_TICK_NS == 0;
-        if (gateway != null && carries) {
-            gateway.sendRequests();
+        if (carries) {
+            gateways.forEach(GatewayPair::sendRequests);
         }
-        exchange.poll();
+        exchanges.forEach(StrictExchange::poll);
         log.tick();
         if (time.nowNs() % (2 * SECOND) == 0) {
             publishPrices();
         }
-        if (gateway != null) {
-            if (carries) {
-                gateway.receiveResponses();
-            }
-            gateway.poll();
-        }
+        gateways.forEach(each -> each.poll(carries));
     }
 
     @Override
     public void close() {
-        killGateway();
+        gateways.forEach(GatewayPair::kill);
     }
 }

@@ -6,6 +6,7 @@ import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.GracefulShutdown;
 import io.lockstep.gatewayegress.account.AccountGateway;
+import io.lockstep.gatewayegress.account.AccountSettings;
 import io.lockstep.gatewayegress.account.AccountShutdown;
 import io.lockstep.gatewayegress.account.AccountWatch;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
@@ -33,8 +34,10 @@ import java.util.SplittableRandom;
 /** A gateway process for one account, with the default settings. */
 final class MonthGateway {
     private static final long SECOND = VirtualTime.SECOND;
+    private static final AccountSettings SETTINGS = ModelledGateway.accountSettings(Harness.SIMULATION);
 
     final AccountGateway account;
+    private final int accountId;
     private final VirtualTime time;
     private final MonthLog.Session session;
     private final SendJournal journal;
@@ -44,7 +47,9 @@ final class MonthGateway {
     private final List<ModelledWire> wires = new ArrayList<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    MonthGateway(int id, VirtualTime time, MonthLog log, StrictExchange exchange, Path directory) throws IOException {
+    MonthGateway(int accountId, int id, VirtualTime time, MonthLog log, StrictExchange exchange, Path directory)
+            throws IOException {
+        this.accountId = accountId;
         this.time = time;
         session = log.open("GATEWAY:gateway-" + id, 10 + id);
         journal = new SendJournal(directory, id, time::nowNs, "boot");
@@ -55,11 +60,11 @@ final class MonthGateway {
         };
         final SessionSettings settings = new SessionSettings(market, 1, 2 * SECOND, SECOND / 2, true, false);
         account = new AccountGateway(
-                0,
+                accountId,
                 id,
-                ModelledGateway.accountSettings(Harness.SIMULATION),
+                SETTINGS,
                 journal,
-                new AssetRiskGate(KillFiles.none(0), new GateLimits(500, 10_000, Long.MAX_VALUE, 20)),
+                new AssetRiskGate(KillFiles.none(accountId), new GateLimits(500, 10_000, Long.MAX_VALUE, 20)),
                 session.writer,
                 new GatewayStatistics(),
                 listener -> VenueAdapter.of(market)
@@ -68,7 +73,7 @@ final class MonthGateway {
         account.reportFunds();
         watch = account.watch();
         election = new WhileConnected(Election.ALWAYS, account::isConnected);
-        outbox = new OutboxReader(0, id, VenueEnvironment.PAPER, election, session.writer, account);
+        outbox = new OutboxReader(accountId, id, VenueEnvironment.PAPER, election, session.writer, account);
     }
 
     void sendRequests() {
@@ -91,7 +96,7 @@ final class MonthGateway {
     /** The steps of a process at SIGTERM. Returns its warnings. */
     List<String> shutDown(GracefulShutdown.Policy policy, Runnable tick) {
         final GracefulShutdown shutdown = new GracefulShutdown(policy);
-        shutdown.add(0, new AccountShutdown(account), false);
+        shutdown.add(accountId, new AccountShutdown(account), false);
         final GracefulShutdown.Engine engine = new GracefulShutdown.Engine() {
             @Override
             public void renewLeases() {

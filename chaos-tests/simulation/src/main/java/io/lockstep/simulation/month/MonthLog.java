@@ -1,13 +1,14 @@
 package io.lockstep.simulation.month;
 
+import io.lockstep.codecs.log.LogLossReportEncoder;
+import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.outbox.RejectReason;
 import io.lockstep.commands.cell.EngineQueries;
 import io.lockstep.commands.input.LogInput;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.statemachine.engine.strategy.Strategies;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.Names;
@@ -17,7 +18,9 @@ import io.lockstep.statemachine.wire.SnapshotWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -27,12 +30,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** One engine without a cluster: inputs are applied at once, and responses wait for their session's next poll. */
-final class MonthLog implements EngineQueries.EngineReader {
+public final class MonthLog implements EngineQueries.EngineReader {
     private static final int WINDOW = 1 << 18;
 
     /** One process's connection. */
-    final class Session {
-        final LogWriter writer;
+    public final class Session {
+        public final LogWriter writer;
         private final long id = ++lastSessionId;
         private final Queue<DirectBuffer> inbox = new ArrayDeque<>();
         private RejectReason rejection = RejectReason.NONE;
@@ -57,7 +60,7 @@ final class MonthLog implements EngineQueries.EngineReader {
             } while (writer.poll(time.nowNs(), this::offer) > 0);
         }
 
-        void flush() {
+        public void flush() {
             poll(_ -> {});
         }
 
@@ -69,6 +72,9 @@ final class MonthLog implements EngineQueries.EngineReader {
         }
 
         private boolean offer(DirectBuffer buffer, int offset, int length) {
+            if (!hasLeader()) {
+                return false;
+            }
             host.onMessage(++position, time.nowNs(), id, buffer, offset, length);
             return true;
         }
@@ -82,32 +88,80 @@ final class MonthLog implements EngineQueries.EngineReader {
     private final VirtualTime time;
     private final @Nullable Consumer<String> story;
     private final Map<Long, Session> sessions = new HashMap<>();
+    private final StrategyFactory strategies;
     private EngineHost host;
     private long position;
     private long lastSessionId;
+    /** When the election ends; 0 if there is none. */
+    private long electedNs;
 
-    MonthLog(VirtualTime time, @Nullable Consumer<String> story) {
+    public MonthLog(VirtualTime time, int level, StrategyFactory strategies, @Nullable Consumer<String> story) {
+        this.strategies = strategies;
         this.time = time;
         this.story = story;
         host = newHost();
-        host.onNewTerm(0, Levels.NEWEST);
+        host.onNewTerm(0, level);
     }
 
     private EngineHost newHost() {
-        return new EngineHost(Strategies::create, this::onOutput, new HashGuard(-1), (_, _, _) -> {})
-                .checkInvariants(true);
+        return new EngineHost(strategies, this::onOutput, new HashGuard(-1), (_, _, _) -> {}).checkInvariants(true);
     }
 
-    Session open(String principal, int source) {
+    public Session open(String principal, int source) {
         return new Session(principal, source);
     }
 
-    EngineState state() {
+    public EngineState state() {
         return host.state();
     }
 
-    void tick() {
-        host.onTimer(++position, time.nowNs());
+    public void tick() {
+        if (!hasLeader() && time.nowNs() >= electedNs) {
+            electedNs = 0;
+            sessions.values().forEach(session -> session.writer.onNewLeader(time.nowNs()));
+        }
+        if (hasLeader()) {
+            host.onTimer(++position, time.nowNs());
+        }
+    }
+
+    public boolean hasLeader() {
+        return electedNs == 0;
+    }
+
+    /** The leader dies with its undelivered outputs. Its successor starts from a snapshot. */
+    public void failOver(long electionNs) {
+        sessions.values().forEach(session -> session.inbox.clear());
+        restartFromSnapshot();
+        electedNs = time.nowNs() + electionNs;
+    }
+
+    public List<UnsafeBuffer> backUp() {
+        final List<UnsafeBuffer> rows = new ArrayList<>();
+        SnapshotWriter.write(host, false, (buffer, offset, length) -> {
+            rows.add(new UnsafeBuffer(new byte[length]));
+            rows.getLast().putBytes(0, buffer, offset, length);
+        });
+        return rows;
+    }
+
+    /** All sessions end, and a member reports the loss. */
+    public void restore(List<UnsafeBuffer> backup) {
+        sessions.clear();
+        host = newHost();
+        final SnapshotReader reader = new SnapshotReader(host);
+        backup.forEach(row -> reader.read(row, 0, row.capacity()));
+        for (long id = 1; id <= lastSessionId; id++) {
+            host.onSessionClosed(++position, time.nowNs(), id);
+        }
+        final UnsafeBuffer report =
+                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LogLossReportEncoder.BLOCK_LENGTH]);
+        new LogLossReportEncoder()
+                .wrapAndApplyHeader(report, 0, new MessageHeaderEncoder())
+                .memberId(0);
+        host.onSessionOpened(
+                ++position, time.nowNs(), ++lastSessionId, "MEMBER:member-0".getBytes(StandardCharsets.US_ASCII));
+        host.onMessage(++position, time.nowNs(), lastSessionId, report, 0, report.capacity());
     }
 
     void restartFromSnapshot() {
@@ -116,7 +170,7 @@ final class MonthLog implements EngineQueries.EngineReader {
         host = restored;
     }
 
-    void note(String text) {
+    public void note(String text) {
         if (story != null) {
             story.accept(Instant.ofEpochSecond(0, time.nowNs()) + " " + text);
         }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * the ledger must equal the venue.
  */
 final class MonthWorld {
-    static final int SYMBOLS = 6;
+    static final int SYMBOLS = 7;
 
     private static final int TRADED = 2;
     private static final int DELISTED = 2;
@@ -46,6 +46,7 @@ final class MonthWorld {
     private final StrictExchange exchange;
     private final SplittableRandom random;
     private final MarginMode mode;
+    private final MonthHedge hedge;
     private final List<DayEvent> events = new ArrayList<>();
     private int id;
 
@@ -53,6 +54,7 @@ final class MonthWorld {
         this.cell = cell;
         this.random = random;
         exchange = cell.exchange;
+        hedge = new MonthHedge(cell);
         mode = random.nextBoolean() ? MarginMode.ISOLATED : MarginMode.CROSS;
     }
 
@@ -68,6 +70,10 @@ final class MonthWorld {
             cell.command(SetLimit.class, "limit=MAX_LEVERAGE value=20");
             IntStream.range(0, ADDED).forEach(this::requestLeverage);
         }
+        hedge.start();
+        if (!exchange.isSpot()) {
+            requestLeverage(MonthHedge.FIRST);
+        }
         cell.startGateway(false);
         cell.awaitComparison();
         while (cell.time.nowNs() < VirtualTime.START_NS + DAYS * DAY_NS) {
@@ -79,7 +85,9 @@ final class MonthWorld {
                     Stream.of(DayEvent.values()).filter(this::isPossible).toList();
             events.add(possible.get(random.nextInt(possible.size())));
             cell.log.note("EVENT " + events.getLast());
+            hedge.resize();
             play(events.getLast());
+            hedge.verify();
             verify();
             cell.log.restartFromSnapshot();
             cell.skip(random.nextInt(1, 4) * DAY_NS);
@@ -124,6 +132,7 @@ final class MonthWorld {
             case NEW_LEVERAGE -> newLeverage();
             case UNLISTED_CHANGE -> unlistedChange();
             case LEVERAGE_CHANGED_IN_THE_APP -> leverageChanged();
+            case DELEVERAGING -> hedge.deleverage();
             case LIQUIDATION -> liquidation();
         }
     }

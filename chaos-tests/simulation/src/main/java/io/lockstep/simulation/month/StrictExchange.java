@@ -20,10 +20,13 @@ import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
 import io.lockstep.venue.exchange.listing.Market;
+import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Caller;
 import io.lockstep.venue.exchange.request.Lane;
 import io.lockstep.venue.exchange.request.Latency;
 import io.lockstep.venue.exchange.request.Parameters;
+import io.lockstep.venue.faults.FaultPlan;
+import io.lockstep.venue.server.ServerSettings;
 import io.lockstep.venue.server.VenueHandlers;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -35,10 +38,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One market of the paper venue with realistic accounting and documented rate limits, and its account holder's app. */
-final class StrictExchange {
+public final class StrictExchange {
     static final String KEY = "holder";
     static final long START_TICKS = 1_000_00;
-    static final long COIN = 100_000_000;
+    public static final long COIN = 100_000_000;
     static final long WALLET_USDT = 1_000_000;
     static final long DEPTH_LOTS = 1_000 * COIN;
     static final long FUNDING_NS = TimeUnit.HOURS.toNanos(8);
@@ -57,8 +60,10 @@ final class StrictExchange {
                                     "restrictions.bybit-rate-limits=true"))
                     .toList());
 
+    static final Fees FEES = CONFIG.fees();
+
     final Venue market;
-    final PaperVenue venue;
+    public final PaperVenue venue;
     final VenueHandlers handlers;
     final long[] ticks;
     private final VirtualTime time;
@@ -67,24 +72,37 @@ final class StrictExchange {
     private final Map<Integer, Long> bestLots = new HashMap<>();
 
     StrictExchange(VirtualTime time, Venue market, int symbols, long responseNs) {
+        this(
+                time,
+                IntStream.range(0, symbols)
+                        .mapToObj(id -> rules(market, id, coin(id)))
+                        .toList(),
+                FEES,
+                responseNs,
+                FaultPlan.none());
+        publish(venue.marketData());
+    }
+
+    /** @param listed instruments of one market, which the methods select by their index */
+    public StrictExchange(VirtualTime time, List<FeedInstrument> listed, Fees fees, long responseNs, FaultPlan faults) {
         this.time = time;
-        this.market = market;
-        ticks = new long[symbols];
+        market = listed.getFirst().venue();
+        ticks = new long[listed.size()];
         Arrays.fill(ticks, START_TICKS);
         venue = PaperVenue.unwritten(
                 time.nowNs(),
-                new Listings(IntStream.range(0, symbols)
-                        .mapToObj(id -> rules(id, coin(id) + "USDT", 1, 1))
-                        .toList()),
-                CONFIG.fees(),
+                new Listings(listed),
+                fees,
                 new Latency(new Latency.Bounds(0, 0, responseNs, 0), 1),
                 Map.of("USDT", WALLET_USDT * COIN));
         if (CONFIG.checksFunds()) {
             venue.checkFunds();
         }
-        handlers = new VenueHandlers(venue, CONFIG.server(), mailbox);
-        CONFIG.frontEnds().forEach(each -> handlers.add(each.open(venue, CONFIG.server(), () -> {})));
-        publish(venue.marketData());
+        final ServerSettings usual = CONFIG.server();
+        final ServerSettings server = new ServerSettings(
+                usual.limits(), usual.connectionLifeNs(), usual.listenKeyLifeMs(), faults, usual.restrictions());
+        handlers = new VenueHandlers(venue, server, mailbox);
+        CONFIG.frontEnds().forEach(each -> handlers.add(each.open(venue, server, () -> {})));
     }
 
     static String coin(int id) {
@@ -95,26 +113,27 @@ final class StrictExchange {
         return VenueRegistry.isSpot(market);
     }
 
-    private FeedInstrument rules(int id, String symbol, long priceStep, long quantityStep) {
+    static FeedInstrument rules(Venue market, int id, String coin) {
+        final boolean isSpot = VenueRegistry.isSpot(market);
         return new FeedInstrument(
                 id,
                 market,
-                isSpot() ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
-                symbol,
-                coin(id),
+                isSpot ? InstrumentKind.SPOT : InstrumentKind.LINEAR_PERPETUAL,
+                coin + "USDT",
+                coin,
                 "USDT",
                 -2,
                 -8,
-                priceStep,
-                quantityStep,
-                quantityStep,
+                1,
+                1,
+                1,
                 DEPTH_LOTS,
                 0,
-                isSpot() ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT"));
+                isSpot ? FeedTerms.spot("USDT") : FeedTerms.perpetual("USDT"));
     }
 
     /** The current rules, as a feed would define them. */
-    FeedInstrument definition(int id) {
+    public FeedInstrument definition(int id) {
         final FeedInstrument now = listing(id).rules();
         final String symbol = VenueRegistry.exchange(market)
                 .find(FrontEnd.class)
@@ -122,14 +141,38 @@ final class StrictExchange {
                         .get(isSpot() ? 0 : 1)
                         .symbol())
                 .orElse(now.symbol());
-        return rules(id, symbol, now.priceStepTicks(), now.quantityStepLots()).withTerms(now.terms());
+        final int contractDecimals = BigDecimal.valueOf(now.terms().contractUnits(), 8)
+                .stripTrailingZeros()
+                .scale();
+        return new FeedInstrument(
+                now.instrumentId(),
+                market,
+                now.kind(),
+                symbol,
+                now.baseAsset(),
+                now.quoteAsset(),
+                now.priceExponent(),
+                now.quantityExponent() + contractDecimals,
+                now.priceStepTicks(),
+                now.quantityStepLots(),
+                now.minQuantityLots(),
+                now.maxQuantityLots(),
+                now.minNotionalUnits(),
+                now.terms());
     }
 
-    Listing listing(int id) {
+    /** The position, or on spot the balance, in 10^-8 of the base asset. */
+    public long heldUnits(int id) {
+        return isSpot()
+                ? account().balance(Market.SPOT, listing(id).rules().baseAsset())
+                : account().holding(listing(id)).positionLots();
+    }
+
+    public Listing listing(int id) {
         return venue.listings().all().get(id);
     }
 
-    PaperAccount account() {
+    public PaperAccount account() {
         return venue.account(KEY);
     }
 
@@ -137,7 +180,7 @@ final class StrictExchange {
         return isSpot() ? Market.SPOT : Market.USDM;
     }
 
-    void poll() {
+    public void poll() {
         venue.advance(time.nowNs(), time.nowNs());
         mailbox.drain(MAILBOX);
         venue.advance(time.nowNs(), time.nowNs());
@@ -175,28 +218,30 @@ final class StrictExchange {
 
     void publish(MarketData to, int id, long lots) {
         final long nowNs = time.nowNs();
-        to.feedState(id, FeedState.SYNCED);
-        to.bestQuote(nowNs, id, ++sequence, ticks[id], lots + sequence % 7, ticks[id] + 100, lots + sequence % 7);
-        to.trade(nowNs, id, Side.SELL, sequence, ticks[id], 1);
+        final int instrumentId = listing(id).instrumentId();
+        to.feedState(instrumentId, FeedState.SYNCED);
+        to.bestQuote(
+                nowNs, instrumentId, ++sequence, ticks[id], lots + sequence % 7, ticks[id] + 100, lots + sequence % 7);
+        to.trade(nowNs, instrumentId, Side.SELL, sequence, ticks[id], 1);
         if (!isSpot()) {
-            to.mark(nowNs, id, ticks[id], ticks[id], 100_000, (nowNs / FUNDING_NS + 1) * FUNDING_NS);
+            to.mark(nowNs, instrumentId, ticks[id], ticks[id], 100_000, (nowNs / FUNDING_NS + 1) * FUNDING_NS);
         }
     }
 
-    void event(String query) {
+    public void event(String query) {
         new ExchangeEvents(venue, handlers).apply(query);
     }
 
-    void event(String query, int id) {
+    public void event(String query, int id) {
         event(query + "&symbol=" + (isSpot() ? "spot:" : "usdm:") + listing(id).symbol());
     }
 
-    void transfer(String asset, BigDecimal amount, boolean isReported) {
+    public void transfer(String asset, BigDecimal amount, boolean isReported) {
         venue.accounts().transfers().transfer(KEY, wallet(), asset, amount, isReported);
     }
 
     /** A market order of the holder; a negative quantity sells. */
-    void trade(int id, BigDecimal quantity) {
+    public void trade(int id, BigDecimal quantity) {
         final Parameters order = new Parameters();
         try {
             order.put("symbol", listing(id).symbol());
