@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -38,8 +39,9 @@ public final class CellApply {
     }
 
     @FunctionalInterface
-    interface ParameterSource {
-        Map<String, String> of(CellConfig.Strategy strategy) throws IOException;
+    public interface ParameterSource {
+        /** Empty while a price that they depend on is missing. */
+        Optional<Map<String, String>> of(CellConfig.Strategy strategy) throws IOException;
     }
 
     private final Desk desk;
@@ -55,7 +57,7 @@ public final class CellApply {
 
     private Step afterShards = () -> {};
     private Step afterStrategies = () -> {};
-    private ParameterSource parameters = CellConfig.Strategy::parameters;
+    private ParameterSource parameters = strategy -> Optional.of(strategy.parameters());
 
     /** @param instrumentTimeoutNs how long a feed may take to define the instruments */
     public CellApply(Desk desk, CellConfig cell, long instrumentTimeoutNs) {
@@ -91,7 +93,7 @@ public final class CellApply {
         return this;
     }
 
-    CellApply parametersFrom(ParameterSource source) {
+    public CellApply parametersFrom(ParameterSource source) {
         parameters = source;
         return this;
     }
@@ -134,28 +136,51 @@ public final class CellApply {
         afterShards.run();
         final List<CellConfig.Strategy> strategies =
                 cell.strategies().stream().filter(this::isKnown).toList();
-        int started = 0;
-        try (warmUp) {
-            for (CellConfig.Strategy strategy : strategies) {
-                define(strategy, kinds.getOrDefault(strategy.name(), strategy.kind()));
-                warmingUp.put(strategy, warmUp.begin(strategy));
-                started += startWarmedUp(before, startsStopped);
-            }
-            while (!warmingUp.isEmpty()) {
-                desk.poll();
-                LockSupport.parkNanos(ClusterQueries.RETRY_NS);
-                started += startWarmedUp(before, startsStopped);
-            }
-        }
+        final List<CellConfig.Strategy> unpriced = new ArrayList<>(strategies);
+        final int started = defineAndStart(unpriced, kinds, before, startsStopped);
         afterStrategies.run();
-        final String applied = "applied: " + known().size() + " shards, " + strategies.size() + " strategies, "
-                + started + " of them started now" + String.join("", notes);
+        final String applied = "applied: " + known().size() + " shards, " + (strategies.size() - unpriced.size())
+                + " strategies, " + started + " of them started now" + String.join("", notes);
         if (!missing.isEmpty()) {
             throw new IOException("no feed has defined " + String.join(", ", missing.values())
                     + ", so its shards and strategies were skipped. Check that the venue still lists it, and the feed's log."
                     + " Then apply again. The rest was " + applied);
         }
+        if (!unpriced.isEmpty()) {
+            throw new IOException("skipped "
+                    + unpriced.stream().map(CellConfig.Strategy::name).toList()
+                    + ": an instrument has no price, which a stake needs. Check lockstep status, and apply again. The rest was "
+                    + applied);
+        }
         return applied;
+    }
+
+    /** Returns the number of strategies that were started. Those that got no price in time stay in the list. */
+    private int defineAndStart(
+            List<CellConfig.Strategy> waiting, Map<String, String> kinds, Directory before, boolean startsStopped)
+            throws IOException {
+        final long deadlineNs = System.nanoTime() + instrumentTimeoutNs;
+        int started = 0;
+        try (warmUp) {
+            while (true) {
+                final boolean isLate = System.nanoTime() - deadlineNs > 0;
+                for (CellConfig.Strategy strategy : List.copyOf(waiting)) {
+                    final Optional<Map<String, String>> values = parameters.of(strategy);
+                    if (values.isPresent()) {
+                        waiting.remove(strategy);
+                        define(strategy, kinds.getOrDefault(strategy.name(), strategy.kind()), values.get());
+                        warmingUp.put(strategy, warmUp.begin(strategy));
+                        started += startWarmedUp(before, startsStopped);
+                    }
+                }
+                started += startWarmedUp(before, startsStopped);
+                if (warmingUp.isEmpty() && (waiting.isEmpty() || isLate)) {
+                    return started;
+                }
+                desk.poll();
+                LockSupport.parkNanos(ClusterQueries.RETRY_NS);
+            }
+        }
     }
 
     /** A strategy waits only for its own history. Returns the number of those that were started. */
@@ -343,9 +368,8 @@ public final class CellApply {
                 Unit.NANOSECONDS.format(limits.placeWithinNs()));
     }
 
-    private void define(CellConfig.Strategy strategy, String kind) throws IOException {
+    private void define(CellConfig.Strategy strategy, String kind, Map<String, String> values) throws IOException {
         final String place = "strategy " + strategy.name();
-        final Map<String, String> values = parameters.of(strategy);
         try {
             execute(place, definition(strategy, kind, strategy.shardIds()));
         } catch (RejectedCommandException e) {

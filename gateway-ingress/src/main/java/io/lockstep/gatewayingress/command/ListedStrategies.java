@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,8 @@ public interface ListedStrategies {
         default void afterShards() throws IOException {}
 
         /** Within {@link CellApply}: a strategy's parameters, with those that depend on its shards' prices. */
-        default Map<String, String> parameters(CellConfig.Strategy strategy) throws IOException {
-            return strategy.parameters();
+        default Optional<Map<String, String>> parameters(CellConfig.Strategy strategy) throws IOException {
+            return Optional.of(strategy.parameters());
         }
 
         /** After {@link CellApply}: starts and updates the bots. */

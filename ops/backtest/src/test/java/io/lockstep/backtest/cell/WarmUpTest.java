@@ -1,6 +1,7 @@
 package io.lockstep.backtest.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.backtest.run.PlainCell;
 import io.lockstep.backtest.run.TrialCell;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -46,6 +49,19 @@ final class WarmUpTest {
                             new BigDecimal("1.5"));
                 })
                 .toList();
+    }
+
+    @Test
+    void shouldStartTheOtherStrategiesIfOneGetsNoPrice() throws IOException {
+        final PaperCell cell = TrialCell.construct(
+                INSTRUMENTS, 1, (_, context) -> new HostedStrategy(context, _ -> new PortfolioStrategy() {}));
+        final CellConfig config = PlainCell.of(
+                INSTRUMENTS, TrialCell.STRATEGY, TrialCell.STRATEGY, 1, TimeUnit.MILLISECONDS.toNanos(100));
+        final CellApply apply = new CellApply(cell.desk(), config, TimeUnit.SECONDS.toNanos(1))
+                .parametersFrom(strategy -> strategy.id() == 0 ? Optional.empty() : Optional.of(Map.of()));
+
+        assertThatThrownBy(() -> apply.apply(false, true))
+                .hasMessageContainingAll("skipped [tested-0]", "2 strategies, 2 of them started");
     }
 
     @Test

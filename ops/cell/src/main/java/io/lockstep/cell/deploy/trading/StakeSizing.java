@@ -17,15 +17,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Converts the stake of an included strategy to quantities, at the current price of its first leg. */
 record StakeSizing(Commands commands) {
-    private static final long PRICE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
-
     /** @param lot in coins, and the price is that of one coin */
     record Leg(String name, BigDecimal lot, long stepLots, BigDecimal price) {
         BigDecimal step() {
@@ -33,11 +29,14 @@ record StakeSizing(Commands commands) {
         }
     }
 
-    /** Returns the parameters, each with its unit. */
-    Map<String, String> sizes(IncludedStrategy listed, CellConfig.Strategy copy) throws IOException {
+    /** Returns the parameters, each with its unit. Empty while a leg has no price. */
+    Optional<Map<String, String>> sizes(IncludedStrategy listed, CellConfig.Strategy copy) throws IOException {
         final List<Leg> legs = new ArrayList<>();
         for (final int id : copy.shardIds()) {
-            legs.add(awaitPrice(commands.directory().shard(id)));
+            priced(commands.directory().shard(id)).ifPresent(legs::add);
+        }
+        if (legs.size() < copy.shardIds().size()) {
+            return Optional.empty();
         }
         final Unit unit = commands.directory().shard(copy.shardId()).quantities();
         final Map<String, String> sizes = new TreeMap<>();
@@ -46,7 +45,7 @@ record StakeSizing(Commands commands) {
                     size.getKey(),
                     unit.format(lots(copy.name(), Objects.requireNonNull(listed.stake()), size.getValue(), legs)));
         }
-        return sizes;
+        return Optional.of(sizes);
     }
 
     /** Rounds down to a quantity that every leg can trade. */
@@ -74,26 +73,21 @@ record StakeSizing(Commands commands) {
         return unit.coins(BigDecimal.ONE).scaleByPowerOfTen(shard.quantities().exponent());
     }
 
-    private Leg awaitPrice(Directory.Shard shard) throws IOException {
-        final long deadlineNs = System.nanoTime() + PRICE_TIMEOUT_NS;
-        while (System.nanoTime() - deadlineNs < 0) {
-            final CellQueries.ShardStatus status = commands.status(shard)
-                    .orElseThrow(() ->
-                            new IOException("a stake needs a newer behaviour level: run lockstep command upgrade"));
-            if (status.askTicks() > 0) {
-                return new Leg(
-                        shard.name(),
-                        lot(shard),
-                        status.stepLots(),
-                        new BigDecimal(shard.prices().number(status.askTicks()))
-                                .divide(
-                                        BigDecimal.valueOf(
-                                                Coin.of(shard.baseAsset()).multiple()),
-                                        MathContext.DECIMAL128));
-            }
-            LockSupport.parkNanos(POLL_NS);
+    private Optional<Leg> priced(Directory.Shard shard) throws IOException {
+        final CellQueries.ShardStatus status = commands.status(shard)
+                .orElseThrow(
+                        () -> new IOException("a stake needs a newer behaviour level: run lockstep command upgrade"));
+        if (status.askTicks() > 0) {
+            return Optional.of(new Leg(
+                    shard.name(),
+                    lot(shard),
+                    status.stepLots(),
+                    new BigDecimal(shard.prices().number(status.askTicks()))
+                            .divide(
+                                    BigDecimal.valueOf(
+                                            Coin.of(shard.baseAsset()).multiple()),
+                                    MathContext.DECIMAL128)));
         }
-        throw new IOException(shard.name()
-                + " has no price, which a stake needs. Check lockstep status, and run lockstep apply again");
+        return Optional.empty();
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -103,17 +104,21 @@ final class TradingPlan implements ListedStrategies.Plan {
     }
 
     @Override
-    public Map<String, String> parameters(CellConfig.Strategy strategy) throws IOException {
+    public Optional<Map<String, String>> parameters(CellConfig.Strategy strategy) throws IOException {
         final IncludedStrategy listed =
                 derived == null ? null : derived.strategies().unsized().get(strategy.name());
         if (derived == null || listed == null) {
-            return strategy.parameters();
+            return Optional.of(strategy.parameters());
         }
-        final Map<String, String> sizes = new StakeSizing(commands).sizes(listed, strategy);
+        final Map<String, String> sizes =
+                new StakeSizing(commands).sizes(listed, strategy).orElse(null);
+        if (sizes == null) {
+            return Optional.empty();
+        }
         sizes.forEach((name, value) -> output.accept(strategy.name() + ": " + name + " is " + value));
         final Map<String, String> parameters = derived.strategies().setSizes(strategy.name(), sizes);
         derived.write();
-        return parameters;
+        return Optional.of(parameters);
     }
 
     @Override
