@@ -144,7 +144,7 @@ final class ChaosRun {
         violations.addAll(drill.loseJournals());
         final List<Check> ofTrader = judgeAsTrader(cell);
         final List<VenueLedgerFile.Line> ledger =
-                VenueLedgerFile.read(cell.cell().ledger());
+                VenueLedgerFile.readAllExchanges(cell.cell().ledger());
         orders = ledger.stream().filter(VenueLedgerFile.Line::isOrder).count();
         fills = ledger.stream().filter(VenueLedgerFile.Line::isFill).count();
         final Checks checks = RunChecks.ofRecovery(findings, violations);
@@ -242,7 +242,7 @@ final class ChaosRun {
             workload = Workload.OLD_DEFAULTS;
         } else if (scenario.needs(Needs.ZOOKEEPER)) {
             workload = Workload.REFERENCE_WITH_ZOOKEEPER;
-        }
+        } else if (scenario.needs(Needs.SLOW_VENUE)) { workload = Workload.REFERENCE_WITH_SLOW_VENUE; }
         return new ContainerCell.Settings(
                 workload, image, run.seed(), memberSettings, hasDisks, hasClocks, scenario.ages(), released);
     }
@@ -250,7 +250,7 @@ final class ChaosRun {
     private boolean isPossible(FaultKind kind) {
         return switch (kind.needs()) {
             case NOTHING, ZOOKEEPER -> true;
-            case CLOCKS -> hasClocks;
+            case SLOW_VENUE -> workload == Workload.REFERENCE_WITH_SLOW_VENUE; case CLOCKS -> hasClocks;
             case DISKS -> hasDisks;
             case RELEASE -> isOfRelease;
         };

@@ -31,6 +31,7 @@ enum Scenario {
             CUT_OFF_GATEWAY,
             KILL_BOTH_GATEWAYS),
     LEADER_AND_GATEWAY("both at once", KILL_LEADER_AND_GATEWAY),
+    HEDGE("the leader and the gateway are killed between a fill and its hedge", FaultKind.KILL_BEFORE_HEDGE),
     COMPANIONS(
             "a feed, venue and ZooKeeper are killed and paused; runners, edge and notifier are killed",
             KILL_RUNNERS,

@@ -2,6 +2,7 @@ package io.lockstep.chaostests.reference;
 
 import io.lockstep.cell.deploy.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,5 +34,10 @@ public record Installation(Path home) {
     /** @throws IOException with the command's output, if it fails */
     String run(Path folder, String... arguments) throws IOException {
         return Shell.withTimeout(Duration.ofMinutes(5)).require(command(folder, List.of(arguments)));
+    }
+
+    /** From release 0.6.0. */
+    boolean hasHedgedPositions() {
+        return Files.exists(home.resolve("ops/docs/trading/hedging.md"));
     }
 }

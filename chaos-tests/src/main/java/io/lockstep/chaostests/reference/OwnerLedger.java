@@ -54,10 +54,19 @@ final class OwnerLedger {
             entries.merge(key.owner, 1, Integer::sum);
         }
         if (fact.isFill()) {
-            final double feeInCoins = text(fact, "feeAsset").equals("USDT") ? 0 : number(fact, "fee");
-            positions.merge(key, sign(order) * number(fact, "quantity") - feeInCoins, Double::sum);
+            positions.merge(key, change(order, fact), Double::sum);
             prices.put(key, number(fact, "price"));
         }
+    }
+
+    /** What a fill adds to the position, after a fee in coins. */
+    static double change(Line order, Line fill) {
+        return sign(order) * number(fill, "quantity")
+                - (text(fill, "feeAsset").equals("USDT") ? 0 : number(fill, "fee"));
+    }
+
+    static String ownerOf(Line order) {
+        return key(order).owner;
     }
 
     /** Only the market maker opens a position by selling spot coins, and no two owners share a perpetual. */
@@ -71,12 +80,13 @@ final class OwnerLedger {
         return entries.getOrDefault(owner, 0);
     }
 
-    /** The open positions that must have a stop: all but the market maker's inventory. Short ones are negative. */
+    /** The open positions that must have a stop: all but the market maker's inventory and the hedged legs. Short ones are negative. */
     Map<Key, Double> trades() {
         final Map<Key, Double> open = new LinkedHashMap<>(positions);
         open.entrySet()
                 .removeIf(each ->
-                        each.getKey().owner.equals(ReferenceCell.MAKER) || isDust(each.getKey(), each.getValue()));
+                        Set.of(ReferenceCell.MAKER, ReferenceCell.HEDGED).contains(each.getKey().owner)
+                                || isDust(each.getKey(), each.getValue()));
         return open;
     }
 

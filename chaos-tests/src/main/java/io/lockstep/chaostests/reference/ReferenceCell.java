@@ -44,18 +44,20 @@ public final class ReferenceCell {
     static final String BOT = "rotation";
     static final String PORTFOLIO = "leveraged";
     static final String MAKER = "maker";
+    static final String HEDGED = "spread";
     static final String MANUAL = "unassigned";
 
     /** By their ids in client order ids. */
-    static final Map<Integer, String> OWNERS = Map.of(1, PORTFOLIO, 2, MAKER, 100, BOT, 65_535, MANUAL);
+    static final Map<Integer, String> OWNERS = Map.of(1, PORTFOLIO, 2, HEDGED, 3, MAKER, 100, BOT, 65_535, MANUAL);
 
+    private static final String HEDGED_JAR = "Spread.jar";
     private static final int ACCOUNTS = 2;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(2);
 
     /** On the shard of the manual bracket. It quotes wide until that is placed, because an order that meets its quote is a self-trade. */
     private static final String MARKET_MAKER = """
             cell.strategies = [{
-              id = 2, name = maker, kind = market-maker, shard = 0, start = true
+              id = 3, name = maker, kind = market-maker, shard = 0, start = true
               parameters { quantityLots = "0.002", maxPositionLots = "0.02", halfSpreadPpm = 10000, requotePpm = 1, requoteIntervalNs = 100ms }
             }]
             """;
@@ -89,9 +91,7 @@ public final class ReferenceCell {
         this.place = place;
         Files.writeString(folder.resolve("rotation.py"), resource("rotation.py"));
 
-        Files.move(
-                JarBuilder.build("Leveraged", resource("Leveraged.java.txt"), directory.resolve("build")),
-                folder.resolve("Leveraged.jar"));
+        buildJar("Leveraged");
         final Path logs = Files.createDirectories(Cell.logs(dataDir(directory)));
         init(ThisMachine.withFreePorts(logs).basePort());
         append(String.join("\n", settings));
@@ -125,6 +125,35 @@ public final class ReferenceCell {
         append(features(basePort, venue));
         append(MARKET);
         append(Harness.REFERENCE.text());
+        if (installation.hasHedgedPositions()) {
+            addSecondExchange(venue);
+        }
+    }
+
+    /** The first {@code apply} adds its account, feed and paper market to the running cell. */
+    private void addSecondExchange(String venue) throws IOException {
+        buildJar("Spread");
+        append("""
+                trading.strategies.spread { jar = "%s", pairs = ["BTC/USDT", "okx:BTC/USDT:USDT"], parameters.capital = 10000 }
+                network.servers.okx.live = "%s"
+                venue.exchanges.okx.keys = []
+                """.formatted(HEDGED_JAR, venue));
+    }
+
+    private void buildJar(String name) throws IOException {
+        Files.move(
+                JarBuilder.build(
+                        name,
+                        resource(name + ".java.txt"),
+                        folder.resolveSibling("build").resolve(name)),
+                folder.resolve(name + ".jar"));
+    }
+
+    /** A cell of release 0.5.0 has no hedged position. */
+    static List<String> strategies(Cell cell) {
+        return Files.exists(cell.deployment().file().resolveSibling(HEDGED_JAR))
+                ? List.of(BOT, PORTFOLIO, MAKER, HEDGED)
+                : List.of(BOT, PORTFOLIO, MAKER);
     }
 
     /** What a user adds to the file that {@code init} wrote. The venue stands in for the heartbeat's monitor. */
@@ -239,7 +268,7 @@ public final class ReferenceCell {
         }
     }
 
-    /** {@code trading.strategies} cannot list an included strategy, so it gets a cell file with the derived shards. */
+    /** In release 0.5.0, {@code trading.strategies} cannot list an included strategy, so it gets a cell file with the derived shards. */
     private void addMarketMaker() throws IOException {
         final Config derived = ConfigFactory.parseFile(
                         folder.resolve(DerivedCell.FILE).toFile())
@@ -255,7 +284,7 @@ public final class ReferenceCell {
 
     /** Stops the strategies and the cell, and audits its log. */
     public static CellReport finish(TradingCell trading) throws IOException {
-        for (final String strategy : List.of(BOT, PORTFOLIO, MAKER)) {
+        for (final String strategy : strategies(trading.cell())) {
             trading.commands().tell(strategy, StrategyAction.STOP);
         }
         return trading.finish();

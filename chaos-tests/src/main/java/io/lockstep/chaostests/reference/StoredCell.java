@@ -33,7 +33,8 @@ public final class StoredCell {
             trading.killLeader().start();
             checks.awaitEntry(ReferenceCell.BOT);
             // A later version must find the same positions after its start.
-            reference.append("trading.strategies { rotation.parameters.active = 0, leveraged.parameters.active = 0 }");
+            reference.append(
+                    "trading.strategies { rotation.parameters.active = 0, leveraged.parameters.active = 0, spread.parameters.active = 0 }");
             reference.lockstep("apply", "--keep-removed");
             trading.await("the bot's restart", () -> runsSecondVersion(trading.cell()));
             reference.lockstep("status", "--wait=2m");

@@ -28,9 +28,6 @@ import java.util.function.Predicate;
 /** Judges a running {@link ReferenceCell} as its trader would: by {@code status}, and by the venue's ledger. */
 public final class TraderChecks implements AutoCloseable {
 
-    private static final List<String> STRATEGIES =
-            List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO, ReferenceCell.MAKER);
-
     /** A runner may wait for a minute before it restarts a bot. */
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
@@ -65,7 +62,7 @@ public final class TraderChecks implements AutoCloseable {
         events.accept("checking processes, entries, stops and backstops");
         final Check processes =
                 Check.of("processes", "status lists every process as ready", await(this::unreadyProcesses));
-        final List<String> idle = awaitNewEntries(STRATEGIES);
+        final List<String> idle = awaitNewEntries(ReferenceCell.strategies(cell));
         final Headline headline = status().headline();
         if (!idle.isEmpty()) {
             events.accept(idle + " did not enter again: " + String.join("; ", headline.lines()));
@@ -76,7 +73,13 @@ public final class TraderChecks implements AutoCloseable {
                 "protection", "each position has its stop, and its backstop at the venue", await(this::unprotected));
         events.accept("the price crosses the stops of " + ledger().trades().keySet());
         final Check stops = Check.of("stops", "the venue's ledger after the price has crossed the stops", crossStops());
-        final List<Check> checks = List.of(processes, entries, protection, stops);
+        final List<Check> checks = new ArrayList<>(List.of(processes, entries, protection, stops));
+        if (ReferenceCell.strategies(cell).contains(ReferenceCell.HEDGED)) {
+            checks.add(Check.of(
+                    "hedge",
+                    "the legs at both exchanges offset each other, and no hedge was sent twice",
+                    await(() -> HedgeLedger.of(cell).findings())));
+        }
         // A later step may time out because of a finding, before any report is written.
         checks.forEach(check -> check.findings().forEach(events));
         return checks;
@@ -218,7 +221,7 @@ public final class TraderChecks implements AutoCloseable {
     }
 
     private OwnerLedger ledger() throws IOException {
-        return new OwnerLedger(VenueLedgerFile.read(cell.ledger()));
+        return new OwnerLedger(VenueLedgerFile.readAllExchanges(cell.ledger()));
     }
 
     private CellStatus status() {

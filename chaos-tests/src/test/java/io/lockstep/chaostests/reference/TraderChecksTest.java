@@ -41,11 +41,15 @@ final class TraderChecksTest {
     private static final String END_OF_ITS_BACKSTOP = "fact=conditional-end orderId=0 algoId=1";
 
     private static OwnerLedger ledger(String text) {
-        return new OwnerLedger(text.lines()
+        return new OwnerLedger(lines(text));
+    }
+
+    private static List<VenueLedgerFile.Line> lines(String text) {
+        return text.lines()
                 .map(line -> new VenueLedgerFile.Line(Stream.of(line.split(" "))
                         .map(field -> field.split("=", 2))
                         .collect(Collectors.toMap(field -> field[0], field -> field[1]))))
-                .toList());
+                .toList();
     }
 
     private static CellStatus.Position position(
@@ -61,6 +65,20 @@ final class TraderChecksTest {
                         position("BTCUSDT.spot#0", "unassigned", "0.999", "57000", StopState.ARMED),
                         position("SOLUSDT.spot#0", "rotation", "1", "2850", StopState.ARMED),
                         position("ETHUSDT.usdm#1", "leveraged", "-2", "3150", ofShort)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.01, 0, ''", "0.005, 0, the legs differ", "0.02, 0.01, too much"})
+    void shouldFindAMissingHedgeOrOneThatWasSentTwice(String hedged, String boughtLater, String finding) {
+        final List<String> findings = new HedgeLedger(lines("""
+                fact=order orderId=1 clientOrderId=L-1-0-1-1-2 side=BUY
+                fact=fill orderId=1 timeNs=1 quantity=0.01 fee=0.00001 feeAsset=BTC
+                fact=fill orderId=1 timeNs=3 quantity=%s feeAsset=USDT
+                fact=order orderId=2 clientOrderId=LX1X5X2X1X2 side=SELL exchange=okx
+                fact=fill orderId=2 timeNs=2 quantity=%s feeAsset=USDT
+                """.formatted(boughtLater, hedged))).findings();
+
+        assertThat(findings).hasSize(finding.isEmpty() ? 0 : 1).allMatch(each -> each.contains(finding));
     }
 
     @Test

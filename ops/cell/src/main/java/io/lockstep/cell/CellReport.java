@@ -65,7 +65,7 @@ public final class CellReport {
         final Verification verification = Verification.of(directory);
         final Path archive = directory.resolve("node-" + longest(verification)).resolve("archive");
         final CommittedOrders committed = CommittedOrders.read(archive, verification.committedPosition(), cell);
-        final OrderAudit audit = OrderAudit.of(VenueLedgerFile.read(ledgerIn(directory)), committed, cell);
+        final OrderAudit audit = OrderAudit.of(VenueLedgerFile.readAllExchanges(ledgerIn(directory)), committed, cell);
         final List<PairExposure> pairs = PairAudit.read(archive, verification.committedPosition());
         return new CellReport(committed, audit, pairs, verification, leaderKillsNs, gatewayKillsNs);
     }

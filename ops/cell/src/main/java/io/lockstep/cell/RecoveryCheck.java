@@ -57,7 +57,7 @@ public final class RecoveryCheck {
     }
 
     private long entries() throws IOException {
-        return VenueLedgerFile.read(cell.ledger()).stream()
+        return VenueLedgerFile.readAllExchanges(cell.ledger()).stream()
                 .filter(VenueLedgerFile.Line::isOrder)
                 .filter(isEntry)
                 .count();
@@ -65,7 +65,7 @@ public final class RecoveryCheck {
 
     /** The client order ids of all order requests that reached the venue, in their order. */
     static List<String> names(Cell cell) throws IOException {
-        return VenueLedgerFile.read(cell.ledger()).stream()
+        return VenueLedgerFile.readAllExchanges(cell.ledger()).stream()
                 .filter(VenueLedgerFile.Line::isOrder)
                 .map(VenueLedgerFile.Line::clientOrderId)
                 .toList();

@@ -124,7 +124,7 @@ final class StoredDeployment implements AutoCloseable {
     }
 
     long venueFills() throws IOException {
-        return VenueLedgerFile.read(CellReport.ledgerIn(data)).stream()
+        return VenueLedgerFile.readAllExchanges(CellReport.ledgerIn(data)).stream()
                 .filter(VenueLedgerFile.Line::isFill)
                 .count();
     }

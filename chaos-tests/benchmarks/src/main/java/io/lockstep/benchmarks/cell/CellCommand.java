@@ -154,6 +154,7 @@ public final class CellCommand implements Callable<Integer> {
                         "%d s after the warm-up. Tick to order: from the feed's receipt of a quote to the arrival of"
                                 + " its order at the venue. Each hop ends when: feed, the quote is in the leader's log; cluster,"
                                 + " the gateway has the order; gateway, the order reaches the venue; venue, it is accepted."
+                                + " Hedge: afterwards, from the gateway's receipt of a spot fill to its hedge's arrival at the perpetual's market."
                                 + " Echo: %d messages a second. desk is the benchmark's own process.",
                         length, ECHO_RATE));
     }
@@ -164,6 +165,11 @@ public final class CellCommand implements Callable<Integer> {
         figures.add("cell.orders", (double) outcome.tickToOrder().count(), "orders");
         figures.add("cell.tickToOrder.p50Millis", outcome.tickToOrder().p50() / MICROS_PER_MILLI, "ms");
         figures.add("cell.tickToOrder.p99Millis", outcome.tickToOrder().p99() / MICROS_PER_MILLI, "ms");
+        figures.add("cell.hedge.p50Millis", outcome.hedgeMillis(), "ms");
+        figures.add(
+                "cell.hedge.ratio",
+                outcome.hedgeMillis() * MICROS_PER_MILLI / outcome.tickToOrder().p50(),
+                "times");
         outcome.hops().forEach((hop, micros) -> {
             final String name = "cell.hop." + hop.name().toLowerCase(Locale.ROOT);
             figures.add(name + ".p50Millis", micros.getValueAtPercentile(50) / MICROS_PER_MILLI, "ms");

@@ -64,6 +64,7 @@ final class CellRun {
             Map<String, Long> residentBytes,
             LogRange log,
             long conflated,
+            double hedgeMillis,
             CellReport report) {
         /** Of one core, how much all processes used. */
         double cores() {
@@ -83,11 +84,17 @@ final class CellRun {
     static Outcome run(Pace pace, Path directory, int warmUp, int length) throws IOException {
         final Cell.Plan plan =
                 new Cell.Plan(new Cell.Market("synthetic", pace.speed, 1), null, 1).with(Harness.OLD_DEFAULTS);
-        return run(new Cell(directory, plan), pace == Pace.USUAL, warmUp, length);
+        return run(new Cell(directory, plan), pace == Pace.USUAL, warmUp, length, pace == Pace.USUAL);
     }
 
     /** @param mustTrade whether the warm-up waits for the first order */
     static Outcome run(Cell cell, boolean mustTrade, int warmUp, int length) throws IOException {
+        return run(cell, mustTrade, warmUp, length, false);
+    }
+
+    /** @param hedges whether a hedged position trades after the measurement, for half as long */
+    private static Outcome run(Cell cell, boolean mustTrade, int warmUp, int length, boolean hedges)
+            throws IOException {
         final long startNs = System.nanoTime();
         final OrderHops hops = new OrderHops();
         final Consumer<String> progress = System.err::println;
@@ -108,6 +115,9 @@ final class CellRun {
                     new LogRange(position, trading.observer().view().position());
             final long conflated = conflated(cell) - conflatedBefore;
             final TickToOrder.Percentiles tickToOrder = trading.ledger().tickToOrder();
+            if (hedges) {
+                HedgeLatency.trade(trading, Math.ceilDiv(length, 2));
+            }
             final CellReport report = trading.finish();
             return new Outcome(
                     startSeconds,
@@ -120,6 +130,7 @@ final class CellRun {
                     after.residentBytes(),
                     log,
                     conflated,
+                    hedges ? HedgeLatency.medianMillis(cell) : Double.NaN,
                     report);
         }
     }
@@ -134,7 +145,7 @@ final class CellRun {
         }
     }
 
-    private static void pass(TradingCell trading, int seconds) throws IOException {
+    static void pass(TradingCell trading, int seconds) throws IOException {
         final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (System.nanoTime() < untilNs) {
             trading.poll();

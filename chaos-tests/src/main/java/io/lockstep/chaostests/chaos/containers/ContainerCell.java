@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A cell in containers that trades, and the hands that may be laid on it. Used by one thread. */
 public final class ContainerCell implements AutoCloseable {
-    private static final int FEEDS = 2;
+    /** A fill's report, and then its hedge, are each under way for this long. */
+public static final int SLOW_VENUE_MILLIS = 600;
+
+private static final int FEEDS = 2;
     private static final int GATEWAYS = 2;
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -49,7 +52,7 @@ public final class ContainerCell implements AutoCloseable {
     public enum Workload {
         /** The {@link ReferenceCell}. */
         REFERENCE,
-        REFERENCE_WITH_ZOOKEEPER,
+        REFERENCE_WITH_ZOOKEEPER, REFERENCE_WITH_SLOW_VENUE,
         /** Tick strategies and ZooKeeper on the built-in defaults, as in a cell of the first release. */
         OLD_DEFAULTS
     }
@@ -119,7 +122,8 @@ public final class ContainerCell implements AutoCloseable {
     private TradingCell startReference(Path directory, Settings settings) throws IOException {
         final Path data = ReferenceCell.dataDir(directory);
         final List<String> lines = new ArrayList<>(List.of("venue.seed = " + settings.seed()));
-        memberSettings(settings).forEach(setting -> lines.add("node." + setting));
+        memberSettings(settings).forEach(setting -> lines.add("node." + setting)); if (settings.workload() == Workload.REFERENCE_WITH_SLOW_VENUE) { lines.add("venue.latency { entry = %1$dms, response = %1$dms }".formatted(SLOW_VENUE_MILLIS)); }
+
         // The first member starts on its disk, because it would take a copy of its directory for a restored backup.
         mountDisks(data, settings, 0);
         events.accept("creating the reference cell with init and grow …");

@@ -25,6 +25,7 @@ public enum FaultKind {
     KILL_GATEWAY(kill(GATEWAY)),
     KILL_BOTH_GATEWAYS(kill(BOTH_GATEWAYS)),
     KILL_LEADER_AND_GATEWAY(kill(LEADER_AND_GATEWAY)),
+    KILL_BEFORE_HEDGE(Needs.SLOW_VENUE, HedgeFaults::killBeforeHedge),
     KILL_FEED(kill(FEED)),
     KILL_ZOOKEEPER(Needs.ZOOKEEPER, kill(named("zookeeper"))),
     KILL_VENUE(kill(named("venue"))),
@@ -80,7 +81,7 @@ public enum FaultKind {
 
     /** What a cell must have so that it can be struck. */
     public enum Needs {
-        NOTHING,
+        NOTHING, SLOW_VENUE,
         CLOCKS,
         ZOOKEEPER,
         DISKS,

@@ -4,8 +4,10 @@ import io.lockstep.archivetools.history.Replay;
 import io.lockstep.archivetools.log.DelegatingListener;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
+import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
@@ -64,14 +66,27 @@ public final class PairAudit {
             final Shard otherShard = slot == null ? null : slot.context().otherShard();
             if (slot != null && otherShard != null && PairStrategy.isKind(slot.kind())) {
                 final Shard shard = slot.context().shard();
-                pairs.computeIfAbsent(id, key -> new PairExposure(slot.name()))
-                        .observe(
-                                position,
-                                state.clock().nowNs(),
-                                isInFlight(state, shard, otherShard),
-                                shard.position().units(),
-                                otherShard.position().units(),
-                                Math.max(stepUnits(shard), stepUnits(otherShard)));
+                final HedgedPosition hedge = shard.owners().hedge(id);
+                final PairExposure pair = pairs.computeIfAbsent(id, key -> new PairExposure(slot.name()));
+                final boolean isInFlight = isInFlight(state, shard, otherShard);
+                final long nowNs = state.clock().nowNs();
+                if (hedge != null) {
+                    pair.observe(
+                            position,
+                            nowNs,
+                            isInFlight,
+                            hedge.first().units(),
+                            hedge.second().units(),
+                            hedge.toleratedUnits() + 1);
+                } else if (!state.levels().has(Behaviour.HEDGED_POSITIONS)) {
+                    pair.observe(
+                            position,
+                            nowNs,
+                            isInFlight,
+                            shard.position().units(),
+                            otherShard.position().units(),
+                            Math.max(stepUnits(shard), stepUnits(otherShard)));
+                }
             }
         }
     }

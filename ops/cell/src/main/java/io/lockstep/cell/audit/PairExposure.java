@@ -35,7 +35,7 @@ public final class PairExposure {
     /**
      * After each input.
      *
-     * @param newStepUnits the larger of both legs' quantity steps
+     * @param newStepUnits see {@link #stepUnits}
      */
     void observe(
             long position,
@@ -94,7 +94,7 @@ public final class PairExposure {
         }
     }
 
-    /** The larger of both legs' quantity steps. */
+    /** The smallest quantity that both legs can trade. */
     public long stepUnits() {
         return stepUnits;
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.venue.TextIds;
+import io.lockstep.codecs.venue.VenueRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +26,8 @@ public final class VenueLedgerFile {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}|[1-8][0-9]{18}");
     private static final Pattern ALPHANUMERIC_ID = Pattern.compile("L(X[0-9a-z]+){4,5}");
     private static final Set<String> ENDS = Set.of("rejected", "cancelled", "expired");
+    private static final long IDS_PER_EXCHANGE = 1L << 56;
+
     /** No venue has more decimals. */
     private static final int FINEST = -8;
 
@@ -127,6 +130,25 @@ public final class VenueLedgerFile {
                 } catch (IOException e) {
                     throw new IOException(file + " line " + (i + 1) + ": " + e.getMessage(), e);
                 }
+            }
+        }
+        return lines;
+    }
+
+    /** This ledger, followed by those of the venue's other exchanges. Their lines get the field {@code exchange}, and order ids of their own. */
+    public static List<Line> readAllExchanges(Path file) throws IOException {
+        final List<Line> lines = read(file);
+        for (final String exchange : VenueRegistry.names()) {
+            final Path other = file.resolveSibling(exchange).resolve(file.getFileName());
+            final long firstId = (VenueRegistry.names().indexOf(exchange) + 1) * IDS_PER_EXCHANGE;
+            for (final Line line : Files.exists(other) ? read(other) : List.<Line>of()) {
+                line.fields().put("exchange", exchange);
+                for (final String id : List.of("orderId", "algoId")) {
+                    if (line.hasNumber(id) && line.number(id) != 0) {
+                        line.fields().put(id, Long.toString(firstId + line.number(id)));
+                    }
+                }
+                lines.add(line);
             }
         }
         return lines;
