@@ -242,7 +242,9 @@ final class ChaosRun {
             workload = Workload.OLD_DEFAULTS;
         } else if (scenario.needs(Needs.ZOOKEEPER)) {
             workload = Workload.REFERENCE_WITH_ZOOKEEPER;
-        } else if (scenario.needs(Needs.SLOW_VENUE)) { workload = Workload.REFERENCE_WITH_SLOW_VENUE; }
+        } else if (scenario.needs(Needs.SLOW_VENUE)) {
+            workload = Workload.REFERENCE_WITH_SLOW_VENUE;
+        }
         return new ContainerCell.Settings(
                 workload, image, run.seed(), memberSettings, hasDisks, hasClocks, scenario.ages(), released);
     }
@@ -250,7 +252,8 @@ final class ChaosRun {
     private boolean isPossible(FaultKind kind) {
         return switch (kind.needs()) {
             case NOTHING, ZOOKEEPER -> true;
-            case SLOW_VENUE -> workload == Workload.REFERENCE_WITH_SLOW_VENUE; case CLOCKS -> hasClocks;
+            case SLOW_VENUE -> workload == Workload.REFERENCE_WITH_SLOW_VENUE;
+            case CLOCKS -> hasClocks;
             case DISKS -> hasDisks;
             case RELEASE -> isOfRelease;
         };

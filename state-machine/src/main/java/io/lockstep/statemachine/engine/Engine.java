@@ -331,6 +331,18 @@ public final class Engine implements Inputs {
 
     @Override
     public RejectReason carryOutProposals() {
+        return isSettled() ? RejectReason.NONE : carryOutChanges();
+    }
+
+    /** True after most inputs, which then skip every pass. */
+    private boolean isSettled() {
+        return proposals.size() == 0
+                && strategies.isIdle()
+                && desk.backstopAgenda().isEmpty()
+                && policies.current().attempts().isReconciled();
+    }
+
+    private RejectReason carryOutChanges() {
         final RejectReason reason = settle();
         if (passes.isExceeded()) {
             haltUnsettledShards();

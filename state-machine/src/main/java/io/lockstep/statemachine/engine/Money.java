@@ -44,13 +44,30 @@ public final class Money {
         final long high = Math.multiplyHigh(a, b);
         final long low = a * b;
         if (high == 0 && low >= 0) {
-            return low < divisor ? 0 : low / divisor;
+            return low < divisor ? 0 : divide(low, divisor);
         }
         if (high < 0 || high >= divisor) {
             return OVERFLOW;
         }
         final long quotient = divideWide(high, low, divisor);
         return quotient < 0 ? OVERFLOW : quotient;
+    }
+
+    /** Most divisors are powers of ten, and the compiler replaces a division by a constant with a much faster multiplication. */
+    public static long divide(long value, long divisor) {
+
+        return switch (Long.numberOfTrailingZeros(divisor)) {
+            case 0 -> divisor == 1 ? value : value / divisor;
+            case 1 -> divisor == 10 ? value / 10 : value / divisor;
+            case 2 -> divisor == 100 ? value / 100 : value / divisor;
+            case 3 -> divisor == 1_000 ? value / 1_000 : value / divisor;
+            case 4 -> divisor == 10_000 ? value / 10_000 : value / divisor;
+            case 5 -> divisor == 100_000 ? value / 100_000 : value / divisor;
+            case 6 -> divisor == 1_000_000 ? value / 1_000_000 : value / divisor;
+            case 7 -> divisor == 10_000_000 ? value / 10_000_000 : value / divisor;
+            case 8 -> divisor == 100_000_000 ? value / 100_000_000 : value / divisor;
+            default -> value / divisor;
+        };
     }
 
     /** 128 bits by 64, as on paper, in two digits of 32 bits; the divisor is moved up so that its first digit is large. */

@@ -24,6 +24,18 @@ final class MoneyTest {
         }
     }
 
+    @Test
+    void shouldDivideByPowersOfTenAndTheirOddMultiples() {
+        final Random random = new Random(12);
+        for (long power = 1; power < Long.MAX_VALUE / 100; power *= 10) {
+            for (int i = 0; i < 100; i++) {
+                final long value = number(random);
+                assertThat(Money.divide(value, power)).isEqualTo(value / power);
+                assertThat(Money.divide(value, 3 * power)).isEqualTo(value / (3 * power));
+            }
+        }
+    }
+
     private static void expect(long actual, BigInteger exact) {
         assertThat(actual).isEqualTo(exact.abs().compareTo(MAX) > 0 ? Money.OVERFLOW : exact.longValueExact());
     }

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** A cell in containers that trades, and the hands that may be laid on it. Used by one thread. */
 public final class ContainerCell implements AutoCloseable {
     /** A fill's report, and then its hedge, are each under way for this long. */
-public static final int SLOW_VENUE_MILLIS = 600;
+    public static final int SLOW_VENUE_MILLIS = 600;
 
-private static final int FEEDS = 2;
+    private static final int FEEDS = 2;
     private static final int GATEWAYS = 2;
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -52,7 +52,8 @@ private static final int FEEDS = 2;
     public enum Workload {
         /** The {@link ReferenceCell}. */
         REFERENCE,
-        REFERENCE_WITH_ZOOKEEPER, REFERENCE_WITH_SLOW_VENUE,
+        REFERENCE_WITH_ZOOKEEPER,
+        REFERENCE_WITH_SLOW_VENUE,
         /** Tick strategies and ZooKeeper on the built-in defaults, as in a cell of the first release. */
         OLD_DEFAULTS
     }
@@ -122,7 +123,10 @@ private static final int FEEDS = 2;
     private TradingCell startReference(Path directory, Settings settings) throws IOException {
         final Path data = ReferenceCell.dataDir(directory);
         final List<String> lines = new ArrayList<>(List.of("venue.seed = " + settings.seed()));
-        memberSettings(settings).forEach(setting -> lines.add("node." + setting)); if (settings.workload() == Workload.REFERENCE_WITH_SLOW_VENUE) { lines.add("venue.latency { entry = %1$dms, response = %1$dms }".formatted(SLOW_VENUE_MILLIS)); }
+        memberSettings(settings).forEach(setting -> lines.add("node." + setting));
+        if (settings.workload() == Workload.REFERENCE_WITH_SLOW_VENUE) {
+            lines.add("venue.latency { entry = %1$dms, response = %1$dms }".formatted(SLOW_VENUE_MILLIS));
+        }
 
         // The first member starts on its disk, because it would take a copy of its directory for a restored backup.
         mountDisks(data, settings, 0);

@@ -81,7 +81,8 @@ public enum FaultKind {
 
     /** What a cell must have so that it can be struck. */
     public enum Needs {
-        NOTHING, SLOW_VENUE,
+        NOTHING,
+        SLOW_VENUE,
         CLOCKS,
         ZOOKEEPER,
         DISKS,

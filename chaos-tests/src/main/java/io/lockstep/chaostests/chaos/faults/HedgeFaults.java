@@ -12,7 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Kills the leader and the gateway between a fill and its hedge. */
 final class HedgeFaults {
-    
 
     private static final int MAX_TRIES = 10;
 
@@ -22,7 +21,7 @@ final class HedgeFaults {
     static Struck killBeforeHedge(ContainerCell cell, SplittableRandom random) throws IOException {
         for (int i = 0; i < MAX_TRIES; i++) {
             final List<ContainerProcess> hit = List.of(cell.leader(), cell.gateway());
-            
+
             awaitBalance(cell);
             cell.await(
                     "a fill without its hedge",

@@ -155,4 +155,9 @@ final class OrderFlow implements ExitPolicy.Attempts {
     public boolean reconcile() {
         return reconciler.work();
     }
+
+    @Override
+    public boolean isReconciled() {
+        return reconciler.isIdle();
+    }
 }

@@ -84,6 +84,10 @@ final class Reconciler {
         return true;
     }
 
+    boolean isIdle() {
+        return dueCount == 0;
+    }
+
     private void reconcileAll() {
         while (dueCount > 0) {
             final Shard shard = due.get(--dueCount);

@@ -141,7 +141,7 @@ public final class Hedges {
         }
     }
 
-    boolean hasDue() {
+    public boolean hasDue() {
         return dueCount > 0;
     }
 

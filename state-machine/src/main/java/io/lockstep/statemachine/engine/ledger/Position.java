@@ -39,7 +39,7 @@ public class Position {
 
     /** To be called when its accounts have changed. */
     public final void refresh() {
-        lots = -quantity.balanceUnits / unitsPerLot;
+        lots = Money.divide(-quantity.balanceUnits, unitsPerLot);
     }
 
     /** Whole lots; negative if short. A fraction that a fee in the base asset leaves is not counted. */

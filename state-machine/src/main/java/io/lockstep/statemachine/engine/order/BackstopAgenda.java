@@ -49,6 +49,10 @@ public final class BackstopAgenda {
         }
     }
 
+    public boolean isEmpty() {
+        return firstDue == null;
+    }
+
     @Nullable
     Shard take() {
         final Shard shard = firstDue;

@@ -67,6 +67,10 @@ public record ExitPolicy(
         default boolean reconcile() {
             return false;
         }
+
+        default boolean isReconciled() {
+            return true;
+        }
     }
 
     /** The questions of the risk checks and the outbox. */

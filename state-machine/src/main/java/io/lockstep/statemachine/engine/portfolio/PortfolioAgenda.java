@@ -35,6 +35,10 @@ public final class PortfolioAgenda {
         return dueNs;
     }
 
+    public boolean hasWork() {
+        return hasWork;
+    }
+
     void markWork() {
         hasWork = true;
     }

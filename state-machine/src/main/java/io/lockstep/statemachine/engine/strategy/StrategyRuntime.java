@@ -370,6 +370,11 @@ public final class StrategyRuntime implements OrderListener {
         return registry;
     }
 
+    /** Whether no fault, portfolio or hedged position waits to be handled. */
+    public boolean isIdle() {
+        return newFaults == 0 && !agenda.hasWork() && !hedges.hasDue();
+    }
+
     public Hedges hedges() {
         return hedges;
     }
