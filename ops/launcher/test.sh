@@ -131,6 +131,7 @@ EOF
 
 test_stages() {
     local status=0
+    create_test_caches
     echo "Testing the components and the simulation"
     beside test_simulation test_packages '!io/lockstep/'{simulation,cell,chaostests,benchmarks,compatibility} || status=1
     echo "Testing cells"
@@ -138,7 +139,17 @@ test_stages() {
     echo "Testing faults, compatibility and Python"
     beside check_python test_packages io/lockstep/{chaostests,benchmarks,compatibility} '!io/lockstep/chaostests/chaos' || status=1
     echo "Testing the reference cell in containers"
-    test_packages io/lockstep/chaostests/chaos && return "$status"
+    test_packages io/lockstep/chaostests/chaos || status=1
+    rm -f "$caches"/lockstep*.aot{,.jdk} # their short training would distort benchmarks
+    return "$status"
+}
+
+# Tests start hundreds of JVMs, which a cache of loaded classes makes a third faster. They end too soon for the optimising compiler.
+create_test_caches() {
+    echo "Creating the AOT caches"
+    train 50 >"$home/target/training.log" 2>&1 || echo "lockstep: the training run failed. See target/training.log" >&2
+    select_jvm cell
+    export LOCKSTEP_QUICK_JIT=1
 }
 
 test_simulation() {

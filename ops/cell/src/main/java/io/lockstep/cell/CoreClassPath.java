@@ -3,6 +3,7 @@ package io.lockstep.cell;
 import io.lockstep.cli.Subcommand;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The class path of members, gateways and feeds, without dashboard, backtester, paper venue and connectors. The launcher passes it
@@ -31,11 +32,11 @@ public record CoreClassPath(String entries, String aotCache) {
         return runs(mainClass) ? entries : System.getProperty("java.class.path");
     }
 
-    /** Replaces the AOT cache among JVM options with the core's, which is valid for every class path of the launcher. */
+    /** Gives JVM options the core's AOT cache instead of any other. It is valid for every class path of the launcher. */
     public List<String> withAotCache(List<String> options) {
-        return options.stream()
-                .filter(option -> !aotCache.isEmpty() || !option.startsWith(AOT_CACHE_OPTION))
-                .map(option -> option.startsWith(AOT_CACHE_OPTION) ? AOT_CACHE_OPTION + aotCache : option)
+        return Stream.concat(
+                        aotCache.isEmpty() ? Stream.empty() : Stream.of("-Xlog:aot=off", AOT_CACHE_OPTION + aotCache),
+                        options.stream().filter(option -> !option.startsWith(AOT_CACHE_OPTION)))
                 .toList();
     }
 }

@@ -29,7 +29,7 @@ public record ThisMachine(Path logs, int basePort) implements Place {
     public CellProcess process(String name, String mainClass, String heap, List<String> arguments) {
         final List<String> options = new ArrayList<>(ChildProcess.jvmArguments(heap));
         options.addAll(POLITE_COMPILERS);
-        if (!ChildProcess.hasAotCache()) {
+        if (!ChildProcess.hasAotCache() || System.getenv("LOCKSTEP_QUICK_JIT") != null) {
             options.add(QUICK_COMPILER);
         }
         return new ChildProcess(name, logs, ChildProcess.command(options, mainClass, arguments));

@@ -33,16 +33,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class StoredCellsTest {
     private static final int SOME_ORDERS = 20;
+    private static final int READING_TESTS = 2;
 
     @TempDir
     private Path directory;
 
     @TestFactory
     Stream<DynamicTest> shouldOpenWhole() throws IOException {
+        return earlierReleases().flatMap(release -> tests(release).limit(READING_TESTS));
+    }
+
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> shouldTradeOn() throws IOException {
+        return earlierReleases().flatMap(this::tests);
+    }
+
+    private static Stream<Path> earlierReleases() throws IOException {
         final Path last = StoredFolder.lastRelease();
-        return StoredFolder.releases().stream()
-                .filter(release -> !release.equals(last))
-                .flatMap(this::tests);
+        return StoredFolder.releases().stream().filter(release -> !release.equals(last));
     }
 
     /** Needs only a JDK. */
