@@ -2,12 +2,19 @@
 @import io.lockstep.archivetools.figures.RoundedTable
 @import io.lockstep.archivetools.figures.Tables
 @import io.lockstep.backtest.page.ReportPage
+@import io.lockstep.backtest.report.HedgeTables
 @import io.lockstep.backtest.report.TradeTables
 @import io.lockstep.backtest.report.WhyNot
 @import io.lockstep.backtest.result.TradeLabels
 @param ReportPage report
 !{var result = report.result();}
 ${PerformanceView.overview(result)}
+@if(!result.hedges().groups().isEmpty())
+    ${RoundedTable.of("Hedged positions", HedgeTables.positions(result))}
+    ${RoundedTable.of("Hedged trades", HedgeTables.trades(result.hedges().listed()))}
+    ${RoundedTable.of("Net positions at the end", HedgeTables.netPositions(result))}
+@endif
+${RoundedTable.of("Mark-outs of maker fills", HedgeTables.markOuts(result))}
 ${report.candles()}
 @for(var condition : TradeLabels.Condition.values())
   ${RoundedTable.of("Results by " + condition.title, TradeTables.by(condition, result))}

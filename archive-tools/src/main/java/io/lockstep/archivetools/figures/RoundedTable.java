@@ -81,7 +81,9 @@ public final class RoundedTable {
     }
 
     private static String heading(String column) {
-        return HEADINGS.getOrDefault(column, column.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
+        return HEADINGS.getOrDefault(
+                column,
+                column.replaceFirst("Part$", "").replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
     }
 
     private static Cell cell(String column, @Nullable Object value) {
@@ -97,10 +99,17 @@ public final class RoundedTable {
 
     private static String number(String column, BigDecimal number) {
         return switch (column) {
-            case "winRate", "returnPart", "buyAndHoldPart" -> Words.percent(number.doubleValue());
+            case "winRate", "returnPart", "liquidationDistancePart", "buyAndHoldPart" ->
+                Words.percent(number.doubleValue());
             case "profitFactor", "leverage" -> Words.number(number.doubleValue());
             case "heldSeconds" -> UnitWords.duration(number.movePointRight(9).longValue());
-            case "fee", "fees" ->
+            case "entryBasisPart",
+                    "exitBasisPart",
+                    "firstFundingRate",
+                    "secondFundingRate",
+                    "slippagePart",
+                    "markOutPart" -> Words.number(number.doubleValue() * 10_000) + " bp";
+            case "fee", "fees", "slippage" ->
                 Words.signed(number.movePointRight(8).longValue()).replace("+", "");
             default -> number.toPlainString();
         };

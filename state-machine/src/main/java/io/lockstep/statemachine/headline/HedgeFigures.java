@@ -110,7 +110,7 @@ public record HedgeFigures(
         return NetPosition.coins(shard, shard.owners().units(position.ownerId()));
     }
 
-    private static @Nullable BigDecimal basis(HedgedPosition position) {
+    public static @Nullable BigDecimal basis(HedgedPosition position) {
         final BigDecimal first = twiceCoinPrice(position.first().shard());
         final BigDecimal second = twiceCoinPrice(position.second().shard());
         return first.signum() == 0 || second.signum() == 0

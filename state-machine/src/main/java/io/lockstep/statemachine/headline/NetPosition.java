@@ -44,7 +44,7 @@ public record NetPosition(String coin, BigDecimal coins) {
         return Coin.of(shard.instrument().baseAsset()).name();
     }
 
-    static BigDecimal coins(Shard shard, long baseUnits) {
+    public static BigDecimal coins(Shard shard, long baseUnits) {
         return BigDecimal.valueOf(baseUnits, -Instrument.UNIT_EXPONENT)
                 .multiply(BigDecimal.valueOf(
                         Coin.of(shard.instrument().baseAsset()).multiple()))

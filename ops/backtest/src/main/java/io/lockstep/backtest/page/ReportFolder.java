@@ -3,6 +3,7 @@ package io.lockstep.backtest.page;
 import io.lockstep.archivetools.figures.Table;
 import io.lockstep.archivetools.figures.Tables;
 import io.lockstep.backtest.data.PastMarket;
+import io.lockstep.backtest.report.HedgeTables;
 import io.lockstep.backtest.report.ResultJson;
 import io.lockstep.backtest.report.SearchJson;
 import io.lockstep.backtest.report.SearchSummary;
@@ -48,6 +49,7 @@ public final class ReportFolder {
                     folder.resolve(each.title.replace(' ', '-') + "s.csv"),
                     TradeTables.by(each, result).csv().toList());
         }
+        longTable(folder.resolve("hedged-trades.csv"), result.hedges().all(), HedgeTables::trades);
         final PriceHistory prices = PriceHistory.read(market, result.fromNs(), result.toNs());
         return Files.writeString(folder.resolve("report.html"), ReportPage.of(result, prices, command));
     }

@@ -48,6 +48,10 @@ public final class ResultJson {
                             result.parameters(),
                             each -> Tables.row(each.strategy(), each.name(), each.value())));
             json.texts("log", WhyNot.log(result));
+            json.table("hedgedPositions", HedgeTables.positions(result));
+            json.table("hedgedTradeList", HedgeTables.trades(result.hedges().listed()));
+            json.table("netPositions", HedgeTables.netPositions(result));
+            json.table("markOuts", HedgeTables.markOuts(result));
             json.table("tradeList", TradeTables.trades(result, trades));
             json.table("fillList", Tables.fills(result, result.listedFills()));
         });

@@ -16,6 +16,7 @@ public final class Summary {
 
     public static void print(Result result, PrintWriter out) {
         PerformanceText.figures(result, out);
+        HedgeTables.print(result, out);
         final Figures.Figure orders = WhyNot.orders(result);
         PerformanceText.row(orders.name(), orders.text(), out);
         WhyNot.of(result).forEach(line -> PerformanceText.row("", line, out));

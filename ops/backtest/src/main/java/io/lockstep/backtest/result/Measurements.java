@@ -88,6 +88,7 @@ public final class Measurements {
     public void reportTo(SampleListener listener) {
         samples = listener;
         labels.keepAll();
+        recorder.hedges().keepAll();
         recorder.trades().keepAll();
         recorder.dealing().keepAll();
     }
@@ -100,6 +101,10 @@ public final class Measurements {
     /** While it is set, fills count as the settlement of a delisted instrument. */
     public void setSettling(boolean isSettling) {
         recorder.setSettling(isSettling);
+    }
+
+    public MarkOuts markOuts() {
+        return recorder.markOuts();
     }
 
     public boolean hasBegun() {
@@ -117,6 +122,7 @@ public final class Measurements {
         equity.on(nowNs, periodNs, totals.profitUnits());
         days.onProfit(periodNs, totals.profitUnits());
         exposure.on(nowNs, totals.exposureUnits() / 1e8);
+        recorder.hedges().review();
         if (hasBenchmark) {
             buyAndHold.sample(nowNs, equity.capitalUnits());
         } else {
@@ -137,6 +143,7 @@ public final class Measurements {
         equity.finish();
         final Trades trades = recorder.trades();
         trades.finish();
+        recorder.hedges().finish();
         final List<Performance.Traded> markets = shardIds.stream()
                 .map(id -> new Performance.Traded(
                         id,
@@ -147,6 +154,7 @@ public final class Measurements {
                 .toList();
         final List<String> notes = new ArrayList<>(runNotes);
         noteTruncation(notes, "trades", trades.count(), Trades.KEPT);
+        noteTruncation(notes, "hedged trades", recorder.hedges().count(), Trades.KEPT);
         noteTruncation(notes, "fills", recorder.dealing().fills(), Dealing.KEPT);
         final List<String> symbols =
                 markets.stream().map(each -> each.instrument().symbol()).toList();
@@ -181,6 +189,8 @@ public final class Measurements {
                 recorder.incidents().haltedNs(!cell.closedGates().isEmpty(), endNs),
                 range,
                 labels,
+                recorder.hedges(),
+                markOuts().rows(),
                 Map.of());
     }
 

@@ -59,6 +59,8 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final Dealing dealing = new Dealing();
     private final Incidents incidents = new Incidents();
     private final Trades trades;
+    private final HedgedTrades hedges;
+    private final MarkOuts markOuts;
     private final TradeLabels labels;
     private final Latest<Sent> sent = new Latest<>();
     private final Latest<String> reasons = new Latest<>();
@@ -87,6 +89,8 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         this.valuation = valuation;
         this.days = days;
         names = new ShardLabels(engine);
+        hedges = new HedgedTrades(engine, valuation);
+        markOuts = new MarkOuts(id -> engine.shards().get(id).book().twiceMidTicks() / 2.0);
         trades = new Trades(valuation, days, closedTrades.andThen(labels::onClosed));
         for (int id = 0; id < engine.strategies().end(); id++) {
             final StrategySlot strategy = engine.strategies().find(id);
@@ -120,6 +124,14 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
 
     Dealing dealing() {
         return dealing;
+    }
+
+    HedgedTrades hedges() {
+        return hedges;
+    }
+
+    MarkOuts markOuts() {
+        return markOuts;
     }
 
     Trades trades() {
@@ -238,6 +250,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         now.twiceMidTicks = shard.book().twiceMidTicks();
         sent.put(orderId, now);
         funnel.onSent();
+        hedges.onOrderSent(shard);
 
         dealing.onSent(value(shardId, priceTicks > 0 ? priceTicks : now.twiceMidTicks / 2, quantityLots));
     }
@@ -341,6 +354,8 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         dealing.onFill(executed, value, of == null ? 0 : of.twiceMidTicks / 2.0);
         days.onFill(executed.timeNs(), value);
         trades.onFill(executed);
+        hedges.onFill(executed);
+        markOuts.onFill(executed, value);
         if (executed.positionLots() != 0
                 && Long.signum(executed.positionLots()) != Long.signum(executed.positionLots() - executed.lots())) {
             final Shard shard = engine.shards().get(executed.shardId());

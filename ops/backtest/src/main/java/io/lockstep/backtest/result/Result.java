@@ -50,6 +50,8 @@ public record Result(
         long haltedNs,
         ProfitRange range,
         TradeLabels labels,
+        HedgedTrades hedges,
+        List<MarkOuts.Row> markOuts,
         Map<Integer, List<Indicator>> indicators)
         implements Performance {
     /** A strategy's parameter. */
@@ -87,6 +89,8 @@ public record Result(
                 haltedNs,
                 range,
                 labels,
+                hedges,
+                markOuts,
                 newIndicators);
     }
 

@@ -148,6 +148,7 @@ final class Run {
      * @param toNs a close at this time values the open positions, but strategies do not see it
      */
     void play(CandleStep step, long toNs) throws IOException {
+        measurements.markOuts().onCandle();
         cell.trade(step);
         if (step.isOpening()) {
             advance(nowNs);
@@ -171,6 +172,7 @@ final class Run {
         }
         nowNs = newNowNs;
         cell.advance(nowNs);
+        measurements.markOuts().advance(nowNs);
     }
 
     /** Trading resumes just before the period, so that the bar that closes at its start can be traded. */
