@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.strategy;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.calculation.CalculationSlot;
 import io.lockstep.statemachine.engine.calculation.CalculationStatus;
+import io.lockstep.statemachine.engine.calculation.DoubleBits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,9 +69,7 @@ public final class Calculation {
     /** One of the last request's results, from 0 and rounded to a whole number; 0 if there are fewer. */
     public long get(int result) {
         final CalculationSlot slot = requests.find(index);
-        return slot == null || result < 0 || result >= size()
-                ? 0
-                : CalculationRequests.rounded(slot.resultBits(result));
+        return slot == null || result < 0 || result >= size() ? 0 : DoubleBits.round(slot.resultBits(result));
     }
 
     boolean permits(long result) {

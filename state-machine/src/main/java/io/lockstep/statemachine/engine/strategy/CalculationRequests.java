@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.calculation.CalculationSlot;
 import io.lockstep.statemachine.engine.calculation.Calculations;
+import io.lockstep.statemachine.engine.calculation.DoubleBits;
 import io.lockstep.statemachine.engine.portfolio.StateBlocks;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class CalculationRequests implements Calculations.Listener {
             return false;
         }
         for (int i = 0; i < inputs.length; i++) {
-            inputBits[i] = Double.doubleToLongBits((double) inputs[i]);
+            inputBits[i] = DoubleBits.of(inputs[i]);
         }
         calculations.request(calculations.slot(index), timeoutNs, inputBits, inputs.length);
         return true;
@@ -94,21 +95,16 @@ final class CalculationRequests implements Calculations.Listener {
         return calculations.nextDeadlineNs();
     }
 
-    /** The workers' format is IEEE 754. Java defines both conversions exactly, so all members agree. */
-    static long rounded(long bits) {
-        return Math.round(Double.longBitsToDouble(bits));
-    }
-
     @Override
     public boolean accepts(CalculationSlot slot, long bits) {
-        return context.calculations().get(slot.index()).permits(rounded(bits));
+        return context.calculations().get(slot.index()).permits(DoubleBits.round(bits));
     }
 
     @Override
     public void onEnded(CalculationSlot slot) {
         final Calculation calculation = context.calculations().get(slot.index());
         if (slot.resultCount() > 0) {
-            calculation.restore(rounded(slot.resultBits(0)), slot.requestedNs());
+            calculation.restore(DoubleBits.round(slot.resultBits(0)), slot.requestedNs());
         }
         context.slot(ACTION).strategy().onCalculation(calculation);
     }
