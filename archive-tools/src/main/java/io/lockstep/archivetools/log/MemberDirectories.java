@@ -41,6 +41,11 @@ public final class MemberDirectories {
         return found.isEmpty() ? "" : ". Use " + String.join(" or ", found);
     }
 
+    /** Whether it holds members, or the data directories of a cell's modes. */
+    public static boolean isOfCell(Path dataDir) throws IOException {
+        return isAny(dataDir) || !advice(dataDir).isEmpty();
+    }
+
     /** Whether {@link #find} would find any. */
     public static boolean isAny(Path dataDir) throws IOException {
         return !search(dataDir).isEmpty();

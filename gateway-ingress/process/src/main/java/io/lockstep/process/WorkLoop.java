@@ -68,7 +68,7 @@ public final class WorkLoop {
     /**
      * Works on the calling thread until SIGTERM or SIGINT.
      *
-     * @return the process's exit code: 0 when stopped on request, 2 when it could not be opened, 3 when the work threw
+     * @return the process's exit code: 0 when stopped on request, 2 when it could not be opened, 3 after any other error, which a restart may cure
      */
     public static int run(String name, Opener opener) {
         final AtomicBoolean running = new AtomicBoolean(true);
@@ -88,7 +88,7 @@ public final class WorkLoop {
             return 0;
         } catch (IOException e) {
             System.err.println("lockstep " + name + ": " + e.getMessage());
-            return 2;
+            return NotThereYetException.isCauseOf(e) ? 3 : 2;
         } catch (RuntimeException e) {
             LOG.error("{} stopped because of an error", name, e);
             return 3;

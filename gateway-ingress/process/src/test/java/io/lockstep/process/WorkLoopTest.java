@@ -69,6 +69,15 @@ class WorkLoopTest {
     }
 
     @Test
+    void exitsForARestartAfterAWrappedTransientError() {
+        final WorkLoop.Opener opener = () -> {
+            throw new IOException("cannot read the secret", new NotThereYetException("Vault is sealed", null));
+        };
+
+        assertThat(WorkLoop.run("edge", opener, running)).isEqualTo(3);
+    }
+
+    @Test
     void waitsForAVenueThatIsBusy() throws IOException {
         final int port = FreePorts.reserve(1);
         startVenue(port, 429, 503, 200);

@@ -188,7 +188,7 @@ final class DefectiveRulesTest {
     private ExitPolicy defectiveRules(ExitParts parts) {
         final ExitPolicy real = OwnerExits.create(parts);
         final ExitPolicy.Attempts attempts =
-                before(ExitPolicy.Attempts.class, real.attempts(), "reconcile", _ -> onReconcile.accept(parts));
+                before(ExitPolicy.Attempts.class, real.attempts(), "isReconciled", _ -> onReconcile.accept(parts));
         return new ExitPolicy(
                 real.admission(),
                 before(ExitPolicy.Attempts.class, attempts, "onChange", arguments -> {

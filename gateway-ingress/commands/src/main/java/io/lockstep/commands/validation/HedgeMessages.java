@@ -19,7 +19,8 @@ final class HedgeMessages {
                 .map(leg -> (isForced ? "NOT CLOSED: the leg on " : "NOT CLOSED: both legs wait for ")
                         + cell.directory().shard(leg.shardId()).name()
                         + (isForced ? " stays open, and is unhedged once the other has closed: " : ": ")
-                        + HedgeCauses.explain(leg.reason().name(), strategy.name()) + ".")
+                        + HedgeCauses.explain(leg.reason().name(), strategy.name())
+                        + ". The exit continues by itself once that leg can trade.")
                 .toList();
     }
 

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,7 +166,14 @@ final class LoggedMarket implements PastMarket {
 
     @Override
     public List<String> notes() {
-        return List.of("market data and trading rules come from the cell's log in " + archive.getParent());
+        return Stream.concat(
+                        Stream.of("market data and trading rules come from the cell's log in " + archive.getParent()),
+                        cell.config().strategies().stream()
+                                .filter(each -> !each.start())
+                                .map(
+                                        each -> "the cell's strategy " + each.name()
+                                                + " is left out, because it was stopped at the end. To include it, set --to to a time when it ran"))
+                .toList();
     }
 
     @Override

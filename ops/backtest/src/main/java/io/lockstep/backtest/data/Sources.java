@@ -27,7 +27,7 @@ public final class Sources {
             throws IOException {
         if (sources.size() == 1
                 && !sources.getFirst().isBlank()
-                && MemberDirectories.isAny(Path.of(sources.getFirst()))) {
+                && MemberDirectories.isOfCell(Path.of(sources.getFirst()))) {
             refuseOptions(options, "the log of a cell");
             return LoggedMarket.of(Path.of(sources.getFirst()), choice, fromNs, toNs);
         }

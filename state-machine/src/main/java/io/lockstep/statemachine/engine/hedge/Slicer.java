@@ -46,6 +46,11 @@ final class Slicer {
         }
         if (mayMove && position.isIdle() && !position.isImbalanced() && clock.nowNs() >= first.retryAtNs) {
             send(position, side, Math.abs(leftUnits), grows);
+        } else if (isActive && leftUnits == 0 && position.targetUnits != 0 && first.isFlat()) {
+            orders.passes(
+                    position,
+                    first.minUnits() == position.minUnits() ? first : position.second(),
+                    RejectReason.QUANTITY_BELOW_MINIMUM);
         }
     }
 
