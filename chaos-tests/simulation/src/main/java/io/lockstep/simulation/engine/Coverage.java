@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How often the engine gave each answer, refused by each check, told each anomaly, made each step of an order's life. */
 final class Coverage implements RiskTrace {
-    /** The model has no budgets, portfolios, backstops or leverage, and its inputs announce no delisting. */
+    /** The model has no budgets, portfolios, hedges, backstops or leverage, and its inputs announce no delisting. */
     private static final Set<RejectReason> NOT_EXPECTED = Set.of(
             RejectReason.NONE,
             RejectReason.NO_BUDGET,
@@ -28,6 +28,8 @@ final class Coverage implements RiskTrace {
             RejectReason.DELISTING,
             RejectReason.LEVERAGE_PENDING,
             RejectReason.TRADE_ENDED,
+            RejectReason.HEDGE_BLOCKED,
+            RejectReason.HEDGED_LEG,
             RejectReason.LEVERAGE_DIFFERS,
             RejectReason.LEVERAGE_LIMIT,
             RejectReason.SIGNAL_DUPLICATE,
