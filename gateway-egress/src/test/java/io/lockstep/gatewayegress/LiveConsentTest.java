@@ -77,7 +77,7 @@ final class LiveConsentTest {
         assertThat(moved.hosts(moved.accounts().getFirst()).rest()).hasToString("https://a.b");
         assertThatThrownBy(() -> config("venue-environment=LIVE", account.replace("okx-eea", "okx-mars")))
                 .hasMessageContaining(
-                        "must be one of [binance-spot, binance-usdm, bybit, bybit-ae, bybit-ge, bybit-id, bybit-jp, bybit-kz,"
+                        "must be one of [binance-spot, binance-spot-demo, binance-usdm, bybit, bybit-ae, bybit-ge, bybit-id, bybit-jp, bybit-kz,"
                                 + " bybit-nl, bybit-tr, okx, okx-eea, okx-us], but is \"okx-mars\"");
     }
 
