@@ -57,7 +57,8 @@ def package_files() -> Files:
 def engine_files(installation: Path, has_runtime: bool = False) -> Files:
     """The engine without its extras, and without AOT caches, which need file times that pip does not keep."""
     files: Files = {}
-    for pattern in ("*", "api/*", "bin/*", "ops/**/*", *(["runtime/**/*"] if has_runtime else [])):
+    # With a runtime, the size limit leaves no room for the Javadoc. An IDE reads it from the sources.
+    for pattern in ("*", "bin/*", "ops/**/*", *(["api/*-sources.jar", "runtime/**/*"] if has_runtime else ["api/*"])):
         files |= tree(installation, ENGINE, pattern)
     for pattern in ("commit", "*.jar", "cell/*.jar"):
         files |= tree(installation / "lib", LIB, pattern)
