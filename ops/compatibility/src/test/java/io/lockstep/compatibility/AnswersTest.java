@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.cell.Cell;
 import io.lockstep.cell.TradingCell;
 import io.lockstep.process.AeronMetrics;
+import io.lockstep.services.Await;
 import io.lockstep.simulation.SimulateMain;
 import io.lockstep.simulation.engine.CheckEngineMain;
 import io.lockstep.simulation.orders.CheckOrdersMain;
@@ -20,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,10 +64,18 @@ final class AnswersTest {
 
     /** A pair: it is in the report. */
     @Test
-    void shouldHaveAllThatWasReleased() throws IOException, InterruptedException {
+    void shouldHaveAllThatWasReleased() throws Exception {
         final Cell.Plan plan = new Cell.Plan(new Cell.Market("synthetic", "1", 7), "spot-perp", 1);
         try (TradingCell trading = new TradingCell(new Cell(directory, plan), event -> {})) {
             trading.await("a fill", () -> trading.observer().view().fills() > 0);
+            // A scrape waits only a second for the engine's sample.
+            final URI metrics = Objects.requireNonNull(
+                            trading.cell().statusPages().get("node"))
+                    .resolve("/metrics");
+            Await.until("the engine's first sample", () -> {
+                trading.poll();
+                return get(metrics).contains("lockstep_log_time_seconds");
+            });
             for (Map.Entry<String, URI> page : trading.cell().statusPages().entrySet()) {
                 for (String path : paths(page.getKey())) {
                     pages.put(page.getKey() + " " + path, get(page.getValue().resolve(path)));
