@@ -18,6 +18,9 @@ final class CommandsTest {
     /** In a help text: a number and what it means, up to the next one. */
     private static final Pattern EXIT_CODE = Pattern.compile("(\\d) (.+?)(?=[,;] \\d |[.,;]?$)");
 
+    /** No released value of these options has a comma, so none has changed its meaning. */
+    private static final Set<String> BECAME_LISTS = Set.of("data download --venue", "go-live --site");
+
     private final Set<String> today = new TreeSet<>();
 
     @Test
@@ -53,6 +56,11 @@ final class CommandsTest {
         final boolean hasValue = argument.arity().max() > 0;
         final String value = !argument.splitRegex().isEmpty() ? "=VALUE,VALUE" : hasValue ? "=VALUE" : "";
         today.add(command + " " + name + value + (argument.isMultiValue() ? ", may be repeated" : ""));
+        if (argument.isMultiValue()
+                && hasValue
+                && (argument.splitRegex().isEmpty() || BECAME_LISTS.contains(command + " " + name))) {
+            today.add(command + " " + name + "=VALUE"); // a repeatable option can still be given once
+        }
         if (argument.required() && argument.group() == null) {
             today.add(command + " needs " + name);
         }
