@@ -59,7 +59,7 @@ final class OwnerLedger {
         }
     }
 
-    /** What a fill adds to the position, after a fee in coins. */
+    /** A fill's signed change of the position, after a fee in coins. */
     static double change(Line order, Line fill) {
         return sign(order) * number(fill, "quantity")
                 - (text(fill, "feeAsset").equals("USDT") ? 0 : number(fill, "fee"));

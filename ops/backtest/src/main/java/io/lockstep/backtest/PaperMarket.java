@@ -126,7 +126,7 @@ public final class PaperMarket {
             return this;
         }
 
-        /** Of an order and of its response: {@code "5ms,8ms"}. */
+        /** Order and response latency: {@code "5ms,8ms"}. */
         public Builder latency(String... values) {
             options.fills.latency.addAll(List.of(values));
             return this;

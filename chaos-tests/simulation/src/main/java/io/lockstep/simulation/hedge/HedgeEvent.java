@@ -1,6 +1,6 @@
 package io.lockstep.simulation.hedge;
 
-/** What happens in a hedge world. Most events affect one leg, and last up to 40 s. */
+/** The events of a hedge world. Most affect one leg, and last up to 40 s. */
 enum HedgeEvent {
     /** No message passes between the gateway and the exchange. */
     OUTAGE(Effect.DISCONNECTS),

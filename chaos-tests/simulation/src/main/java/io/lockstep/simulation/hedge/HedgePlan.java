@@ -13,7 +13,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What a seed selects before the world starts. Units are 10^-8 of the coin. */
+/** A world's initial settings, derived from its seed. Units are 10^-8 of the coin. */
 record HedgePlan(
         Owner owner,
         LegRules first,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 
-/** What maker fills had gained against the mid price some seconds later, before fees. A falling mark-out shows adverse selection. */
+/** Mark-outs: the PnL of maker fills against the mid price some seconds later, before fees. A falling mark-out shows adverse selection. */
 public final class MarkOuts {
     /** The sums of one shard at one horizon. Amounts are in the reporting asset. */
     public record Row(int shardId, int seconds, long fills, double value, double gain) {

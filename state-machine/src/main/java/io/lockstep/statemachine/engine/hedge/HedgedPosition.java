@@ -248,7 +248,7 @@ public final class HedgedPosition {
         return Math.max(longestUnhedgedNs, imbalanceAgeNs());
     }
 
-    /** What the second leg's hedges have cost against its best price when each became due, in its settlement asset. */
+    /** The slippage of the second leg's hedges against its best price when each became due, in its settlement asset. */
     public long slippageUnits() {
         return slippageUnits;
     }

@@ -54,7 +54,7 @@ final class Slicer {
         }
     }
 
-    /** What is still to be traded; 0 if that is too little for the legs. The other side is reached through a flat position. */
+    /** The remaining quantity; 0 if it is below a leg's minimum order. The other side is reached through a flat position. */
     private static long leftUnits(HedgedPosition position) {
         final HedgeLeg first = position.first();
         final long heldUnits = first.units();
