@@ -148,7 +148,7 @@ final class EngineRulesTest {
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(15);
+                .hasSize(16);
     }
 
     @Test

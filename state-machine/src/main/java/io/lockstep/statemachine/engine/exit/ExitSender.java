@@ -55,6 +55,9 @@ final class ExitSender {
 
     /** Takes a resting exit off the book if it may not stay there. */
     void reviewResting(SyntheticOrder exit) {
+        if (exit.role() == OrderRole.STOP && exit.leavesLots() > exit.reservedLots() && ends.apply()) {
+            shrinkWithPosition(exit);
+        }
         final boolean mayRest = limits.mayRest(exit, exit.reservedLots());
         if (risk.exitRules().isSuspended(exit)
                 || limits.isBeyondBackstop(exit)
@@ -65,9 +68,9 @@ final class ExitSender {
         }
     }
 
-    /** Rule 4: a stop that waits for its next attempt shrinks with its position, and so covers no later purchase. */
-    static void reviewPaused(SyntheticOrder stop) {
-        final long lots = Holdings.lots(stop);
+    /** Rule 4: a triggered stop shrinks with its position, and so covers no later purchase. */
+    static void shrinkWithPosition(SyntheticOrder stop) {
+        final long lots = Math.max(Holdings.lots(stop), stop.reservedLots());
         if (lots > 0 && lots < stop.leavesLots() && stop.purpose().extraLots() == 0 && !Claims.awaitsEntry(stop)) {
             OrderEdits.setQuantityLots(stop, stop.filledLots() + lots);
         }

@@ -113,7 +113,7 @@ final class Reconciler {
                     && order.goal() == SyntheticOrder.Goal.FILL) {
                 sender.reviewResting(order);
             } else if (order.role() == OrderRole.STOP && order.isReady() && !isDue(order)) {
-                ExitSender.reviewPaused(order);
+                ExitSender.shrinkWithPosition(order);
             }
             hasDueExits |= isDue(order);
             backstops.onOrder(order);
