@@ -109,9 +109,10 @@ final class LiveFeedTest {
                 Faults.every(NEVER, NEVER, Duration.ofSeconds(4)),
                 ALL,
                 new FeedSettings(silenceNs, FeedSettings.STANDARD.heartbeatNs()));
-        feed.await("another connection", () -> exchange.connects() > 3);
+        // The oldest connection is muted first, and that can be the one with only mark prices.
+        feed.await("a stale book", () -> feed.books.states.stream().anyMatch(state -> state.endsWith("STALE")));
         feed.await("all books again", () -> feed.books.areAll(FeedState.SYNCED));
-        assertThat(feed.books.states).anyMatch(state -> state.endsWith("STALE"));
+        assertThat(exchange.connects()).isGreaterThan(3);
         assertGood();
     }
 
