@@ -90,7 +90,8 @@ final class HedgeChecker {
     /** @throws IllegalStateException that names the broken rule */
     void check() {
         for (Leg leg : cell.legs) {
-            if (leg.hasExit()) {
+            // A paused position near liquidation closes its second leg first (rule 3).
+            if (leg.hasExit() || (cell.hasPauseAlert() && leg.isNearLiquidation(cell.ticks(), 55_000))) {
                 onDisturbance(false);
             }
             working[leg.id].update(leg.canHedge());

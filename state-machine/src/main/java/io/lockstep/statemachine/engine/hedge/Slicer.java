@@ -84,6 +84,9 @@ final class Slicer {
                 || !orders.canHedge(position, side, first.unitsOf(lots))) {
             return;
         }
+        if (position.isPaused() && leadWithSecond(position, side.opposite(), first.unitsOf(lots))) {
+            return;
+        }
         if (isNew) {
             position.goalUnits = first.units() + side.sign() * units;
             position.sliceNs = clock.nowNs();
@@ -94,6 +97,17 @@ final class Slicer {
         } else {
             orders.take(position, first, HedgeRole.SLICE, side, lots, position.isNearLiquidation);
         }
+    }
+
+    /** Rule 3: a paused position closes the leg that has been failing first, so that another failure costs nothing. Returns whether that leg has a part. */
+    private boolean leadWithSecond(HedgedPosition position, Side side, long units) {
+        final HedgeLeg second = position.second();
+        final long lots = second.nearestLots(side, units, true);
+        if (lots > 0 && clock.nowNs() >= second.retryAtNs) {
+            position.isFollowing = orders.take(
+                    position, second, HedgeRole.SLICE, side, HedgeOrders.partLots(second, side, lots), true);
+        }
+        return lots > 0;
     }
 
     /** An equal part in the larger step. It leaves no rest that is too small for a leg. */
