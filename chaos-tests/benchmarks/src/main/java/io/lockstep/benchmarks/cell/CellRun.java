@@ -92,7 +92,7 @@ final class CellRun {
         return run(cell, mustTrade, warmUp, length, false);
     }
 
-    /** @param hedges whether a hedged position trades after the measurement, for half as long */
+    /** @param hedges whether a hedged position trades afterwards: for its own warm-up, and then half as long */
     private static Outcome run(Cell cell, boolean mustTrade, int warmUp, int length, boolean hedges)
             throws IOException {
         final long startNs = System.nanoTime();
@@ -116,7 +116,7 @@ final class CellRun {
             final long conflated = conflated(cell) - conflatedBefore;
             final TickToOrder.Percentiles tickToOrder = trading.ledger().tickToOrder();
             if (hedges) {
-                HedgeLatency.trade(trading, Math.ceilDiv(length, 2));
+                HedgeLatency.trade(trading, warmUp + Math.ceilDiv(length, 2));
             }
             final CellReport report = trading.finish();
             return new Outcome(
@@ -130,7 +130,7 @@ final class CellRun {
                     after.residentBytes(),
                     log,
                     conflated,
-                    hedges ? HedgeLatency.medianMillis(cell) : Double.NaN,
+                    hedges ? HedgeLatency.medianMillis(cell, untilNs + TimeUnit.SECONDS.toNanos(warmUp)) : Double.NaN,
                     report);
         }
     }

@@ -42,8 +42,8 @@ final class HedgeLatency {
         commands.tell(NAME, StrategyAction.STOP);
     }
 
-    /** For a stopped cell. Each slice counts once: from its first fill to the next hedge. */
-    static double medianMillis(Cell cell) throws IOException {
+    /** For a stopped cell. Each slice after {@code fromNs} counts once: from its first fill to the next hedge. */
+    static double medianMillis(Cell cell, long fromNs) throws IOException {
         final Map<String, Long> fillsNs = new HashMap<>();
         WireReader.read(cell.directory().resolve("gateway-1"), entry -> {
             final Matcher id = CLIENT_ORDER_ID.matcher(entry.text());
@@ -59,7 +59,7 @@ final class HedgeLatency {
             }
         }
         final double[] millis = fillsNs.values().stream()
-                .filter(fillNs -> !hedgesNs.tailSet(fillNs).isEmpty())
+                .filter(fillNs -> fillNs >= fromNs && !hedgesNs.tailSet(fillNs).isEmpty())
                 .mapToDouble(fillNs -> (hedgesNs.tailSet(fillNs).first() - fillNs) / 1e6)
                 .toArray();
         return millis.length == 0 ? Double.NaN : Median.of(millis);
