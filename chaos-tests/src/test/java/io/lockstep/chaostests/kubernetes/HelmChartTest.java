@@ -65,6 +65,27 @@ final class HelmChartTest {
     }
 
     @Test
+    void shouldDeriveAFeedAnAccountAndAPaperMarketForEachExchange() throws IOException {
+        final Path values = Files.writeString(directory.resolve("exchanges.yaml"), """
+                settings: |
+                  cell.instruments = [{ id = 0, venue = BINANCE_USDM, symbol = BTCUSDT }, { id = 1, venue = BYBIT_LINEAR, symbol = BTCUSDT }]
+                  cell.shards = [{ id = 0, account = 1, instrument = 0 }, { id = 1, account = 2, instrument = 1 }]
+                """);
+        final Path file = deploymentFile("dev", "--values=" + values);
+
+        assertThat(ConfigFiles.load("feed", file, List.of("source-id=1")).getString("sources.bybit"))
+                .startsWith("bybit:http://lockstep-venue-0.");
+        assertThat(ConfigFiles.load("venue", file, List.of()).getObject("exchanges"))
+                .containsKeys("binance", "bybit");
+        assertThat(ConfigFiles.load("gateway", file, List.of("id=1")).getConfigList("accounts"))
+                .extracting(each -> each.getInt("id") + " " + each.getString("venue"))
+                .contains("1 BINANCE_USDM", "2 BYBIT_LINEAR");
+        assertThat(ConfigFiles.load("feed", deploymentFile("prod", LIVE), List.of("source-id=1"))
+                        .getString("sources.bybit"))
+                .isEqualTo("bybit");
+    }
+
+    @Test
     void shouldPinTheVenueEnvironmentOnTheCommandLine() throws IOException {
         assertThat(helm("template", "dev", "--set=settings=gateway.venue-environment = LIVE"))
                 .contains("--set=venue-environment=PAPER", "--set=live-without-flag=false")
