@@ -15,6 +15,9 @@ import lockstep_wheels as wheels
 import pytest
 
 from demo_cell.running_demo import background, reserve_ports, wait_for
+from funding_history import download_options
+from manual import ROOT
+from manual_shell import steps
 from test_packages import packaged
 
 pytestmark = pytest.mark.long
@@ -200,3 +203,21 @@ def test_a_running_bot_gains_exchanges(machine: Machine) -> None:
     machine.run("apply --yes")
     await_position("bybit")
     assert "other settings" not in machine.run("doctor")
+
+
+def test_the_funding_arbitrage_page(machine: Machine) -> None:
+    page = steps(ROOT / "ops/docs/start/funding-arbitrage.md")
+    download, backtest, init, up, status, close = (each.command.removeprefix("lockstep ") for each in page)
+    with download_options() as options:
+        machine.run(download + options)
+    assert not page[1].missing(machine.run(backtest), has_exact_numbers=False)
+    # 60 days of three payments, each 0.04% of 2,500 USDT.
+    assert float(json.loads(machine.run(f"{backtest} --json"))["funding"]) == pytest.approx(180, abs=4)
+
+    venues = ("data/paper/venue", "data/paper/venue/bybit")
+    machine.init(init.removeprefix("init "))
+    machine.start(up, "up.log")
+    await_hedge(*venues)
+    assert "imbalance" in machine.run(status)
+    machine.run(close)
+    wait_for(lambda: not any(Ledger(each).coins for each in venues), TIMEOUT_SECONDS, 1)

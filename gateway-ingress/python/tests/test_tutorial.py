@@ -75,7 +75,7 @@ def test_the_readme(engine: Engine, wheel_user: UserEnvironment) -> None:
     with ManualShell(wheel_user) as shell:
         for step in steps(ROOT / "README.md"):
             program, *arguments = shlex.split(step.command)
-            if program in ("export", "pip") or arguments == ["test"]:
+            if program in ("export", "pip") or arguments[0] == "test":
                 continue
             if arguments[0] == "simulate":
                 engine.run(*arguments)
