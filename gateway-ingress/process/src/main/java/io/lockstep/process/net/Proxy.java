@@ -86,8 +86,7 @@ public record Proxy(Kind kind, String host, int port, String user, String passwo
     }
 
     /** To be the first of a connection's handlers. */
-    ProxyHandler handler() {
-        final InetSocketAddress address = new InetSocketAddress(host, port);
+    ProxyHandler handler(InetSocketAddress address) {
         final ProxyHandler handler = switch (kind) {
             case HTTP -> user.isEmpty() ? new HttpProxyHandler(address) : new HttpProxyHandler(address, user, password);
             case SOCKS5 ->

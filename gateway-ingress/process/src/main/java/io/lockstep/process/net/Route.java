@@ -99,7 +99,7 @@ public record Route(Trust trust, @Nullable Proxy proxy) {
                     @Override
                     protected void initChannel(SocketChannel socket) {
                         if (between != null) {
-                            socket.pipeline().addLast(between.handler());
+                            socket.pipeline().addLast(new ProxyConnector(between, BackgroundResolver.SYSTEM));
                         }
                         if (usesTls(uri)) {
                             socket.pipeline().addLast(secure(socket, host, port));

@@ -9,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.logging.LoggingHandler;
+import io.netty.handler.proxy.ProxyHandler;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,6 +50,36 @@ final class BackgroundResolverTest {
                 assertThat(each.await().cause()).hasMessage("timed out");
             }
             assertThat(lookups).containsExactlyInAnyOrder("slow.test", "fast.test");
+        } finally {
+            dnsTimeout.complete("ended");
+            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void shouldConnectThroughOneProxyWhileTheLookupOfAnotherHangs() throws Exception {
+        final CompletableFuture<String> dnsTimeout = new CompletableFuture<>();
+        final BackgroundResolver resolver = new BackgroundResolver(host -> {
+            if (host.equals("slow.test")) {
+                throw new UnknownHostException(dnsTimeout.join());
+            }
+            return List.of(InetAddress.getLoopbackAddress());
+        });
+        final EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try (ServerSocket server = new ServerSocket(0, 4, InetAddress.getLoopbackAddress());
+                TestProxy proxy = new TestProxy(Proxy.Kind.HTTP, server.getLocalPort())) {
+            final Function<String, ChannelFuture> connect = host -> new Bootstrap()
+                    .group(group)
+                    .channel(NioSocketChannel.class)
+                    .handler(new ProxyConnector(new Proxy(Proxy.Kind.HTTP, host, proxy.port(), "", ""), resolver))
+                    .connect(server.getLocalSocketAddress());
+            final ChannelFuture slow = connect.apply("slow.test");
+
+            final ProxyHandler tunnel =
+                    connect.apply("fast.test").sync().channel().pipeline().get(ProxyHandler.class);
+            assertThat(tunnel.connectFuture().await().isSuccess()).isTrue();
+            dnsTimeout.complete("timed out");
+            assertThat(slow.await().cause()).hasMessage("timed out");
         } finally {
             dnsTimeout.complete("ended");
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
