@@ -245,6 +245,26 @@ tests:
               summary: "p is near liquidation: account 1 needs 1 USDT more margin"
               runbook_url: "ops/runbooks/alerts.md#lockstepnearliquidation"
 
+  # The price is stale from minute 6. At minute 20 the position is safe or closed, and from minute 22 the price is stale again.
+  - name: NearLiquidationWithAStalePrice
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_engine_leader{instance="m0"}', values: 1x11 0 1x12}
+      - {series: 'lockstep_margin_needed{instance="m0",shard="p",account="1",asset="USDT"}', values: _x4 5 7 stale}
+      - {series: 'lockstep_liquidation_distance_unknown{instance="m0",shard="p"}', values: _x6 1x13 stale _ 1x3}
+      - {series: 'lockstep_liquidation_distance_unknown{instance="m0",shard="other"}', values: 1x25}
+    alert_rule_test:
+      - {alertname: LockstepNearLiquidation, eval_time: 3m, exp_alerts: []}
+      - alertname: LockstepNearLiquidation
+        eval_time: 19m
+        exp_alerts:
+          - exp_labels: {severity: warning, shard: "p", account: "1", asset: "USDT"}
+            exp_annotations:
+              summary: "p is near liquidation: account 1 needs 7 USDT more margin"
+              runbook_url: "ops/runbooks/alerts.md#lockstepnearliquidation"
+      - {alertname: LockstepNearLiquidation, eval_time: 20m, exp_alerts: []}
+      - {alertname: LockstepNearLiquidation, eval_time: 23m, exp_alerts: []}
+
   - name: GateClosed
     interval: 1m
     input_series:

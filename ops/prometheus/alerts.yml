@@ -147,10 +147,15 @@ groups:
           summary: "The hedged position of {{ $labels.owner }} on {{ $labels.shard }} needs attention: {{ $labels.problem }}"
           runbook_url: "ops/runbooks/alerts.md#lockstephedgeblocked"
 
-      - alert: LockstepNearLiquidation
+      # Keeps its last value while the price is stale. Any member may report that, so that an election does not resolve the alert.
+      - record: shard:lockstep_margin_needed:last_known
         expr: |
           max by (cell, stage, shard, account, asset) (lockstep_margin_needed
             and on (cell, instance) lockstep_engine_leader == 1)
+          or (shard:lockstep_margin_needed:last_known and on (cell, stage, shard) lockstep_liquidation_distance_unknown)
+
+      - alert: LockstepNearLiquidation
+        expr: shard:lockstep_margin_needed:last_known
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.shard }} is near liquidation: account {{ $labels.account }} needs {{ $value }} {{ $labels.asset }} more margin"

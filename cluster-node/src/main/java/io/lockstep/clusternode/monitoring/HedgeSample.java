@@ -45,6 +45,9 @@ record HedgeSample(EngineState state, Sink sink) {
             final Shard shard = state.shards().find(id);
             if (shard != null) {
                 liquidation(shard, margins.knownDistancePpm(shard));
+                if (margins.liquidationDistancePpm(shard) == Money.OVERFLOW) {
+                    sink.add(TradingGauge.LIQUIDATION_DISTANCE_UNKNOWN, 1, new Names(state).shard(id));
+                }
             }
         }
     }

@@ -25,6 +25,7 @@ enum TradingGauge {
     POSITION_UNPROTECTED("1 for each position whose stop cannot work", "shard", "owner", "cause"),
     NET_POSITION("Sum of all positions in a coin", "coin"),
     LIQUIDATION_DISTANCE_RATIO("Distance from the mark price to a position's liquidation price", "shard"),
+    LIQUIDATION_DISTANCE_UNKNOWN("1 for each position whose liquidation distance lacks a current price", "shard"),
     MARGIN_NEEDED("Margin that a position near its liquidation price needs", "shard", "account", "asset"),
     FUNDING_RATE_RATIO("Funding rate of a hedged leg, for one interval", "shard"),
     FUNDING_INTERVAL_SECONDS("Funding interval of a hedged leg", "shard"),

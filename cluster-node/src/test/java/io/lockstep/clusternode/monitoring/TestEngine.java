@@ -14,6 +14,8 @@ import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
+import io.lockstep.codecs.log.MarginMode;
+import io.lockstep.codecs.log.MarginReportEncoder;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.codecs.log.OrderType;
@@ -59,10 +61,16 @@ public final class TestEngine {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
     private final long[] sequences = new long[APPROVER + 1];
     private final EngineHost host;
+    private final InstrumentKind instrumentKind;
     private long timeNs = SECOND_NS;
     private long position;
 
     public TestEngine(OutputSink sink) {
+        this(sink, InstrumentKind.SPOT);
+    }
+
+    TestEngine(OutputSink sink, InstrumentKind instrumentKind) {
+        this.instrumentKind = instrumentKind;
         host = new EngineHost((_, _) -> new Faulty(), sink, new HashGuard(-1), (_, _, _) -> {});
         host.onNewTerm(0, Levels.NEWEST);
         open(FEED, "FEED:feed");
@@ -102,8 +110,8 @@ public final class TestEngine {
         send(
                 FEED,
                 begin(new InstrumentDefinedEncoder())
-                        .venue(Venue.BINANCE_SPOT)
-                        .kind(InstrumentKind.SPOT)
+                        .venue(instrumentKind == InstrumentKind.SPOT ? Venue.BINANCE_SPOT : Venue.BINANCE_USDM)
+                        .kind(instrumentKind)
                         .status(status)
                         .symbol("BTCUSDT")
                         .baseAsset("BTC")
@@ -255,5 +263,14 @@ public final class TestEngine {
         PlainOrder.encode(stop, 0, Side.SELL, OrderType.STOP_MARKET, TimeInForce.GTC, 0, 10)
                 .triggerTicks(triggerTicks);
         send(OPERATOR, stop);
+    }
+
+    void crossMargin(int leverage) {
+        final MarginReportEncoder report = begin(new MarginReportEncoder())
+                .epoch(1)
+                .marginMode(MarginMode.CROSS)
+                .leverage(leverage);
+        report.bracketsCount(1).next().maintenancePpm(10_000);
+        send(GATEWAY, report);
     }
 }

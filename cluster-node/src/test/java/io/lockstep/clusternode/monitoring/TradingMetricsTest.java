@@ -2,6 +2,7 @@ package io.lockstep.clusternode.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.InstrumentStatus;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.RiskLimit;
@@ -153,5 +154,26 @@ final class TradingMetricsTest {
                         "lockstep_market_data_origin[BTCUSDT.spot, SYNTHETIC] 1.0",
                         "lockstep_trading_state[BTCUSDT.spot#0, REDUCING] 1.0",
                         "lockstep_trading_restriction[BTCUSDT.spot#0, REDUCING, PRICES_NOT_LIVE] 1.0");
+    }
+
+    @Test
+    void shouldMarkALiquidationDistanceAsUnknownWhileThePriceIsStale() {
+        final String unknown = "lockstep_liquidation_distance_unknown[BTCUSDT.usdm#0] 1.0";
+        final TestEngine perpetual = new TestEngine((_, _, _, _) -> {}, InstrumentKind.LINEAR_PERPETUAL);
+        perpetual.balance(80);
+        perpetual.crossMargin(20);
+        perpetual.buy();
+        perpetual.fill(1, 0, "USDT");
+        assertThat(lines(EngineSample.of(perpetual.state())))
+                .anyMatch(line -> line.startsWith("lockstep_margin_needed"))
+                .doesNotContain(unknown);
+
+        perpetual.advance(61 * TestEngine.SECOND_NS);
+        assertThat(lines(EngineSample.of(perpetual.state()))).contains(unknown);
+
+        perpetual.quote(119, 121);
+        assertThat(lines(EngineSample.of(perpetual.state())))
+                .noneMatch(line -> line.startsWith("lockstep_margin_needed"))
+                .doesNotContain(unknown);
     }
 }
