@@ -3,12 +3,17 @@ package io.lockstep.archivetools.figures;
 import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.TradeStats;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Prints metrics for a terminal of 80 columns. */
 public final class PerformanceText {
     private static final int WIDTH = 80;
     private static final int NAME = 10;
-    private static final String TABLE_ROW = "%-20s %13s %7s %9s %14s %12s";
+    private static final int NAME_AND_PROFIT = 34;
+
+    /** @param last the text of the last column, which differs between tables */
+    public record TableRow(String name, long profitUnits, TradeStats trades, String last) {}
 
     private PerformanceText() {}
 
@@ -25,17 +30,21 @@ public final class PerformanceText {
     /** The results by instrument and by exit reason. */
     public static void tables(Performance result, PrintWriter out) {
         if (result.markets().size() > 1) {
-            heading("instrument", "buy and hold", out);
-            for (final Performance.Traded each : result.markets()) {
-                final String buyAndHold = Words.percent(each.buyAndHoldPart());
-                tableRow(Words.name(each.instrument()), each.money().profitUnits(), each.trades(), buyAndHold, out);
-            }
+            final List<TableRow> rows = result.markets().stream()
+                    .map(each -> new TableRow(
+                            Words.name(each.instrument(), result),
+                            each.money().profitUnits(),
+                            each.trades(),
+                            Words.percent(each.buyAndHoldPart())))
+                    .toList();
+            table("instrument", "buy and hold", rows, out);
         }
         if (result.trades().count() > 0) {
-            heading("exit reason", "", out);
+            final List<TableRow> rows = new ArrayList<>();
             result.trades()
                     .byExit()
-                    .forEach((type, trades) -> tableRow(type.label(), trades.profitUnits(), trades, "", out));
+                    .forEach((type, trades) -> rows.add(new TableRow(type.label(), trades.profitUnits(), trades, "")));
+            table("exit reason", "", rows, out);
         }
     }
 
@@ -46,23 +55,27 @@ public final class PerformanceText {
         }
     }
 
-    public static void heading(String first, String last, PrintWriter out) {
+    /** A long name first takes the spare room of the profit column, and only then widens the table. */
+    public static void table(String first, String last, List<TableRow> rows, PrintWriter out) {
+        final List<List<String>> lines = new ArrayList<>();
+        lines.add(List.of(first, "profit", "trades", "win rate", "profit factor", last));
+        for (final TableRow row : rows) {
+            lines.add(List.of(
+                    row.name(),
+                    Words.signed(row.profitUnits()),
+                    Words.count(row.trades().count()),
+                    Words.percent(row.trades().winRate()),
+                    Words.number(row.trades().profitFactor()),
+                    row.last()));
+        }
+        final int width = lines.stream()
+                .mapToInt(cells -> cells.get(0).length() + 1 + cells.get(1).length())
+                .reduce(NAME_AND_PROFIT, Math::max);
         out.println();
-        out.println(TABLE_ROW
-                .formatted(first, "profit", "trades", "win rate", "profit factor", last)
-                .stripTrailing());
-    }
-
-    public static void tableRow(String name, long profitUnits, TradeStats trades, String last, PrintWriter out) {
-        out.println(TABLE_ROW
-                .formatted(
-                        name,
-                        Words.signed(profitUnits),
-                        Words.count(trades.count()),
-                        Words.percent(trades.winRate()),
-                        Words.number(trades.profitFactor()),
-                        last)
-                .stripTrailing());
+        for (final List<String> cells : lines) {
+            final String format = "%s%" + (width - cells.get(0).length()) + "s %7s %9s %14s %12s";
+            out.println(format.formatted(cells.toArray()).stripTrailing());
+        }
     }
 
     /** Wraps long text between words. */

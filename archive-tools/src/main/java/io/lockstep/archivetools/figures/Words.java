@@ -1,7 +1,9 @@
 package io.lockstep.archivetools.figures;
 
+import io.lockstep.archivetools.metrics.Performance;
 import io.lockstep.archivetools.metrics.Returns;
 import io.lockstep.archivetools.text.UnitWords;
+import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.statemachine.engine.market.Instrument;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -78,9 +80,16 @@ public final class Words {
                 : minute(fromNs) + " to " + minute(toNs) + " UTC, " + UnitWords.duration(toNs - fromNs);
     }
 
-    /** Spot and perpetual often have the same symbol. */
-    public static String name(Instrument instrument) {
-        return instrument.symbol() + " " + market(instrument);
+    /** Spot and perpetual often have the same symbol. A result with several exchanges names the exchange too. */
+    public static String name(Instrument instrument, Performance result) {
+        final String exchange = exchange(instrument);
+        final boolean isOneExchange = result.markets().stream()
+                .allMatch(each -> exchange(each.instrument()).equals(exchange));
+        return (isOneExchange ? "" : exchange + ":") + instrument.symbol() + " " + market(instrument);
+    }
+
+    private static String exchange(Instrument instrument) {
+        return VenueRegistry.exchange(instrument.venue()).name();
     }
 
     public static String market(Instrument instrument) {

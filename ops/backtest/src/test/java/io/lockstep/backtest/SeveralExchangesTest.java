@@ -273,4 +273,27 @@ final class SeveralExchangesTest {
         }
         return sum.doubleValue();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ABCUSDT", "LONGCOINNAMEUSDT"})
+    void shouldNameTheExchangesInAnAlignedTable(String symbol) throws IOException {
+        candles("binance", symbol, 1_000);
+        candles("bybit", symbol, 1_010);
+        final StringWriter out = new StringWriter();
+        BacktestMain.commandLine()
+                .setOut(new PrintWriter(out))
+                .execute(("--source " + folder.resolve("data") + " " + PAIR).split(" "));
+
+        final List<String> table = out.toString()
+                .lines()
+                .dropWhile(line -> !line.startsWith("instrument "))
+                .limit(3)
+                .toList();
+        assertThat(table)
+                .as(out.toString())
+                .hasSize(3)
+                .allMatch(line -> line.length() == table.getFirst().length());
+        assertThat(table.get(1)).startsWith("binance:" + symbol + " perpetual ");
+        assertThat(table.get(2)).startsWith("bybit:" + symbol + " perpetual ");
+    }
 }

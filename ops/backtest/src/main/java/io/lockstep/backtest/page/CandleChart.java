@@ -60,7 +60,10 @@ public record CandleChart(String json) implements HtmlView {
             json.writeStartArray();
             for (final Performance.Traded market : markets) {
                 json.writeStartObject();
-                candles(json, market.instrument(), prices.of(market.instrument().instrumentId()));
+                candles(
+                        json,
+                        Words.name(market.instrument(), result),
+                        prices.of(market.instrument().instrumentId()));
                 indicators(json, result.indicators().getOrDefault(market.shardId(), List.of()));
                 json.writeArrayFieldStart("trades");
                 for (final Trade trade : result.listedTrades()) {
@@ -76,9 +79,8 @@ public record CandleChart(String json) implements HtmlView {
         return text.toString();
     }
 
-    private static void candles(JsonGenerator json, Instrument instrument, PriceHistory.Candles candles)
-            throws IOException {
-        json.writeStringField("name", Words.name(instrument) + ", " + UnitWords.duration(candles.intervalNs()));
+    private static void candles(JsonGenerator json, String name, PriceHistory.Candles candles) throws IOException {
+        json.writeStringField("name", name + ", " + UnitWords.duration(candles.intervalNs()));
         json.writeNumberField("priceExponent", candles.instrument().priceExponent());
         json.writeArrayFieldStart("candles");
         for (final PriceHistory.Candle each : candles.all()) {

@@ -6,6 +6,8 @@ import io.lockstep.archivetools.figures.Words;
 import io.lockstep.backtest.result.Result;
 import io.lockstep.backtest.result.TradeLabels;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Prints a backtest's result for a terminal. */
 public final class Summary {
@@ -34,16 +36,16 @@ public final class Summary {
         if (groups.size() < 2) {
             return;
         }
-        PerformanceText.heading(condition.title, "mean return", out);
+        final List<PerformanceText.TableRow> rows = new ArrayList<>();
         for (final var each : groups.subList(0, Math.min(MAX_GROUPS, groups.size()))) {
             final TradeLabels.Group group = each.getValue();
-            PerformanceText.tableRow(
+            rows.add(new PerformanceText.TableRow(
                     each.getKey().isEmpty() ? "(none)" : each.getKey(),
                     group.trades().profitUnits(),
                     group.trades(),
-                    Words.percent(group.meanReturn()),
-                    out);
+                    Words.percent(group.meanReturn())));
         }
+        PerformanceText.table(condition.title, "mean return", rows, out);
         if (groups.size() > MAX_GROUPS) {
             out.println("and " + (groups.size() - MAX_GROUPS) + " better ones; --report lists all");
         }

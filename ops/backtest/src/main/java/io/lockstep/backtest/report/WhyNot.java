@@ -77,7 +77,7 @@ public final class WhyNot {
         for (final Funnel.Activity strategy : funnel.strategies().values()) {
             if (strategy.wanted() == 0 && !strategy.reasons().isEmpty()) {
                 final Instrument instrument = result.instrument(strategy.shardId());
-                final String prefix = funnel.strategies().size() > 1 ? Words.name(instrument) + ": " : "";
+                final String prefix = funnel.strategies().size() > 1 ? Words.name(instrument, result) + ": " : "";
                 strategy.reasons().forEach((name, reason) -> lines.add(prefix + reason(name, reason, instrument)));
             }
         }
