@@ -1,3 +1,4 @@
+@import io.lockstep.archivetools.why.Quantities
 @import io.lockstep.archivetools.why.StoryPage
 @import io.lockstep.archivetools.why.StoryText
 @import io.lockstep.archivetools.why.Timeline
@@ -14,7 +15,7 @@
 </head>
 <body>
 <h1>${story.title()}</h1>
-<p class="soft">proposed by ${story.owner()} · ${Release.NAME}</p>
+<p class="soft">proposed by ${story.owner()}${story.quantityUnit() == null ? "" : " · its log entries count " + story.quantityUnit()} · ${Release.NAME}</p>
 @if(story.reason() != null)
   <p class="bad">${story.reason()}</p>
 @endif
@@ -49,8 +50,8 @@ ${new Timeline(story)}
   <table>
     <tr><th>instrument</th><th></th><th>bid</th><th>quantity</th><th>ask</th><th>quantity</th></tr>
     @for(var market : cause.books())
-      @template.why.quote(market.instrument(), "before", market.before())
-      @template.why.quote("", "after", market.after())
+      @template.why.quote(market.instrument(), "before", market.before(), market.quantityUnit())
+      @template.why.quote("", "after", market.after(), market.quantityUnit())
     @endfor
   </table>
 @endif
@@ -64,7 +65,7 @@ ${new Timeline(story)}
 @endfor
 
 @for(var fill : story.fills())
-  <h2>Filled ${fill.quantity()} at ${fill.price()}</h2>
+  <h2>Filled ${Quantities.text(fill.quantity(), story.quantityUnit())} at ${fill.price()}</h2>
   <p>${fill.liquidity()}, fee ${fill.fee()}, trade ${fill.tradeId()}</p>
   <p><code>${fill.postings()}</code></p>
   <p><code>${fill.position()}</code></p>

@@ -6,7 +6,7 @@ const WEB = '../../main/resources/io/lockstep/edge/web';
 
 process.env.TZ = 'Asia/Kolkata'; // where no full hour is one in UTC
 const { amount, clock, signed } = await import(`${WEB}/format.js`);
-const { call, cell, command, connect, inCoins, watch } = await import(`${WEB}/live.js`);
+const { call, cell, command, connect, inCoins, limitUse, watch } = await import(`${WEB}/live.js`);
 const { barStart } = await import(`${WEB}/candles.js`);
 const { Steady } = await import(`${WEB}/steady.js`);
 const { isComplete, requestOf } = await import(`${WEB}/pages/order-form.js`);
@@ -195,5 +195,25 @@ test('contracts are shown in coins', () => {
   cell.figures.summary = { data: { quotes: [{ name: 'BTC-USDT-SWAP.okx', coin: 'BTC', coinsPerContract: '0.01' }, { name: 'BTCUSDT.usdm' }] } };
   assert.equal(inCoins('-40.5', 'BTC-USDT-SWAP.okx.short#3'), '−0.405 BTC');
   assert.equal(inCoins('0.400', 'BTCUSDT.usdm#1'), '0.400');
+  delete cell.figures.summary;
+});
+
+test('the ticket and the limits show the coins beside contracts', () => {
+  const [shard, unit] = ['BTC-USDT-SWAP.okx#3', 'contracts of 0.01 BTC'];
+  cell.figures.summary = { data: { quotes: [{ name: 'BTC-USDT-SWAP.okx', coin: 'BTC', coinsPerContract: '0.01' }] } };
+  const ticket = new Ticket({ positions: [{ shard, quantityAsset: unit }], quote: { quoteAsset: 'USDT' } });
+  const label = (name, typed) => {
+    ticket.state.values[name] = typed;
+    return ticket.field(name).props.children[0];
+  };
+  assert.deepEqual(['', '4x', '0.4 BTC', '.5', ' 41 '].map((typed) => label('quantity', typed)),
+    ['Quantity', 'Quantity', 'Quantity', 'Quantity = 0.005 BTC', 'Quantity = 0.41 BTC']);
+  assert.equal(ticket.order().quantity, '41');
+  assert.equal(label('price', '41'), 'Limit price');
+
+  const limit = { shard, limit: 'MAX_POSITION_LOTS', used: '5', value: '41', unit };
+  assert.equal(limitUse(limit), '0.05 BTC of 0.41 BTC');
+  assert.equal(limitUse({ ...limit, limit: 'DAILY_LOSS_UNITS', unit: 'USDT' }), '5 of 41 USDT');
+  assert.equal(limitUse({ ...limit, shard: 'BTCUSDT.usdm#1', unit: 'BTC' }), '5 of 41 BTC');
   delete cell.figures.summary;
 });

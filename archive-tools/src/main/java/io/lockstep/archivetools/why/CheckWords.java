@@ -10,6 +10,7 @@ import io.lockstep.statemachine.engine.risk.Check.Unit;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
+import io.lockstep.statemachine.wire.Names;
 import org.jspecify.annotations.Nullable;
 
 /** The numbers of risk checks in the units that people use, and how much was left. */
@@ -46,7 +47,8 @@ public final class CheckWords {
             return "unknown";
         }
         return switch (unit) {
-            case LOTS -> UnitWords.of("Lots", value, instrument);
+            case LOTS ->
+                Names.spec(instrument).quantityUnit().limitText(UnitWords.plain(value, instrument.quantityExponent()));
             case PRICE -> UnitWords.plain(value, instrument.priceExponent());
             case HALF_TICKS -> UnitWords.plain(value * 5, instrument.priceExponent() - 1);
             case QUOTE -> UnitWords.plain(value, Instrument.UNIT_EXPONENT) + " " + instrument.quoteAsset();

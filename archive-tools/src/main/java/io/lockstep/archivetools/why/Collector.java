@@ -153,6 +153,7 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
         story.shardId = shardId;
         story.strategyId = strategyId;
         story.shard = at.names().shard(shardId);
+        story.quantityUnit = Quantities.unit(at.state().shards().find(shardId));
         story.owner = strategyId == SyntheticOrder.NO_STRATEGY
                 ? "operator"
                 : at.names().strategy(strategyId);

@@ -75,7 +75,11 @@ final class Holdings implements EventListener {
         } else if (event instanceof PositionUpdated position && position.shard().id() == shardId) {
             final String cause =
                     fillText.isEmpty() ? Objects.requireNonNull(playhead).line().text() : fillText;
-            add(new Change(event.position(), event.timeNs(), cause, source.outputText()));
+            final String unit = Quantities.unit(source.state().shards().find(shardId));
+            final String coins = unit == null
+                    ? ""
+                    : ", size " + Quantities.text(position.quantity().toPlainString(), unit);
+            add(new Change(event.position(), event.timeNs(), cause, source.outputText() + coins));
             isFlat = position.quantity().signum() == 0;
         }
     }

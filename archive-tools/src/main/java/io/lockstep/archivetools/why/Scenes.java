@@ -76,6 +76,7 @@ final class Scenes {
             final List<Market> markets = shards(story).stream()
                     .map(shard -> new Market(
                             playhead.names().instrument(shard.instrument().instrumentId()),
+                            Quantities.unit(shard),
                             quotes.get(shard.instrument().instrumentId()),
                             quote(shard)))
                     .toList();

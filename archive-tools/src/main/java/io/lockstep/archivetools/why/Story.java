@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * nanoseconds since 1970.
  *
  * @param title what was wanted, and what it came to
+ * @param quantityUnit such as "contracts of 0.01 BTC"; null if quantities are in coins
  * @param owner the strategy that wanted it, or "operator"
  * @param reason why it was refused or ended unfilled; null where nothing was wrong
  * @param endedNs 0 while it is open
@@ -25,6 +26,7 @@ public record Story(
         long orderId,
         String title,
         String shard,
+        @Nullable String quantityUnit,
         String owner,
         String state,
         @Nullable String reason,
@@ -51,6 +53,7 @@ public record Story(
     /** A market just before the entry, and just behind it; null where nothing was known. */
     public record Market(
             String instrument,
+            @Nullable String quantityUnit,
             @Nullable Quote before,
             @Nullable Quote after) {}
 

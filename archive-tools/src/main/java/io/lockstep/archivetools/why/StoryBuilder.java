@@ -32,6 +32,9 @@ final class StoryBuilder {
     @Nullable
     String reason;
 
+    @Nullable
+    String quantityUnit;
+
     /** The log's positions before and behind the entry that led to it; -1 is not known. */
     long causeBefore = -1;
 
@@ -88,6 +91,7 @@ final class StoryBuilder {
                 orderId,
                 title(),
                 shard,
+                quantityUnit,
                 owner,
                 state,
                 reason,
@@ -112,6 +116,7 @@ final class StoryBuilder {
 
     private String title() {
         return "order " + orderId + ": " + terms + amendment + ", " + state
-                + (filled.isEmpty() ? "" : ", filled " + filled) + (reason == null ? "" : ", " + reason);
+                + (filled.isEmpty() ? "" : ", filled " + Quantities.text(filled, quantityUnit))
+                + (reason == null ? "" : ", " + reason);
     }
 }

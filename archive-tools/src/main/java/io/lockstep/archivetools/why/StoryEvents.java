@@ -103,7 +103,7 @@ final class StoryEvents implements EventListener {
         if (story == null) {
             return;
         }
-        final String terms = terms(order.quantity(), order.price());
+        final String terms = terms(order.shard().id(), order.quantity(), order.price());
         if (story.causePosition < 0) {
             collector.begin(story, order.shard().id(), strategyId(order.strategy()));
             story.terms =
@@ -123,7 +123,8 @@ final class StoryEvents implements EventListener {
                 && story.causePosition < 0
                 && context().state().orders().find(rejected.orderId()) == null) {
             collector.begin(story, rejected.shard().id(), strategyId(rejected.strategy()));
-            story.terms = rejected.side() + " " + terms(rejected.quantity(), rejected.price()) + " " + story.shard;
+            story.terms = rejected.side() + " " + terms(rejected.shard().id(), rejected.quantity(), rejected.price())
+                    + " " + story.shard;
             story.state = "REFUSED";
             story.reason = explain(rejected.reason());
             story.endedNs = rejected.timeNs();
@@ -198,8 +199,10 @@ final class StoryEvents implements EventListener {
         return strategy == null ? SyntheticOrder.NO_STRATEGY : strategy.id();
     }
 
-    private static String terms(BigDecimal quantity, @Nullable BigDecimal price) {
-        return quantity.toPlainString() + (price == null ? " at market" : "@" + price.toPlainString());
+    private String terms(int shardId, BigDecimal quantity, @Nullable BigDecimal price) {
+        final String unit = Quantities.unit(context().state().shards().find(shardId));
+        return Quantities.text(quantity.toPlainString(), unit)
+                + (price == null ? " at market" : "@" + price.toPlainString());
     }
 
     private static @Nullable String explain(@Nullable RejectReason reason) {

@@ -44,6 +44,9 @@ public final class StoryText {
     public void write(Story story) {
         lines.accept(story.title());
         lines.accept("  proposed by " + story.owner());
+        if (story.quantityUnit() != null) {
+            lines.accept("  its log entries count " + story.quantityUnit());
+        }
         if (story.cause() != null) {
             write(story.cause());
         }
@@ -52,7 +55,7 @@ public final class StoryText {
         }
         writeReviews(story.checks());
         writeWay(story);
-        story.fills().forEach(this::write);
+        story.fills().forEach(fill -> write(fill, story.quantityUnit()));
         if (!story.attempts().isEmpty()) {
             lines.accept("latency");
             writeEnds(story.attempts(), "attempts", attempt -> write(attempt, story.hops()));
@@ -65,15 +68,16 @@ public final class StoryText {
                 + (cause.leader() < 0 ? "" : ", leader: member " + cause.leader()));
         lines.accept("  " + cause.entry());
         for (final Market market : cause.books()) {
-            lines.accept("  " + market.instrument() + "  before " + quote(market.before()) + "  after "
-                    + quote(market.after()));
+            lines.accept("  " + market.instrument() + "  before " + quote(market.before(), market.quantityUnit())
+                    + "  after " + quote(market.after(), market.quantityUnit()));
         }
     }
 
-    private static String quote(@Nullable Quote quote) {
+    private static String quote(@Nullable Quote quote, @Nullable String unit) {
         return quote == null
                 ? "unknown"
-                : quote.bidQuantity() + "@" + quote.bid() + " " + quote.askQuantity() + "@" + quote.ask();
+                : Quantities.text(quote.bidQuantity(), unit) + "@" + quote.bid() + " "
+                        + Quantities.text(quote.askQuantity(), unit) + "@" + quote.ask();
     }
 
     private void write(Decider strategy) {
@@ -171,9 +175,9 @@ public final class StoryText {
                         .collect(Collectors.joining()));
     }
 
-    private void write(Fill fill) {
-        lines.accept("filled " + fill.quantity() + "@" + fill.price() + " " + fill.liquidity() + ", fee " + fill.fee()
-                + ", trade " + fill.tradeId());
+    private void write(Fill fill, @Nullable String unit) {
+        lines.accept("filled " + Quantities.text(fill.quantity(), unit) + "@" + fill.price() + " " + fill.liquidity()
+                + ", fee " + fill.fee() + ", trade " + fill.tradeId());
         lines.accept("  " + fill.postings());
         lines.accept("  " + fill.position());
     }

@@ -144,4 +144,25 @@ final class WhyCommandTest {
             assertThat(answer.out()).contains("SYMBOL3.spot#7");
         });
     }
+
+    @Test
+    void shouldShowContractsInCoins(@TempDir Path log) throws IOException {
+        RecordedLog.recordContracts(log);
+        final String size = "0.001 BASE (0.0001 contracts)";
+
+        assertThat(Cli.run("why", "--data-dir", log, 1, "--long").out())
+                .contains(
+                        "order 1: BUY " + size + "@499.90",
+                        "FILLED, filled " + size,
+                        "its log entries count contracts of 10 BASE",
+                        "before 0.01 BASE (0.001 contracts)@500.00",
+                        "allowed 0.01 contracts of 10 BASE (0.1 BASE)",
+                        "filled " + size + "@499.90 MAKER");
+        assertThat(Cli.run("why", "--data-dir", log, "position", "SYMBOL3.usdm#7")
+                        .out())
+                .contains(", size " + size);
+        assertThat(Cli.run("why", "--data-dir", log, 1, "--json").out())
+                .contains("\"quantityUnit\":\"contracts of 10 BASE\"", "\"quantity\":\"0.00010\"");
+        assertThat(why(1, "--json").out()).doesNotContain("quantityUnit");
+    }
 }

@@ -10,6 +10,7 @@ import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
 import io.lockstep.codecs.log.FillOrigin;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
+import io.lockstep.codecs.log.InstrumentKind;
 import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.log.Liquidity;
 import io.lockstep.codecs.log.OrderType;
@@ -19,6 +20,7 @@ import io.lockstep.codecs.log.ShardDefinedEncoder;
 import io.lockstep.codecs.log.Side;
 import io.lockstep.codecs.log.SubmitOrdersEncoder;
 import io.lockstep.codecs.log.TimeInForce;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.process.ProcessClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,6 +81,27 @@ public final class RecordedLog {
         }
     }
 
+    /** Writes a log with only the filled order, for a perpetual in contracts of 10 BASE. */
+    public static void recordContracts(Path dataDir) throws IOException {
+        try (OneMember cluster = new OneMember(dataDir)) {
+            final Client feed = cluster.client("feed", FEED_SOURCE);
+            final Client operator = cluster.client("operator", OPERATOR_SOURCE);
+            final Client gateway = cluster.client("gateway-1", GATEWAY_SOURCE);
+            feed.carryOut(
+                    PlainInstrument.encode(feed.begin(new InstrumentDefinedEncoder()), FIRST_SHARD, "BASE", 1_000_000)
+                            .venue(Venue.BINANCE_USDM)
+                            .kind(InstrumentKind.LINEAR_PERPETUAL)
+                            .contractUnits(1_000_000_000));
+            defineShard(FIRST_SHARD, feed, operator);
+            gateway.carryOut(
+                    gateway.begin(new LeaseRequestEncoder()).accountId(ACCOUNT).gatewayId(1));
+            submit(FIRST_SHARD, operator);
+            fill(gateway);
+            operator.carryOut(operator.begin(new CheckpointRequestEncoder()));
+            cluster.await(() -> cluster.member().state().agreed() >= 1, "the checkpoint is reported");
+        }
+    }
+
     /** Starts the member of a recorded log again, and does something beside it while it writes quotes as fast as it can. */
     public static <T> T whileWriting(Path dataDir, Callable<T> beside) throws IOException {
         try (OneMember cluster = new OneMember(dataDir);
@@ -107,6 +130,10 @@ public final class RecordedLog {
     /** Instrument and shard have one number. */
     static void define(int id, Client feed, Client operator) {
         feed.carryOut(PlainInstrument.encode(feed.begin(new InstrumentDefinedEncoder()), id, "BASE", 1_000_000));
+        defineShard(id, feed, operator);
+    }
+
+    private static void defineShard(int id, Client feed, Client operator) {
         operator.carryOut(operator.begin(new ShardDefinedEncoder())
                 .shardId(id)
                 .accountId(ACCOUNT)

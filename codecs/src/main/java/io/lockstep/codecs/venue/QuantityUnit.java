@@ -57,4 +57,10 @@ public record QuantityUnit(BigDecimal size, String asset) {
     public String shortText(String quantity) {
         return isCoins() ? quantity : text(new BigDecimal(quantity));
     }
+
+    /** "40 contracts of 0.01 BTC (0.4 BTC)", or "0.4 BTC": for limits, which are set in the exchange's unit. */
+    public String limitText(String quantity) {
+        return quantity + " " + label()
+                + (isCoins() ? "" : " (" + coins(new BigDecimal(quantity)).toPlainString() + " " + coin() + ")");
+    }
 }

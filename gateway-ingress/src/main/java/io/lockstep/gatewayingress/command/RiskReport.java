@@ -6,6 +6,7 @@ import io.lockstep.codecs.outbox.RiskLimit;
 import io.lockstep.codecs.outbox.Scope;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
+import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
@@ -209,6 +210,10 @@ final class RiskReport {
         final Directory.Shard shard = kind == Scope.SHARD ? directory.findShard(id) : null;
         if (value < 0) {
             return "none";
+        }
+        if (shard != null && limit.name().endsWith("_LOTS")) {
+            return QuantityUnit.ofLabel(shard.quantities().symbol())
+                    .limitText(shard.quantities().number(value));
         }
         return (shard == null ? Unit.of(limit.name()) : Unit.of(limit.name(), shard.quantities(), "")).format(value);
     }

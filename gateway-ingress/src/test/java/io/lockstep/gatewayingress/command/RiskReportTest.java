@@ -157,4 +157,30 @@ final class RiskReportTest {
                         "NOT YET compared",
                         "backup.md#resume-trading");
     }
+
+    @Test
+    void shouldPrintALimitOfContractsInCoinsToo() {
+        final Directory.Shard swap = new Directory.Shard(
+                3,
+                "BTC-USDT-SWAP.okx#0",
+                1,
+                0,
+                0,
+                PositionSide.NET,
+                Unit.amount(-1, "USDT"),
+                Unit.amount(-2, "contracts of 0.01 BTC"),
+                "BTC",
+                "USDT");
+        final ScopeStatus scope = new ScopeStatus(
+                Scope.SHARD,
+                3,
+                TradingState.ACTIVE,
+                StateCause.NULL_VAL,
+                MarketOrigin.NULL_VAL,
+                Map.of(RiskLimit.MAX_ORDER_LOTS, 4_050L));
+        final RiskStatus status = new RiskStatus(List.of(scope), List.of(), false, List.of());
+
+        assertThat(new RiskReport(new Directory(List.of(swap), List.of(), 6, 6), status).all())
+                .contains(" 40.5 contracts of 0.01 BTC (0.405 BTC)\n");
+    }
 }

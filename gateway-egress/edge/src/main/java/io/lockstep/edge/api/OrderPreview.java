@@ -163,7 +163,10 @@ final class OrderPreview {
     /** Empty where the number is only a yes or no. */
     private static String text(Check check, long value, Instrument instrument) {
         return switch (check.unit()) {
-            case LOTS -> Decimal.quantity(instrument, value) + " " + Names.quantityUnit(instrument);
+            case LOTS ->
+                Names.spec(instrument)
+                        .quantityUnit()
+                        .limitText(Decimal.quantity(instrument, value).toString());
             case PRICE -> Decimal.price(instrument, value).text();
             case HALF_TICKS -> Decimal.price(instrument, value / 2).text();
             case QUOTE, SETTLE, PAYMENT ->

@@ -25,7 +25,7 @@ function unscaled(units, digits) {
 }
 
 /** @param {string | undefined} text */
-const isNumber = (text) => /^-?\d+(\.\d+)?$/.test(text ?? '');
+export const isNumber = (text) => /^-?\d+(\.\d+)?$/.test(text ?? '');
 
 /**
  * An amount for people: thousands set apart, so many decimals, and more where it would look like nothing, as little of a BTC does.

@@ -1,7 +1,7 @@
 // @ts-check
 // The cell's state, kept up to date by the stream, and the functions that send commands.
 import { confirmed } from './dialogs.js';
-import { exact, product, scopeName, words } from './format.js';
+import { exact, isNumber, product, scopeName, words } from './format.js';
 
 /**
  * @typedef {{id: number, kind: 'good' | 'bad' | 'waits', text: string, more?: string}} Note
@@ -40,6 +40,21 @@ export const contractOf = (name) => cell.figures.summary?.data.quotes.find((each
 export function inCoins(quantity, name) {
   const contract = contractOf(name);
   return quantity && contract?.coinsPerContract ? `${product(quantity, contract.coinsPerContract)} ${contract.coin}` : exact(quantity);
+}
+
+/** The coins in a number of contracts; empty if there is nothing to convert. @param {string | undefined} typed @param {string} name of a shard */
+export function coinEquivalent(typed, name) {
+  const quantity = typed?.trim().replace(/^\./, '0.');
+  return contractOf(name) && isNumber(quantity) ? inCoins(quantity, name) : '';
+}
+
+/** Like {@link coinEquivalent}, for a limit's value. @param {Api<'LimitUsage'>} limit */
+export const limitInCoins = ({ limit, shard, value }) => (shard && limit.endsWith('_LOTS') ? coinEquivalent(value, shard) : '');
+
+/** @param {Api<'LimitUsage'>} limit @returns {string} such as "0.1 of 0.4 BTC" */
+export function limitUse(limit) {
+  const coins = limitInCoins(limit);
+  return coins ? `${inCoins(limit.used, limit.shard ?? '')} of ${coins}` : `${limit.used} of ${limit.value} ${limit.unit}`;
 }
 
 const HALT_ALL_CELLS = 'POST /v1/kills {}';

@@ -2,7 +2,7 @@
 import { closePosition } from '../actions.js';
 import { exact, marketOf, sign } from '../format.js';
 import { html } from '../lib.js';
-import { inCoins, isOld, may } from '../live.js';
+import { inCoins, isOld, limitUse, may } from '../live.js';
 import { Profit, Use } from '../parts.js';
 
 /** @param {Api<'PositionOwner'>} owner */
@@ -25,7 +25,7 @@ export function Positions({ positions, limits }) {
       return html`<tr key=${each.shard}>
         <td>${marketOf(each.shard)}${each.owners.some((one) => one.problem) && html`<div><strong class="state bad">Unprotected</strong></div>`}</td><td class="wide">${each.account}</td>
         <td class="num" title="${each.quantity} ${each.quantityAsset}">${exact(each.coins)} <small class="wide">${each.coin}</small></td>
-        ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit}, including open orders" />`}</td>`}
+        ${limits && html`<td class="wide">${limit?.used && html`<${Use} used=${limit.used} of=${limit.value} text="${limitUse(limit)}, including open orders" />`}</td>`}
         <td class="num wide">${exact(each.averagePrice)}${each.margin?.liquidationPrice && html`<div class=${each.margin.isStopBeyondLiquidation ? 'down' : 'dim'}
           title=${`${each.margin.mode} margin, leverage ${each.margin.leverage}`}>liquidation ${exact(each.margin.liquidationPrice)}${each.margin.isStopBeyondLiquidation && ', before the stop'}</div>`}</td>
         <td class="wide wrap">${each.owners.map((one) => html`<div title=${one.problem}><small>${one.owner === 'unassigned' ? 'Manual' : one.owner}${each.owners.length > 1 && ` ${inCoins(one.quantity, each.shard)}`}: ${stopText(one)}${backstopText(one, each.shard)}</small></div>`)}</td>

@@ -3,7 +3,7 @@ import { haltEverything } from '../actions.js';
 import { confirmed } from '../dialogs.js';
 import { label, scopeName } from '../format.js';
 import { html } from '../lib.js';
-import { call, cell, changed, command, may } from '../live.js';
+import { call, cell, changed, command, limitInCoins, limitUse, may } from '../live.js';
 import { Editable, Fetched, Panel, Select, Use } from '../parts.js';
 import { ScopeState } from '../states.js';
 
@@ -53,9 +53,10 @@ function Limit({ limit }) {
   const save = (/** @type {string} */ value) =>
     command(what, 'PUT', '/v1/limits', { ...scope(limit), limit: limit.limit, ...(value === 'none' ? { remove: true } : { value }) });
   return html`<li><span title=${limit.meaning}>${label(limit.limit)}</span>
-    ${limit.used !== undefined && html`<${Use} used=${limit.used} of=${limit.value} text="${limit.used} of ${limit.value} ${limit.unit} used" />`}
+    ${limit.used !== undefined && html`<${Use} used=${limit.used} of=${limit.value} text="${limitUse(limit)} used" />`}
     <${Editable} id="${limit.scope}/${limit.limit}" label=${what} value=${limit.value} unit=${limit.unit} mayEdit=${may('risk')} onSave=${save}
-      hint="${limit.limit}: ${limit.meaning}. Enter none to remove an optional limit." /></li>`;
+      hint="${limit.limit}: ${limit.meaning}. Enter none to remove an optional limit." />
+    ${limitInCoins(limit) && html`<small>= ${limitInCoins(limit)}</small>`}</li>`;
 }
 
 /** @param {{limits: Api<'LimitUsage'>[]}} props a panel for each scope that has limits */

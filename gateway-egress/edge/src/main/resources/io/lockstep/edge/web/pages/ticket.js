@@ -2,7 +2,7 @@
 import { CheckList } from '../checks.js';
 import { accountOf, amount, exact, words } from '../format.js';
 import { Component, html } from '../lib.js';
-import { call, cell, command, explain, may } from '../live.js';
+import { call, cell, coinEquivalent, command, explain, may } from '../live.js';
 import { Choice, Select } from '../parts.js';
 import { describe, EXTRAS, FIELDS, fieldsOf, isComplete, isPriced, requestOf, TYPES } from './order-form.js';
 
@@ -78,7 +78,9 @@ export class Ticket extends Component {
     this.isSending = true;
     this.setState({});
     const order = this.order();
-    const text = describe(order, this.position().quantityAsset);
+    const { shard, quantityAsset } = this.position();
+    const coins = coinEquivalent(this.state.values.quantity, shard);
+    const text = describe(order, coins ? `${quantityAsset} (${coins})` : quantityAsset);
     const { data } = await command(`Order to ${text}`, 'POST', '/v1/orders', order, (response) => `Order ${response.order} placed: ${text}`);
     this.isSending = false;
     this.write('quantity', data?.outcome === 'done' ? '' : this.state.values.quantity);
@@ -89,7 +91,8 @@ export class Ticket extends Component {
     const [label, unit] = FIELDS[name];
     const isWrong = this.state.problem?.field === name;
     const shown = { base: this.position().quantityAsset, quote: this.props.quote.quoteAsset }[unit] ?? unit;
-    return html`<label key=${name} class=${isWrong ? 'wrong' : ''}>${label}
+    const coins = unit === 'base' ? coinEquivalent(this.state.values[name], this.position().shard) : '';
+    return html`<label key=${name} class=${isWrong ? 'wrong' : ''}>${coins ? `${label} = ${coins}` : label}
       <span><input inputmode="decimal" autocomplete="off" name=${name} value=${this.state.values[name] ?? ''} aria-invalid=${isWrong}
         onInput=${(/** @type {FieldEvent} */ event) => this.write(name, event.target.value)} /><small>${shown}</small></span></label>`;
   }
