@@ -144,11 +144,12 @@ final class EngineRulesTest {
     /** Levels 9 and 10 share one set of exit rules, and differ only at these places. */
     @Test
     void shouldAddNoDifferenceBetweenTheLevelsOfTodaysExitRules() {
-        final Set<String> checks = Set.of("TradeEnds.apply", "ExitRules.endTrades", "ExitRules.separateMoney");
+        final Set<String> checks = Set.of(
+                "TradeEnds.apply", "ExitRules.endTrades", "ExitRules.separateMoney", "ShardOwners.countWaitingEntries");
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(16);
+                .hasSize(17);
     }
 
     @Test

@@ -97,14 +97,18 @@ final class Claims {
                 : heldLots - inFlightLots(shard, ownerId, side) - restingLots(shard, ownerId, side);
     }
 
-    /** What an owner's working orders may add to the position that a side closes. */
+    /** What an owner's entries may add to the position that a side closes. One that waits for its leverage reserves nothing yet. */
     static long enteringLots(Shard shard, int ownerId, Side side) {
-        if (shard.exposure().workingLots(side.opposite()) == 0) {
+        final boolean countsWaiting =
+                shard.leverageRequest().isPending() && shard.owners().countWaitingEntries();
+        if (shard.exposure().workingLots(side.opposite()) == 0 && !countsWaiting) {
             return 0;
         }
         long lots = 0;
         for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
-            lots += isOf(order, ownerId, side.opposite()) && !order.role().reduces() ? order.reservedLots() : 0;
+            if (isOf(order, ownerId, side.opposite()) && !order.role().reduces()) {
+                lots += countsWaiting && order.isReady() ? order.leavesLots() : order.reservedLots();
+            }
         }
         return lots;
     }

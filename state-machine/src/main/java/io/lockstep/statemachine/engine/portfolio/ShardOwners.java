@@ -31,6 +31,11 @@ public final class ShardOwners {
         return levels.has(Behaviour.OWNED_POSITIONS);
     }
 
+    /** Whether an entry that waits for its leverage counts as open when exits are assigned and sized. */
+    public boolean countWaitingEntries() {
+        return levels.has(Behaviour.ENDED_TRADES);
+    }
+
     /** The strategies follow by {@link Owner#next}. */
     public Owner operator() {
         return operator;
