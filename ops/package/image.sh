@@ -3,9 +3,9 @@
 # the C library come from this machine. Sourced by the package build.
 # shellcheck disable=SC2154
 
-# What the launcher, the chart's scripts, the Compose file and `kubectl cp` need.
-image_programs=(awk bash cat chmod cmp cp cut dirname env getent grep head id locale ls mkdir mktemp mv openssl readlink rm sed sleep
-    sort tar timeout touch uname)
+# What the launcher, the supervisor, the chart's scripts, the Compose file and `kubectl cp` need.
+image_programs=(awk bash cat chmod cmp cp cut dirname env getent grep head id locale ls mkdir mktemp mv openssl readlink rm sed setsid
+    sh sleep sort tar timeout touch uname)
 image_user=10001
 image_python=(python=3.14 pandas ta-lib pip)
 
