@@ -78,6 +78,15 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
         if (endangersTrade(shard, change)) {
             return RejectReason.IN_USE;
         }
+        final Shard other = SharedLeverage.otherSide(state.shards(), shard);
+        if (other != null && (SharedLeverage.hasStrategyRequest(shard) || SharedLeverage.hasStrategyRequest(other))) {
+            applyTo(other, change); // a strategy's request is on both sides, and would compete with this one
+        }
+        applyTo(shard, change);
+        return RejectReason.NONE;
+    }
+
+    private void applyTo(Shard shard, TermsChange.Leverage change) {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             // A strategy keeps a request that risks less, and repeats it with its next entry.
             if (owner.leverage() != 0
@@ -88,7 +97,6 @@ public final class LeverageDesk implements PortfolioAgenda.LeverageRequests {
         begin(shard, change.mode(), change.leverage());
         send(shard);
         releaseEntries(shard);
-        return RejectReason.NONE;
     }
 
     /**

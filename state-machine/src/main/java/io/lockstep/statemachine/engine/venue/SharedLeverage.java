@@ -37,6 +37,16 @@ public final class SharedLeverage {
         return isUsedByOthers(shard, ownerId) || (other != null && isUsedByOthers(other, ownerId));
     }
 
+    /** False below behaviour level 10, where owners keep no request. */
+    static boolean hasStrategyRequest(Shard shard) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+            if (owner.leverage() != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** In hedge mode, the other shard of the same symbol and account. */
     static @Nullable Shard otherSide(Slots<Shard> shards, Shard shard) {
         for (int id = 0; shard.positionSide() != PositionSide.NET && id < shards.end(); id++) {
