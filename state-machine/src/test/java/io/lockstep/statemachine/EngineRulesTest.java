@@ -149,7 +149,7 @@ final class EngineRulesTest {
 
         assertThat(CLASSES.stream().flatMap(type -> type.getMethodCallsFromSelf().stream()))
                 .filteredOn(call -> checks.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-                .hasSize(17);
+                .hasSize(18);
     }
 
     @Test

@@ -180,9 +180,8 @@ final class ExitSender {
         } else if (openingLots > 0 && reason != RejectReason.NO_GATEWAY && reason != RejectReason.STALE_BOOK) {
             exit.purpose().setExtraLots(0);
             return true;
-        } else if ((reason == RejectReason.PRICE_COLLAR || reason == RejectReason.PRICE_BAND)
-                && TriggerList.isMarketable(exit)) {
-            return dropLimit(exit); // the market is far better than its limit
+        } else if (blocksOnlyLimitOrder(exit, reason) && TriggerList.isMarketable(exit)) {
+            return dropLimit(exit);
         } else if (reason != RejectReason.QUANTITY_BELOW_MINIMUM && reason != RejectReason.NOTIONAL_BELOW_MINIMUM) {
             pause(exit, reason, SECOND_NS);
         } else if (lots < closingLots) {
@@ -198,6 +197,16 @@ final class ExitSender {
             pause(exit, reason, SECOND_NS);
         }
         return false;
+    }
+
+    /** Rule 8: the market is far better than its limit, or it is a resting target, which the risk checks do not exempt as an exit. */
+    private boolean blocksOnlyLimitOrder(SyntheticOrder exit, RejectReason reason) {
+        return switch (reason) {
+            case PRICE_COLLAR, PRICE_BAND -> true;
+            case OPEN_ORDERS, ORDER_RATE, SELF_TRADE, NOTIONAL_ABOVE_MAXIMUM ->
+                exit.terms().type() == OrderType.LIMIT && ends.apply();
+            default -> false;
+        };
     }
 
     private long partLots(SyntheticOrder exit) {
