@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -46,6 +47,10 @@ final class MonthCell implements AutoCloseable {
     private final List<StrictExchange> exchanges = new ArrayList<>();
 
     private final List<GatewayPair> gateways = new ArrayList<>();
+
+    /** That of the first account, while it runs. */
+    private @Nullable MonthGateway gateway;
+
     private boolean isSlow;
 
     MonthCell(Venue market, int symbols, long responseNs, Path directory, @Nullable Consumer<String> story) {
@@ -98,20 +103,22 @@ final class MonthCell implements AutoCloseable {
 
     void startGateway(boolean isOther) {
         gateways.getFirst().start(isOther);
+        gateway = gateways.getFirst().running();
     }
 
     List<String> shutDownGateway(GracefulShutdown.Policy policy) {
-        final List<String> warnings = gateways.getFirst().running().shutDown(policy, this::tick);
+        final List<String> warnings = Objects.requireNonNull(gateway).shutDown(policy, this::tick);
         killGateway();
         return warnings;
     }
 
     void killGateway() {
         gateways.getFirst().kill();
+        gateway = null;
     }
 
     AccountGateway gateway() {
-        return gateways.getFirst().running().account;
+        return Objects.requireNonNull(gateway).account;
     }
 
     /** A round trip then takes about a second. */
