@@ -97,7 +97,7 @@ final class Claims {
                 : heldLots - inFlightLots(shard, ownerId, side) - restingLots(shard, ownerId, side);
     }
 
-    /** What an owner's entries may add to the position that a side closes. One that waits for its leverage reserves nothing yet. */
+    /** The open entry quantity for the owner's position that a side closes. An entry with a pending leverage request has no reservation. */
     static long enteringLots(Shard shard, int ownerId, Side side) {
         final boolean countsWaiting =
                 shard.leverageRequest().isPending() && shard.owners().countWaitingEntries();
