@@ -170,7 +170,10 @@ final class HedgeChecker {
         final long nowNs = cell.time.nowNs();
         final long afterUnits = Math.abs(imbalanceUnits + trade.units());
         final boolean unbalances = afterUnits > Math.max(Math.abs(imbalanceUnits), toleratedUnits());
-        if (trade.ownerId() != HedgeOwners.OWNER) {
+        if (trade.units() == 0) {
+            onDisturbance(false); // until it is booked, the operator's trade shows in the leg's units
+            return;
+        } else if (trade.ownerId() != HedgeOwners.OWNER) {
             followsUntilNs = unbalances
                             && Math.abs(imbalanceUnits) <= toleratedUnits()
                             && balanced.ns > SECOND

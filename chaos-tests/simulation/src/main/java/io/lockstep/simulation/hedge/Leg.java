@@ -56,7 +56,7 @@ final class Leg {
     /** Whether it has traded during the current disconnection. Two such fills can cancel out. */
     private boolean mayLackFills;
 
-    /** A trade in the venue's ledger. Its units are signed, and net of a fee in the coin. */
+    /** A trade in the venue's ledger. Its units are signed, and net of a fee in the coin and of the operator's part. */
     record Trade(int ownerId, long units, long cashUnits, long acceptedNs, boolean isMaker) {}
 
     Leg(int id, HedgePlan.LegRules rules, long seed, VirtualTime time, MonthLog log, Path directory) {
@@ -177,7 +177,7 @@ final class Leg {
             if (ownerId != HedgeOwners.MAKER) {
                 return new Trade(
                         ownerId,
-                        units,
+                        ownerId == HedgeOwners.OWNER ? units : beyondOperator(units),
                         -trade.side().sign() * trade.quoteUnits() - cashFee,
                         order.acceptedNs(),
                         trade.isMaker());
@@ -187,12 +187,20 @@ final class Leg {
         return null;
     }
 
+    /** By rule 2 of {@code stops.md}, the operator's and the exchange's trades reduce the operator's position first. */
+    private long beyondOperator(long units) {
+        return units + Math.clamp(operatorUnits(), Math.min(0, -units), Math.max(0, -units));
+    }
+
+    /** A trade in the app can also open a position, which goes to the suspense account. */
+    private long operatorUnits() {
+        final long suspenseUnits = hasOutsideTrade ? shard().owners().suspenseUnits() : 0;
+        return (shard().owners().operator().position().units() + suspenseUnits) * rules.multiple();
+    }
+
     /** The venue's position, without the market maker's fills and what the operator has taken over. */
     long units() {
-        // A trade in the app can also open a position, which goes to the suspense account.
-        final long operatorUnits = shard().owners().operator().position().units()
-                + (hasOutsideTrade ? shard().owners().suspenseUnits() : 0);
-        return (exchange.heldUnits(0) - operatorUnits) * rules.multiple() - makerUnits;
+        return exchange.heldUnits(0) * rules.multiple() - operatorUnits() - makerUnits;
     }
 
     long unrealisedUnits(long ticks) {
