@@ -41,6 +41,7 @@ final class Balancer {
                     position.first().isFlat() ? 0 : position.first().units();
             position.retarget(Math.clamp(position.targetUnits, Math.min(0, heldUnits), Math.max(0, heldUnits)));
             position.coolDown();
+            position.hasFollowed = true;
             position.isFollowing = isReduced
                     || isImbalanced
                     || !position.isIdle()
@@ -87,8 +88,10 @@ final class Balancer {
             return;
         }
         final Side side = side(position);
-        final long secondLots =
-                second.nearestLots(side, units, position.isFollowing || Math.abs(first.units()) < first.minUnits());
+        final boolean onlyReduces = position.isFollowing
+                || (position.hasFollowed && units <= position.toleratedUnits())
+                || Math.abs(first.units()) < first.minUnits();
+        final long secondLots = second.nearestLots(side, units, onlyReduces);
         if (secondLots > 0 && position.referenceTicks == 0) {
             position.referenceTicks = second.touchTicks(side);
         }

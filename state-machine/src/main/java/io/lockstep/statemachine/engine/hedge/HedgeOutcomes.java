@@ -35,6 +35,9 @@ final class HedgeOutcomes {
         if (order.hedgeRole() != HedgeRole.NONE || isHedgedOrder(position, order)) {
             leg.knownUnits = leg.units();
             leg.clearFailures();
+            if (leg == position.first() && order.side().sign() * leg.units() > 0) {
+                position.hasFollowed = false;
+            }
         }
         if (order.hedgeRole() == HedgeRole.HEDGE && leg == position.second() && position.referenceTicks > 0) {
             final Instrument instrument = order.shard().instrument();

@@ -42,6 +42,7 @@ public final class HedgeValues {
         position.isLeaving = visitor.visit(position.isLeaving ? 1 : 0) != 0;
         position.isNearLiquidation = visitor.visit(position.isNearLiquidation ? 1 : 0) != 0;
         position.isFollowing = visitor.visit(position.isFollowing ? 1 : 0) != 0;
+        position.hasFollowed = visitor.visit(position.hasFollowed ? 1 : 0) != 0;
         position.isSuspended = visitor.visit(position.isSuspended ? 1 : 0) != 0;
         position.isSecondBlocked = visitor.visit(position.isSecondBlocked ? 1 : 0) != 0;
         position.obstacle = REASONS[(int) visitor.visit(position.obstacle.ordinal())];

@@ -56,6 +56,9 @@ public final class HedgedPosition {
     /** A leg was reduced from outside, so only reductions may restore the balance. */
     boolean isFollowing;
 
+    /** Following can leave a tolerated imbalance, which is not bought back until the first leg grows again. */
+    boolean hasFollowed;
+
     boolean isSuspended;
     boolean isSecondBlocked;
     RejectReason obstacle = RejectReason.NONE;
