@@ -5,7 +5,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Gives an account's lease up after 10 s without a venue connection, until there is one again. The engine then shows that the stops
- * cannot work, and another gateway may take over.
+ * cannot work, and another gateway may take over. It requests no lease without a connection, because the engine would then start
+ * slices that this account cannot hedge.
  */
 public final class WhileConnected implements Election {
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -36,7 +37,7 @@ public final class WhileConnected implements Election {
 
     @Override
     public boolean mayAsk() {
-        return !isCutOff && election.mayAsk();
+        return isConnected.getAsBoolean() && election.mayAsk();
     }
 
     @Override
