@@ -149,8 +149,6 @@ public final class ForkedCell {
         final StrategyPortfolio to = simulated.slot().portfolio();
         if (from != null && to != null) {
             PortfolioCopy.copy(from, to);
-            PortfolioCopy.copyHedges(
-                    from, simulated.slot().context().host(), cell.engine().shards());
         } else if (from != null || to != null) {
             throw new IllegalArgumentException(
                     "a portfolio strategy and a tick strategy cannot replace each other: use the API of the live version");
@@ -159,6 +157,7 @@ public final class ForkedCell {
             IntStream.range(0, memory.size())
                     .forEach(i -> simulated.slot().context().memory().restore(i, memory.get(i)));
         }
+        PortfolioCopy.copyHedges(live.slot().strategyId(), live.slot().shards(), simulated.slot().context().host(), cell.engine().shards());
     }
 
     /** Supplies the bars that the live version lacks, and applies the shards' live limits. To be called before the start. */

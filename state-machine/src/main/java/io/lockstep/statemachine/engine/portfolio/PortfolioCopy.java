@@ -10,15 +10,16 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
 public final class PortfolioCopy {
     private PortfolioCopy() {}
 
-    /** To be called after {@link #copy}. */
-    public static void copyHedges(StrategyPortfolio from, PortfolioHost to, Slots<Shard> shards) {
-        for (PortfolioLeg leg : from.legs()) {
-            final HedgedPosition original = leg.hedge();
+    /** Copies the hedged positions of a portfolio, after {@link #copy}, or of a tick strategy. */
+    public static void copyHedges(int ownerId, Slots<Shard> from, PortfolioHost to, Slots<Shard> shards) {
+        for (int i = 0; i < from.end(); i++) {
+            final HedgedPosition original = from.get(i).owners().hedge(ownerId);
+            final Shard first = shards.find(from.get(i).shardId());
             final Shard second = original == null
                     ? null
                     : shards.find(original.second().shard().shardId());
-            if (original != null && second != null && original.first().shard() == leg.shard()) {
-                final HedgedPosition copy = to.openHedge(shards.get(leg.shard().shardId()), second);
+            if (original != null && first != null && second != null && original.first().shard() == from.get(i)) {
+                final HedgedPosition copy = to.openHedge(first, second);
                 for (HedgeSetting setting : HedgeSetting.values()) {
                     copy.set(setting, original.get(setting));
                 }
