@@ -157,7 +157,11 @@ public final class ForkedCell {
             IntStream.range(0, memory.size())
                     .forEach(i -> simulated.slot().context().memory().restore(i, memory.get(i)));
         }
-        PortfolioCopy.copyHedges(live.slot().strategyId(), live.slot().shards(), simulated.slot().context().host(), cell.engine().shards());
+        PortfolioCopy.copyHedges(
+                live.slot().strategyId(),
+                live.slot().shards(),
+                simulated.slot().context().host(),
+                cell.engine().shards());
     }
 
     /** Supplies the bars that the live version lacks, and applies the shards' live limits. To be called before the start. */

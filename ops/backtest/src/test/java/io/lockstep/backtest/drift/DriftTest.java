@@ -21,9 +21,14 @@ import io.lockstep.commands.SetLeverage;
 import io.lockstep.events.decode.EngineUnits;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.feed.FeedInstrument;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgeSetting;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
+import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.strategyapi.Bars;
@@ -32,11 +37,6 @@ import io.lockstep.strategyapi.Portfolio;
 import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
-import io.lockstep.gatewayingress.command.CellConfig;
-import io.lockstep.statemachine.engine.Shard;
-import io.lockstep.statemachine.engine.hedge.HedgeSetting;
-import io.lockstep.statemachine.engine.hedge.HedgedPosition;
-import io.lockstep.statemachine.engine.strategy.Strategy;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -208,8 +208,11 @@ final class DriftTest {
 
     @Test
     void shouldContinueWithATickStrategysHedgedTarget() throws IOException {
-        final List<FeedInstrument> legs = List.of(TrialCell.instrument(0, "BTCUSDT"), TrialCell.instrument(1, "BTCUSDT.usdm"));
-        final CellConfig config = new CellConfig(List.of(), PlainCell.portfolio(legs, "s", "s", SECOND_NS).shards(),
+        final List<FeedInstrument> legs =
+                List.of(TrialCell.instrument(0, "BTCUSDT"), TrialCell.instrument(1, "BTCUSDT.usdm"));
+        final CellConfig config = new CellConfig(
+                List.of(),
+                PlainCell.portfolio(legs, "s", "s", SECOND_NS).shards(),
                 List.of(new CellConfig.Strategy(1, "s", "s", List.of(0, 1), true, Map.of())));
         final StrategyFactory hedger = (_, context) -> new Strategy() {
             @Override
@@ -217,14 +220,22 @@ final class DriftTest {
                 context.hedge().target(200_000).set(HedgeSetting.SLICES, 7);
             }
         };
-        cell = new PaperCell(nowNs, new PaperCell.Settings(legs, config, FREE, new Latency(FAST, 1), Map.of("USDT", 10_000 * 100_000_000L)), hedger);
+        cell = new PaperCell(
+                nowNs,
+                new PaperCell.Settings(legs, config, FREE, new Latency(FAST, 1), Map.of("USDT", 10_000 * 100_000_000L)),
+                hedger);
         cell.market().feedState(0, FeedState.SYNCED);
         bar(100, WAIT);
 
-        fork = new ForkedCell(strategy(), new ForkedCell.Version("s", List.of(0, 1), hedger, Map.of()), PerExchange.all(FREE), PerExchange.all(FAST));
+        fork = new ForkedCell(
+                strategy(),
+                new ForkedCell.Version("s", List.of(0, 1), hedger, Map.of()),
+                PerExchange.all(FREE),
+                PerExchange.all(FAST));
         fork.start(nowNs, simulated.listener());
 
-        final HedgedPosition copy = Objects.requireNonNull(fork.strategy().context().shard().owners().hedge(fork.strategy().strategyId()));
+        final HedgedPosition copy = Objects.requireNonNull(
+                fork.strategy().context().shard().owners().hedge(fork.strategy().strategyId()));
         assertThat(copy.targetLots()).isEqualTo(200_000);
         assertThat(copy.get(HedgeSetting.SLICES)).isEqualTo(7);
     }

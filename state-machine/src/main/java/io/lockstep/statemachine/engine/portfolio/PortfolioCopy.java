@@ -18,7 +18,10 @@ public final class PortfolioCopy {
             final Shard second = original == null
                     ? null
                     : shards.find(original.second().shard().shardId());
-            if (original != null && first != null && second != null && original.first().shard() == from.get(i)) {
+            if (original != null
+                    && first != null
+                    && second != null
+                    && original.first().shard() == from.get(i)) {
                 final HedgedPosition copy = to.openHedge(first, second);
                 for (HedgeSetting setting : HedgeSetting.values()) {
                     copy.set(setting, original.get(setting));

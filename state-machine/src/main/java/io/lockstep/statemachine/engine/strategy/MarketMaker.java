@@ -14,7 +14,11 @@ import io.lockstep.statemachine.engine.order.SyntheticOrder;
  * quotes around that, as long as the word is fresh.
  */
 public final class MarketMaker implements Strategy {
+    private static final long SIGNAL_TIMEOUT_NS = 1_000_000_000L;
+
     private final StrategyContext context;
+    private final boolean requestsSignal;
+    private final long[] signalInputs = new long[4];
     private final Parameter quantityLots;
     private final Parameter halfSpreadPpm;
     private final Parameter requotePpm;
@@ -30,8 +34,9 @@ public final class MarketMaker implements Strategy {
     private final Variable bidQuotedNs;
     private final Variable askQuotedNs;
 
-    MarketMaker(StrategyContext context) {
+    MarketMaker(StrategyContext context, boolean requestsSignal) {
         this.context = context;
+        this.requestsSignal = requestsSignal;
         quantityLots = context.parameter("quantityLots", 1, 1, Long.MAX_VALUE / 4);
         halfSpreadPpm = context.parameter("halfSpreadPpm", 100, 0, 100_000);
         requotePpm = context.parameter("requotePpm", 20, 0, 100_000);
@@ -48,6 +53,21 @@ public final class MarketMaker implements Strategy {
 
     @Override
     public void onQuote(Shard shard) {
+        if (requestsSignal) {
+            requestSignal(shard.book());
+        }
+        quoteBothSides(shard);
+    }
+
+    private void requestSignal(Book book) {
+        signalInputs[0] = book.bidTicks();
+        signalInputs[1] = book.bidLots();
+        signalInputs[2] = book.askTicks();
+        signalInputs[3] = book.askLots();
+        signalPpm.request(SIGNAL_TIMEOUT_NS, signalInputs);
+    }
+
+    private void quoteBothSides(Shard shard) {
         quote(shard, Side.BUY, bidOrder, bidQuotedNs);
         quote(shard, Side.SELL, askOrder, askQuotedNs);
     }
@@ -55,7 +75,7 @@ public final class MarketMaker implements Strategy {
     @Override
     public void onCalculation(Calculation calculation) {
         if (context.shard().book().twiceMidTicks() > 0) {
-            onQuote(context.shard());
+            quoteBothSides(context.shard());
         }
     }
 

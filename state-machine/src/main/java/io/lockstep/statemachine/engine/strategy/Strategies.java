@@ -12,6 +12,9 @@ public final class Strategies {
     private static final String MARKET_MAKER = "market-maker";
     private static final String MOMENTUM = "momentum";
 
+    /** A kind and not a parameter, because another parameter would change the state hashes of released levels. */
+    private static final String MARKET_MAKER_SIGNAL = "market-maker-signal";
+
     /** The kind of every retired strategy. No definition can name it. */
     public static final String RETIRED = "retired";
 
@@ -36,7 +39,10 @@ public final class Strategies {
 
     /** Whether a kind comes with the engine, wherever it may trade. */
     public static boolean isIncluded(String kind) {
-        return kind.equals(MARKET_MAKER) || kind.equals(MOMENTUM) || PairStrategy.isKind(kind);
+        return kind.equals(MARKET_MAKER)
+                || kind.equals(MARKET_MAKER_SIGNAL)
+                || kind.equals(MOMENTUM)
+                || PairStrategy.isKind(kind);
     }
 
     /** @return null for a kind that does not exist, or that needs another leg than there is */
@@ -48,7 +54,10 @@ public final class Strategies {
             return context.has(Behaviour.HOOKS) ? new HookStrategy(context) : null;
         }
         if (kind.equals(MARKET_MAKER)) {
-            return new MarketMaker(context);
+            return new MarketMaker(context, false);
+        }
+        if (kind.equals(MARKET_MAKER_SIGNAL)) {
+            return context.has(Behaviour.TICK_CALCULATIONS) ? new MarketMaker(context, true) : null;
         }
         return kind.equals(MOMENTUM) ? new Momentum(context) : PairStrategy.create(kind, context);
     }
