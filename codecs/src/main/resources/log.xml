@@ -179,6 +179,13 @@
         <field name="marketHasMaxNotional" id="9" type="uint8" description="Not 0 if the maximum notional applies to market orders."/>
     </sbe:message>
 
+    <sbe:message name="FinerStepSet" id="73" sinceVersion="7" description="The venue's own rules for a market order, if its step is no whole number of lots. They hold until the next InstrumentDefined.">
+        <field name="origin" id="1" type="origin"/>
+        <field name="instrumentId" id="2" type="InstrumentId"/>
+        <field name="step" id="3" type="int64" description="In 10^-12 of a lot."/>
+        <field name="minimum" id="4" type="int64" description="In 10^-12 of a lot."/>
+    </sbe:message>
+
     <sbe:message name="ShardDefined" id="12" description="An account may trade an instrument.">
         <field name="origin" id="1" type="origin"/>
         <field name="shardId" id="2" type="ShardId"/>

@@ -462,6 +462,11 @@
         <field name="ownerId" id="2" type="StrategyId"/>
     </sbe:message>
 
+    <sbe:message name="FinerStepRow" id="146" sinceVersion="4" description="The latest instrument's FinerStepSet. Absent without one.">
+        <field name="stepUnits" id="1" type="Units"/>
+        <field name="minimumUnits" id="2" type="Units"/>
+    </sbe:message>
+
     <sbe:message name="FillFractionsRow" id="145" sinceVersion="4" description="What an order and its latest attempt have filled beyond their whole lots. Absent if that is nothing.">
         <field name="orderId" id="1" type="OrderId"/>
         <field name="orderUnits" id="2" type="Units"/>

@@ -25,10 +25,10 @@ public final class OwnerTags {
         return length + Short.BYTES;
     }
 
-    /** Reads what {@link #append} wrote. */
+    /** Reads what {@link #append} wrote. The eight bytes of a lot fraction may follow it. */
     public static int ofOutput(MessageDecoderFlyweight output) {
         final int length = output.sbeBlockLength();
-        return output.encodedLength() < length + Short.BYTES
+        return (output.encodedLength() - length) % Long.BYTES < Short.BYTES
                 ? ClientOrderId.NO_OWNER
                 : Short.toUnsignedInt(output.buffer().getShort(output.offset() + length, LITTLE_ENDIAN));
     }

@@ -1,10 +1,12 @@
 package io.lockstep.gatewayegress.outbox;
 
+import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.OwnerTags;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.PlaceOrderDecoder;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.statemachine.wire.LotFractions;
 
 /**
  * An attempt to be sent to the venue, once.
@@ -15,6 +17,7 @@ import io.lockstep.codecs.outbox.TimeInForce;
  * @param deadlineNs after this it must not be sent
  * @param causeTimeNs receive time of the market data that led to it; 0 is none
  * @param offsetExit whether it closes its owner's position, although the account's net position may grow
+ * @param lotFraction the quantity beyond {@code quantityLots}, in 10^-12 of a lot
  */
 public record PlaceRequest(
         AttemptId id,
@@ -29,7 +32,8 @@ public record PlaceRequest(
         long committedTimeNs,
         long deadlineNs,
         long causeTimeNs,
-        boolean offsetExit) {
+        boolean offsetExit,
+        long lotFraction) {
     /** A request that is not an offset exit. */
     public PlaceRequest(
             AttemptId id,
@@ -57,7 +61,8 @@ public record PlaceRequest(
                 committedTimeNs,
                 deadlineNs,
                 causeTimeNs,
-                false);
+                false,
+                0);
     }
 
     /** As the engine says it. */
@@ -75,6 +80,16 @@ public record PlaceRequest(
                 m.committedTimeNs(),
                 m.deadlineNs(),
                 m.causeTimeNs(),
-                m.flags().offsetExit());
+                m.flags().offsetExit(),
+                LotFractions.of(m));
+    }
+
+    /** The exact quantity, as a venue reads it. */
+    public String quantity(VenueShard shard) {
+        return lotFraction == 0
+                ? Decimals.plain(quantityLots, shard.quantityExponent())
+                : LotFractions.lots(quantityLots, lotFraction)
+                        .movePointRight(shard.quantityExponent())
+                        .toPlainString();
     }
 }

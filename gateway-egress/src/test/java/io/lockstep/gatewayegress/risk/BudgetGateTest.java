@@ -134,7 +134,8 @@ final class BudgetGateTest {
                 NOW_NS,
                 NOW_NS,
                 0,
-                true);
+                true,
+                0);
 
         assertThat(sends(PERPETUAL, Side.SELL, 4)).isFalse();
         assertThat(gate.refusal(NOW_NS, exit, PERPETUAL)).isNull();

@@ -131,7 +131,8 @@ final class CommandValidatorTest {
     void shouldReportThePartOfAPositionThatStaysOpen() {
         cell.status = new CellQueries.ShardStatus(1_003, 10, Long.MAX_VALUE, 1, 2);
         assertThat(validator.validate(new ClosePosition("0", false)).warnings())
-                .containsExactly("0.00003 BTC stays open, because it is less than the quantity step.");
+                .containsExactly(
+                        "0.00003 BTC stays open, because it is less than the quantity step. It is closed afterwards if the venue can trade it.");
         cell.status = new CellQueries.ShardStatus(-1_500, 10, 10, 1, 2);
         assertThat(validator.validate(new ClosePosition("0", false)).warnings())
                 .singleElement()

@@ -7,9 +7,24 @@ package io.lockstep.gatewayingress.feed;
  * @param sideBands spot's PERCENT_PRICE_BY_SIDE; {@link FeedTerms} has the wider of the two sides
  */
 public record FeedFilters(
-        long minPriceTicks, long maxPriceTicks, MarketOrders marketOrders, SideBands sideBands, AccountCaps caps) {
+        long minPriceTicks,
+        long maxPriceTicks,
+        MarketOrders marketOrders,
+        SideBands sideBands,
+        AccountCaps caps,
+        FinerStep finerStep) {
     public static final FeedFilters NONE = new FeedFilters(
             0, 0, new MarketOrders(0, 0, 0, true, false), new SideBands(0, 0, 0, 0), new AccountCaps(0, 0, 0, 0));
+
+    public FeedFilters(
+            long minPriceTicks, long maxPriceTicks, MarketOrders marketOrders, SideBands sideBands, AccountCaps caps) {
+        this(minPriceTicks, maxPriceTicks, marketOrders, sideBands, caps, FinerStep.NONE);
+    }
+
+    /** A market order's step and minimum in 10^-12 of a lot, if that step is no whole number of lots. */
+    public record FinerStep(long step, long minimum) {
+        static final FinerStep NONE = new FinerStep(0, 0);
+    }
 
     /** MARKET_LOT_SIZE, and whether the instrument's notional bounds apply to market orders. */
     public record MarketOrders(
@@ -26,7 +41,7 @@ public record FeedFilters(
     public record AccountCaps(long orders, long algoOrders, long orderLists, long positionLots) {}
 
     /** The same filters in other ticks and lots. */
-    FeedFilters scaled(Scale price, Scale quantity) {
+    FeedFilters scaled(Scale price, Scale quantity, FinerStep step) {
         return new FeedFilters(
                 price.up(minPriceTicks),
                 price.down(maxPriceTicks),
@@ -37,6 +52,7 @@ public record FeedFilters(
                         marketOrders.hasMinNotional,
                         marketOrders.hasMaxNotional),
                 sideBands,
-                new AccountCaps(caps.orders, caps.algoOrders, caps.orderLists, quantity.down(caps.positionLots)));
+                new AccountCaps(caps.orders, caps.algoOrders, caps.orderLists, quantity.down(caps.positionLots)),
+                step);
     }
 }

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.BestQuoteEncoder;
 import io.lockstep.codecs.log.DepthUpdateEncoder;
 import io.lockstep.codecs.log.FeedState;
 import io.lockstep.codecs.log.FeedStatusEncoder;
+import io.lockstep.codecs.log.FinerStepSetEncoder;
 import io.lockstep.codecs.log.InstrumentDefinedEncoder;
 import io.lockstep.codecs.log.MarkPriceEncoder;
 import io.lockstep.codecs.log.MarketOrigin;
@@ -128,6 +129,12 @@ public final class MarketDataWriter implements MarketData {
                 .marketStepLots(market.stepLots())
                 .marketHasMinNotional((short) (market.hasMinNotional() ? 1 : 0))
                 .marketHasMaxNotional((short) (market.hasMaxNotional() ? 1 : 0)));
+        if (filters.finerStep().step() > 0) {
+            writer.commit(writer.begin(new FinerStepSetEncoder())
+                    .instrumentId(instrumentId)
+                    .step(filters.finerStep().step())
+                    .minimum(filters.finerStep().minimum()));
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed;
 
+import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,18 @@ public record Units(int priceExponent, int quantityExponent) {
                 quantity.down(instrument.maxQuantityLots()),
                 instrument.minNotionalUnits(),
                 instrument.terms(),
-                instrument.filters().scaled(price, quantity));
+                instrument.filters().scaled(price, quantity, finerStep(instrument, quantity)));
+    }
+
+    private FeedFilters.FinerStep finerStep(FeedInstrument instrument, Scale toLots) {
+        final FeedFilters.MarketOrders market = instrument.filters().marketOrders();
+        final long step = Math.max(instrument.quantityStepLots(), market.stepLots());
+        if (toLots.exact(step) != Scale.NONE) {
+            return FeedFilters.FinerStep.NONE;
+        }
+        final Scale toFractions =
+                new Scale(instrument.quantityExponent(), quantityExponent - ExecutionReport.FRACTION_DIGITS);
+        return new FeedFilters.FinerStep(
+                toFractions.wholeStep(step), toFractions.up(Math.max(instrument.minQuantityLots(), market.minLots())));
     }
 }

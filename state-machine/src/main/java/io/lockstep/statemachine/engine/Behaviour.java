@@ -305,7 +305,7 @@ public enum Behaviour {
             "At its shutdown, it could neither wait for a backstop that was due nor name the positions without one."),
     FINER_FILLS(
             10,
-            "A fill with a fraction of a lot is booked exactly, and positions are compared with the venue's in whole lots.",
+            "A fill with a fraction of a lot is booked exactly, and positions are compared with the venue's in whole lots. A remainder that the venue can trade is closed.",
             "After the venue had made its quantity step finer, such a fill halted the shard and got no stop."),
     OWNED_MONEY(
             10,

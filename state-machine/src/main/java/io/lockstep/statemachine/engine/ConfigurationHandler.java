@@ -83,6 +83,10 @@ final class ConfigurationHandler implements ConfigurationInputs {
     @Override
     public RejectReason onInstrument(InstrumentDefinition definition) {
         final RejectReason reason = books.define(definition);
+        final Book book = books.find(definition.instrumentId());
+        if (book != null && reason == RejectReason.NONE) {
+            book.instrument().finerStep().set(0, 0);
+        }
         policies.current().trades().onRulesChanged(definition.instrumentId());
         return reason;
     }

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.market.DepthUpdate;
 import io.lockstep.statemachine.engine.market.FeedState;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.market.OrderFilters;
+import io.lockstep.statemachine.engine.order.FillFractions;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
@@ -187,6 +188,22 @@ final class MarketHandler implements MarketInputs {
             return RejectReason.INVALID_VALUE;
         }
         book.instrument().filters().copy(filters);
+        desk.policy().trades().onRulesChanged(instrumentId);
+        return RejectReason.NONE;
+    }
+
+    @Override
+    public RejectReason onFinerStep(int instrumentId, long step, long minimum) {
+        final Book book = books.find(instrumentId);
+        if (book == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        final long stepUnits = FillFractions.toUnits(book.instrument(), step);
+        final long minimumUnits = FillFractions.toUnits(book.instrument(), minimum);
+        if (stepUnits <= 0 || minimumUnits < 0) {
+            return RejectReason.INVALID_VALUE;
+        }
+        book.instrument().finerStep().set(stepUnits, minimumUnits);
         desk.policy().trades().onRulesChanged(instrumentId);
         return RejectReason.NONE;
     }

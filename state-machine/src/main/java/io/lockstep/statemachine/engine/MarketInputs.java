@@ -57,6 +57,9 @@ public interface MarketInputs {
     /** Replaces the venue's order filters of an instrument. */
     RejectReason onOrderFilters(int instrumentId, OrderFilters filters);
 
+    /** The step and the minimum are in 10^-12 of a lot. */
+    RejectReason onFinerStep(int instrumentId, long step, long minimum);
+
     /** How well the feed knows an instrument's market; refused where it should begin anew. */
     RejectReason onFeedState(int sourceId, int instrumentId, FeedState state, MarketOrigin origin);
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public enum ShardWarning {
     REMAINDER(
             "A part of the position on %s is below the venue's quantity step",
-            "The cell cannot send a market order for that part, so no stop covers it. Close it in the exchange's app."),
+            "The cell closes that part after the rest, if the exchange accepts so small an order. No backstop covers it. If it stays, use close --owner, or the exchange's app."),
     DELISTING(
             "Trading in %s ends soon",
             "The venue then settles open positions. Close them earlier, and remove the instrument from its strategies."),

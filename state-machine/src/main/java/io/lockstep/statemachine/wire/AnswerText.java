@@ -196,17 +196,13 @@ final class AnswerText {
                 m.orderId(),
                 "outbox " + m.sequence() + " place " + attempt(m.orderId(), m.attempt()) + " "
                         + names.shard(m.shardId())
-                        + " " + m.side() + " " + terms(m.shardId(), m.quantityLots(), m.priceTicks()) + " "
-                        + m.orderType()
+                        + " " + m.side() + " " + names.quantity(m.shardId(), m.quantityLots(), LotFractions.of(m)) + "@"
+                        + names.price(m.shardId(), m.priceTicks()) + " " + m.orderType()
                         + " " + m.timeInForce()
                         + (m.flags().postOnly() && m.attempt() != ClientOrderId.STOP_ATTEMPT ? " POST_ONLY" : "")
                         + (m.flags().reduceOnly() ? " REDUCE_ONLY" : "")
                         + (m.flags().offsetExit() ? " OFFSET_EXIT" : "") + " epoch " + m.epoch()
                         + owner(OwnerTags.ofOutput(m)));
-    }
-
-    private String terms(int shardId, long quantityLots, long priceTicks) {
-        return names.quantity(shardId, quantityLots) + "@" + names.price(shardId, priceTicks);
     }
 
     private static String attempt(long orderId, int attempt) {

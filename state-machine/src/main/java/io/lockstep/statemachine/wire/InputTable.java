@@ -29,6 +29,7 @@ import io.lockstep.codecs.log.DirectoryQueryDecoder;
 import io.lockstep.codecs.log.ExecutionReportDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
 import io.lockstep.codecs.log.FillIdsReportDecoder;
+import io.lockstep.codecs.log.FinerStepSetDecoder;
 import io.lockstep.codecs.log.FundingReportDecoder;
 import io.lockstep.codecs.log.FundsMovedDecoder;
 import io.lockstep.codecs.log.GateClosedDecoder;
@@ -163,6 +164,7 @@ final class InputTable {
         add(MarkPriceDecoder.TEMPLATE_ID, MARKET, FEED);
         add(CalculationResultDecoder.TEMPLATE_ID, MARKET, FEED);
         add(OrderFiltersSetDecoder.TEMPLATE_ID, MARKET, FEED);
+        add(FinerStepSetDecoder.TEMPLATE_ID, MARKET, FEED);
 
         add(CalculationAnsweredDecoder.TEMPLATE_ID, MARKET, FEED);
         add(BotClaimDecoder.TEMPLATE_ID, HOST, OPERATOR);
@@ -192,7 +194,7 @@ final class InputTable {
      */
     private static void addReservedIds() {
         reserve(CONFIGURATION, OPERATOR, 85);
-        reserve(MARKET, FEED, 37, 38, 39, 70, 71, 73, 74, 75, 76, 77, 78, 79);
+        reserve(MARKET, FEED, 37, 38, 39, 70, 71, 74, 75, 76, 77, 78, 79);
         reserve(GATEWAYS, GATEWAY, 60, 63, 64, 66, 69);
     }
 

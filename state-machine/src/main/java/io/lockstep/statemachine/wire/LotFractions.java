@@ -1,12 +1,16 @@
 package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.log.ExecutionReportDecoder;
+import io.lockstep.codecs.outbox.MessageHeaderEncoder;
+import io.lockstep.codecs.outbox.PlaceOrderDecoder;
+import io.lockstep.codecs.outbox.PlaceOrderEncoder;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.ByteOrder;
 
-/** Reads fills that are no whole number of lots. */
+/** Fills and orders that are no whole number of lots. */
 public final class LotFractions {
     private LotFractions() {}
 
@@ -16,6 +20,24 @@ public final class LotFractions {
                         && report.encodedLength() >= ExecutionReportDecoder.lotFractionEncodingOffset() + Long.BYTES
                 ? Math.max(0, report.lotFraction())
                 : 0;
+    }
+
+    /** Outputs are hashed and cannot gain a field, so a fraction extends the block. Returns the new length of the body. */
+    static int append(MessageHeaderEncoder header, PlaceOrderEncoder order, int length, long lotFraction) {
+        if (lotFraction == 0) {
+            return length;
+        }
+        order.buffer().putLong(order.offset() + length, lotFraction, ByteOrder.LITTLE_ENDIAN);
+        header.blockLength(length + Long.BYTES);
+        return length + Long.BYTES;
+    }
+
+    /** An order's quantity beyond its whole lots. */
+    public static long of(PlaceOrderDecoder order) {
+        final int at = order.encodedLength() - Long.BYTES;
+        return at < PlaceOrderDecoder.BLOCK_LENGTH
+                ? 0
+                : order.buffer().getLong(order.offset() + at, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** The exact number of lots. */

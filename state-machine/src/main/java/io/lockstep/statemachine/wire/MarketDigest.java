@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.hedge.HedgeValues;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.DepthSide;
+import io.lockstep.statemachine.engine.market.FinerStep;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.OrderFilters;
 import io.lockstep.statemachine.engine.portfolio.Owner;
@@ -107,6 +108,11 @@ final class MarketDigest {
         addSide(book.bids());
         addSide(book.asks());
         addFilters(book.instrument().filters());
+        final FinerStep step = book.instrument().finerStep();
+        if (step.exists()) {
+            digest.add(step.stepUnits());
+            digest.add(step.minimumUnits());
+        }
     }
 
     /** Default filters add nothing, so logs without filters keep their hashes. */

@@ -4,6 +4,7 @@ import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.CalculationResultDecoder;
 import io.lockstep.codecs.log.DepthUpdateDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
+import io.lockstep.codecs.log.FinerStepSetDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.OrderFiltersSetDecoder;
 import io.lockstep.codecs.log.TradeDecoder;
@@ -28,6 +29,7 @@ final class MarketDispatcher {
     private final CalculationResultDecoder calculation = new CalculationResultDecoder();
     private final FeedStatusDecoder feedStatus = new FeedStatusDecoder();
     private final OrderFiltersSetDecoder filtersSet = new OrderFiltersSetDecoder();
+    private final FinerStepSetDecoder finerStep = new FinerStepSetDecoder();
     private final OrderFilters filters = new OrderFilters();
     private final DepthView depth = new DepthView();
 
@@ -54,6 +56,10 @@ final class MarketDispatcher {
                 blockLength < OrderFiltersSetDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
                         : onOrderFilters(filtersSet.wrap(buffer, body, blockLength, version));
+            case FinerStepSetDecoder.TEMPLATE_ID ->
+                blockLength < FinerStepSetDecoder.BLOCK_LENGTH
+                        ? RejectReason.MALFORMED
+                        : onFinerStep(finerStep.wrap(buffer, body, blockLength, version));
             case MarkPriceDecoder.TEMPLATE_ID ->
                 blockLength < MarkPriceDecoder.BLOCK_LENGTH
                         ? RejectReason.MALFORMED
@@ -113,6 +119,10 @@ final class MarketDispatcher {
                 filters.prices(message.minPriceTicks(), message.maxPriceTicks())
                         .marketLots(message.marketMinLots(), message.marketMaxLots(), message.marketStepLots())
                         .marketNotional(message.marketHasMinNotional() != 0, message.marketHasMaxNotional() != 0));
+    }
+
+    private RejectReason onFinerStep(FinerStepSetDecoder message) {
+        return inputs.onFinerStep(message.instrumentId(), message.step(), message.minimum());
     }
 
     private RejectReason onCalculation(CalculationResultDecoder result) {

@@ -9,6 +9,8 @@ import io.lockstep.codecs.snapshot.DepthRowDecoder;
 import io.lockstep.codecs.snapshot.DepthRowEncoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowEncoder;
+import io.lockstep.codecs.snapshot.FinerStepRowDecoder;
+import io.lockstep.codecs.snapshot.FinerStepRowEncoder;
 import io.lockstep.codecs.snapshot.InstrumentKind;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowEncoder;
@@ -24,6 +26,7 @@ import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.BookFeeds;
 import io.lockstep.statemachine.engine.market.DepthSide;
 import io.lockstep.statemachine.engine.market.FeedState;
+import io.lockstep.statemachine.engine.market.FinerStep;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.market.MarginBrackets;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
@@ -51,6 +54,7 @@ final class MarketTables {
                     brackets(book.brackets());
                     origin(book.origin());
                     filters(book.instrument().filters());
+                    finerStep(book.instrument().finerStep());
                     depth(book.bids(), io.lockstep.codecs.snapshot.Side.BUY);
                     depth(book.asks(), io.lockstep.codecs.snapshot.Side.SELL);
                 }
@@ -129,6 +133,14 @@ final class MarketTables {
             if (origin != MarketOrigin.UNKNOWN) {
                 rows.done(rows.begin(new MarketOriginRowEncoder())
                         .marketOrigin(io.lockstep.codecs.snapshot.MarketOrigin.get(code(origin))));
+            }
+        }
+
+        private void finerStep(FinerStep step) {
+            if (step.exists()) {
+                rows.done(rows.begin(new FinerStepRowEncoder())
+                        .stepUnits(step.stepUnits())
+                        .minimumUnits(step.minimumUnits()));
             }
         }
 
@@ -225,6 +237,11 @@ final class MarketTables {
 
         int origin(MarketOriginRowDecoder row) {
             SnapshotReader.latest(book).restoreOrigin(require(MarketOrigin.values(), row.marketOriginRaw()));
+            return row.encodedLength();
+        }
+
+        int finerStep(FinerStepRowDecoder row) {
+            SnapshotReader.latest(book).instrument().finerStep().set(row.stepUnits(), row.minimumUnits());
             return row.encodedLength();
         }
 

@@ -7,6 +7,7 @@ import io.lockstep.codecs.log.BestQuoteDecoder;
 import io.lockstep.codecs.log.CalculationResultDecoder;
 import io.lockstep.codecs.log.DepthUpdateDecoder;
 import io.lockstep.codecs.log.FeedStatusDecoder;
+import io.lockstep.codecs.log.FinerStepSetDecoder;
 import io.lockstep.codecs.log.MarkPriceDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.OrderFiltersSetDecoder;
@@ -51,6 +52,8 @@ final class MarketText implements InputText.Family {
             }
             case OrderFiltersSetDecoder.TEMPLATE_ID ->
                 filters(new OrderFiltersSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case FinerStepSetDecoder.TEMPLATE_ID ->
+                finerStep(new FinerStepSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MarkPriceDecoder.TEMPLATE_ID -> {
                 final var m = new MarkPriceDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield other(
@@ -72,6 +75,14 @@ final class MarketText implements InputText.Family {
             }
             default -> LogLine.unknownInput(header.templateId());
         };
+    }
+
+    private LogLine finerStep(FinerStepSetDecoder m) {
+        return other(
+                "FinerStepSet",
+                "finer step " + names.instrument(m.instrumentId()) + " "
+                        + LotFractions.lots(0, m.step()).toPlainString() + " lots, minimum "
+                        + LotFractions.lots(0, m.minimum()).toPlainString());
     }
 
     private LogLine filters(OrderFiltersSetDecoder m) {

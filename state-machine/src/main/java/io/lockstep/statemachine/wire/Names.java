@@ -73,6 +73,15 @@ public final class Names {
         return shard == null ? Long.toString(lots) : quantity(shard.instrument(), lots);
     }
 
+    String quantity(int shardId, long lots, long lotFraction) {
+        final Shard shard = state.shards().find(shardId);
+        return shard == null || lotFraction == 0
+                ? quantity(shardId, lots)
+                : LotFractions.lots(lots, lotFraction)
+                        .movePointRight(shard.instrument().quantityExponent())
+                        .toPlainString();
+    }
+
     /** A position's quantity, exactly. */
     public String position(int shardId, long units) {
         final Shard shard = state.shards().find(shardId);

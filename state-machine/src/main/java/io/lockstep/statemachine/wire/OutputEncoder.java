@@ -35,6 +35,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.order.FillFractions;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.outbox.OutboxEntry;
@@ -303,6 +304,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
     @Override
     public void placeOrder(Account account, OutboxEntry entry, long previousSequence) {
         final SyntheticOrder order = entry.order();
+        final long lotFraction = FillFractions.requestedFraction(order);
         placeOrder
                 .wrapAndApplyHeader(buffer, 0, header)
                 .accountId(account.accountId())
@@ -319,7 +321,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .epoch(account.epoch())
                 .orderId(order.orderId())
                 .priceTicks(order.attempt().priceTicks())
-                .quantityLots(order.attempt().quantityLots())
+                .quantityLots(order.attempt().quantityLots() - Long.signum(lotFraction))
                 .committedTimeNs(entry.committedNs())
                 .deadlineNs(entry.deadlineNs())
                 .causeTimeNs(entry.causeTimeNs());
@@ -330,9 +332,8 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .postOnly(order.terms().isPostOnly() || order.isBackstop())
                 .reduceOnly(entry.isReduceOnly())
                 .offsetExit(entry.isOffsetExit());
-        say(
-                account.holderSessionId(),
-                OwnerTags.append(header, placeOrder, order.attempt().ownerId()));
+        final int length = OwnerTags.append(header, placeOrder, order.attempt().ownerId());
+        say(account.holderSessionId(), LotFractions.append(header, placeOrder, length, lotFraction));
     }
 
     @Override

@@ -25,7 +25,8 @@ final class OwnerTables {
     // The bits of an order's hasPosition.
     private static final int HAS_POSITION = 1;
     private static final int CLOSED_BY_FORCE = 2;
-    private static final int HEDGE_ROLE_SHIFT = 2;
+    private static final int SWEEP = 4;
+    private static final int HEDGE_ROLE_SHIFT = 3;
 
     private OwnerTables() {}
 
@@ -69,6 +70,7 @@ final class OwnerTables {
                     .ownerId(order.ownerId())
                     .hasPosition((short) ((purpose.hasPosition() ? HAS_POSITION : 0)
                             | (purpose.isClosedByForce() ? CLOSED_BY_FORCE : 0)
+                            | (purpose.isSweep() ? SWEEP : 0)
                             | (order.hedgeRole().ordinal() << HEDGE_ROLE_SHIFT)))
                     .failures((short) purpose.failures()));
         }
@@ -119,6 +121,7 @@ final class OwnerTables {
         purpose.set(purpose.role(), row.ownerId(), row.extraLots());
         purpose.setHasPosition((row.hasPosition() & HAS_POSITION) != 0);
         purpose.setClosedByForce((row.hasPosition() & CLOSED_BY_FORCE) != 0);
+        purpose.setSweep((row.hasPosition() & SWEEP) != 0);
         purpose.setHedgeRole(HedgeRole.values()[row.hasPosition() >> HEDGE_ROLE_SHIFT]);
         purpose.setFailures(row.failures());
         return row.encodedLength();

@@ -20,6 +20,7 @@ import io.lockstep.codecs.snapshot.DiskRowDecoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
+import io.lockstep.codecs.snapshot.FinerStepRowDecoder;
 import io.lockstep.codecs.snapshot.HedgeRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.KillFileRowDecoder;
@@ -197,6 +198,7 @@ public final class SnapshotReader {
             case EnvironmentRowDecoder.TEMPLATE_ID -> environment(wrap(new EnvironmentRowDecoder(), buffer, at));
             case ShardRowDecoder.TEMPLATE_ID -> shard(wrap(new ShardRowDecoder(), buffer, at));
             case RecentOrderRowDecoder.TEMPLATE_ID -> recentOrder(wrap(new RecentOrderRowDecoder(), buffer, at));
+            case FinerStepRowDecoder.TEMPLATE_ID -> market.finerStep(wrap(new FinerStepRowDecoder(), buffer, at));
             case OrderFiltersRowDecoder.TEMPLATE_ID -> market.filters(wrap(new OrderFiltersRowDecoder(), buffer, at));
             case BracketsRowDecoder.TEMPLATE_ID -> market.brackets(wrap(new BracketsRowDecoder(), buffer, at));
             case StateCauseRowDecoder.TEMPLATE_ID -> scopes.cause(wrap(new StateCauseRowDecoder(), buffer, at));

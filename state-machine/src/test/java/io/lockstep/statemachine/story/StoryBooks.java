@@ -4,6 +4,8 @@ import static io.lockstep.statemachine.story.StoryWords.option;
 
 import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.log.FillIdsReportEncoder;
+import io.lockstep.codecs.log.FinerStepSetEncoder;
+import java.math.BigDecimal;
 import java.util.Arrays;
 
 /** The lines of a story about marks, and about what the venue says of its own books. */
@@ -31,6 +33,13 @@ final class StoryBooks {
                                 .marketStepLots(option(w, "marketStep", 0))
                                 .marketHasMinNotional((short) option(w, "marketMinNotional", 1))
                                 .marketHasMaxNotional((short) option(w, "marketMaxNotional", 1)));
+            case "finer-step" ->
+                log.send(
+                        world.as(StoryWorld.FEED),
+                        log.begin(new FinerStepSetEncoder())
+                                .instrumentId(Integer.parseInt(w[1]))
+                                .step(new BigDecimal(w[2]).movePointRight(12).longValueExact())
+                                .minimum(new BigDecimal(w[3]).movePointRight(12).longValueExact()));
             case "mark" ->
                 log.send(
                         world.as(StoryWorld.FEED),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.commands.ClosePosition;
+import io.lockstep.commands.CloseTrade;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.venue.exchange.account.Holding;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The log has lots of 0.001, and the venue changes its step to 0.0003. Each order has a first fill of 0.0021. */
 class FinerStepTest {
     private static final long QUANTITY = 3 * StrictExchange.COIN;
+    private static final long VENUE_STEP_UNITS = 30_000;
 
     @TempDir
     private Path directory;
@@ -48,6 +50,18 @@ class FinerStepTest {
                 cell.skip(MonthCell.SECOND);
                 cell.startGateway(true);
             });
+            if (!cell.exchange.isSpot()) { // on spot, these remainders are below the minimum order
+                assertThat(cell.shard(0).position().units()).isBetween(0L, VENUE_STEP_UNITS - 1);
+            }
+            cell.exchange.trade(0, new BigDecimal("0.0021"));
+            cell.run(2);
+            if (!cell.exchange.isSpot()) {
+                cell.command(CloseTrade.class, "shard=0");
+                cell.await(
+                        10,
+                        "the close of the remainder",
+                        () -> cell.shard(0).position().units() < VENUE_STEP_UNITS);
+            }
             cell.awaitComparison();
 
             final PaperAccount account = cell.exchange.account();
@@ -60,9 +74,8 @@ class FinerStepTest {
             assertThat(cell.shard(0).scope().state()).isEqualTo(TradingState.ACTIVE);
             assertThat(story)
                     .filteredOn(line -> line.contains("anomaly"))
-                    .singleElement()
-                    .asString()
-                    .contains("FILL_OF_UNKNOWN_ORDER");
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("FILL_OF_UNKNOWN_ORDER"));
         }
     }
 

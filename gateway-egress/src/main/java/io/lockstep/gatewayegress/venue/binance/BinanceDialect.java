@@ -140,7 +140,11 @@ enum BinanceDialect {
         } else if (this == USDM && request.reduceOnly()) {
             params.put("reduceOnly", "true"); // in hedging mode the side of the position says it
         }
-        params.putDecimal("quantity", request.quantityLots(), shard.quantityExponent());
+        if (request.lotFraction() == 0) {
+            params.putDecimal("quantity", request.quantityLots(), shard.quantityExponent());
+        } else {
+            params.put("quantity", request.quantity(shard));
+        }
         if (isMarket) {
             params.put("type", "MARKET");
             return;

@@ -76,7 +76,7 @@ enum BybitDialect {
         final String price = Decimals.plain(request.priceTicks(), shard.priceExponent());
         put(json, "side", isBuy ? "Buy" : "Sell");
         put(json, "orderType", isLimit ? "Limit" : "Market");
-        put(json, "qty", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
+        put(json, "qty", request.quantity(shard));
         if (isLimit) {
             put(json, "price", price);
             put(json, "timeInForce", timeInForce(request));

@@ -108,7 +108,7 @@ enum OkxDialect {
             return;
         }
         args.put("ordType", isMarket ? "market" : orderType(request));
-        args.put("sz", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
+        args.put("sz", request.quantity(shard));
         if (!isMarket) {
             args.put("px", Decimals.plain(request.priceTicks(), shard.priceExponent()));
         } else if (this == SPOT) {
@@ -120,7 +120,7 @@ enum OkxDialect {
     /** On spot a trigger order locks nothing. An order price of -1 means at market. */
     private void describeStop(PlaceRequest request, VenueShard shard, Map<String, String> args) {
         args.put("ordType", this == SPOT ? "trigger" : "conditional");
-        args.put("sz", Decimals.plain(request.quantityLots(), shard.quantityExponent()));
+        args.put("sz", request.quantity(shard));
         args.put(
                 this == SPOT ? "triggerPx" : "slTriggerPx",
                 Decimals.plain(request.priceTicks(), shard.priceExponent()));

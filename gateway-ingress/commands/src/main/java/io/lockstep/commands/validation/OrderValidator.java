@@ -174,7 +174,7 @@ final class OrderValidator {
                     "the position on " + shard.name() + " is "
                             + shard.quantityText(status.positionLots())
                             + (positionLots == 0 ? "" : ", less than the quantity step"),
-                    "There is nothing to close.");
+                    "There is nothing to close. If status warns of a remainder, close it with --owner.");
         }
         requireClosable(cell, shard, close.force());
         final long lots =
@@ -182,7 +182,7 @@ final class OrderValidator {
         if (lots < positionLots) {
             arguments.warn(shard.quantityText(positionLots - lots) + " stays open, because "
                     + (positionLots - lots < status.stepLots()
-                            ? "it is less than the quantity step."
+                            ? "it is less than the quantity step. It is closed afterwards if the venue can trade it."
                             : "one command sends at most " + MAX_CLOSING_ORDERS + " orders. Repeat it."));
         }
         return ValidCommand.of(

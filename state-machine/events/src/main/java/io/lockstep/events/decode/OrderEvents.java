@@ -21,6 +21,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.OrderTerms;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.outbox.Account;
+import io.lockstep.statemachine.wire.LotFractions;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -108,7 +109,7 @@ final class OrderEvents {
                 place.flags().postOnly() && place.attempt() != ClientOrderId.STOP_ATTEMPT,
                 place.flags().reduceOnly(),
                 EngineUnits.optionalPrice(instrument, place.priceTicks()),
-                EngineUnits.quantity(instrument, place.quantityLots()),
+                EngineUnits.quantity(instrument, place.quantityLots(), LotFractions.of(place)),
                 state.accounts().get(place.accountId()).holderGatewayId(),
                 place.epoch(),
                 EpochNanos.toInstant(place.committedTimeNs()),

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Rules 1 and 2: whose position a trade changes. */
 final class Attribution implements ExitPolicy.Trades {
+    /** The highest standard rate of the supported exchanges. */
+    private static final long DEFAULT_FEE_PPM = 1_000;
+
     private final Slots<Shard> shards;
     private final SyntheticOrders orders;
     private final Outputs out;
@@ -89,9 +92,7 @@ final class Attribution implements ExitPolicy.Trades {
                 || (order != null && !onlyCloses(order) && !(isPlainManual(order) && coins.areCapital(shard)))) {
             return 0;
         }
-        final long unitsPerLot = shard.instrument().unitsPerLot();
-        final long soldUnits =
-                Math.max(0, Money.multiply(fill.quantityLots(), unitsPerLot) + fill.fractionUnits(unitsPerLot));
+        final long soldUnits = filledUnits(shard, fill);
         if (order == null) {
             final SyntheticOrder known = LostFills.includes(fill) ? lost.order(shard, fill) : null;
             if (known != null) {
@@ -112,7 +113,7 @@ final class Attribution implements ExitPolicy.Trades {
     @Override
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
         final boolean sharesFee = rules.separateMoney();
-        final long feeUnits = trade.feeUnits() + (sharesFee ? convertFee(shard, trade) : 0);
+        final long feeUnits = trade.feeUnits() + (sharesFee ? convertFee(shard, fill, trade) : 0);
         if (order != null && order.role() == OrderRole.ENTRY && bookToSoleHolder(order, trade, feeUnits)) {
             return;
         }
@@ -143,14 +144,30 @@ final class Attribution implements ExitPolicy.Trades {
         Transfers.finish(shard);
     }
 
-    /** Returns the value of a fee in a third asset at its last price; 0 without one. */
-    private long convertFee(Shard shard, Trade trade) {
-        final long valueUnits = valuation.feeInSettlement(shard, trade.feeAssetId(), trade.thirdAssetFeeUnits());
+    /** Returns the value of a fee in a third asset at its last price, or an estimate if there is none. */
+    private long convertFee(Shard shard, ExecutionReport fill, Trade trade) {
+        final long pricedUnits = valuation.feeInSettlement(shard, trade.feeAssetId(), trade.thirdAssetFeeUnits());
+        final long valueUnits = pricedUnits == Money.OVERFLOW && trade.thirdAssetFeeUnits() > 0
+                ? takerFeeUnits(shard, fill)
+                : pricedUnits;
         if (valueUnits == 0 || valueUnits == Money.OVERFLOW) {
             return 0;
         }
         shard.owners().operator().convertFee(trade.feeAssetId(), trade.thirdAssetFeeUnits(), valueUnits);
         return valueUnits;
+    }
+
+    private static long takerFeeUnits(Shard shard, ExecutionReport fill) {
+        final long valueUnits = shard.instrument().valueUnits(fill.priceTicks(), filledUnits(shard, fill));
+        final long feePpm = shard.takerFeePpm() > 0 ? shard.takerFeePpm() : DEFAULT_FEE_PPM;
+        return valueUnits == Money.OVERFLOW
+                ? valueUnits
+                : Money.multiplyDivide(Math.abs(valueUnits), feePpm, Money.PPM);
+    }
+
+    private static long filledUnits(Shard shard, ExecutionReport fill) {
+        final long lotUnits = shard.instrument().unitsPerLot();
+        return Math.max(0, Money.multiply(fill.quantityLots(), lotUnits) + fill.fractionUnits(lotUnits));
     }
 
     /** The usual case needs no division: the owner's position is the ledger's. Returns whether it applies. */
@@ -406,9 +423,7 @@ final class Attribution implements ExitPolicy.Trades {
     public void onRulesChanged(int instrumentId) {
         for (int id = 0; id < shards.end(); id++) {
             final Shard shard = shards.find(id);
-            if (shard != null
-                    && shard.instrument().instrumentId() == instrumentId
-                    && shard.orders().followPosition()) {
+            if (shard != null && shard.instrument().instrumentId() == instrumentId && reconciler.watches(shard)) {
                 markLegs(shard);
                 reconciler.add(shard);
             }

@@ -25,7 +25,10 @@ final class Lifetimes {
 
     /** The rebalancer derives a portfolio's stops and targets from its levels, and ends them. */
     void review(SyntheticOrder order) {
-        if (order.isHeld() || Claims.isLeaving(order) || order.shard().owners().isExit(order)) {
+        if (order.isHeld()
+                || order.purpose().isSweep()
+                || Claims.isLeaving(order)
+                || order.shard().owners().isExit(order)) {
             return;
         }
         if (becomesExit(order)) {

@@ -13,7 +13,6 @@ import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.OrderWorker;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.order.SyntheticOrders;
-import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
 
 /** Sends and retries entries and plain reductions, which end when a check fails. It leaves exits to the reconciler. */
@@ -128,7 +127,7 @@ final class OrderFlow implements ExitPolicy.Attempts {
         if (!order.role().reduces()) {
             return lots;
         }
-        final long exitLots = risk.exitPartLots(order, lots);
+        final long exitLots = order.purpose().isSweep() ? lots : risk.exitPartLots(order, lots);
         if (exitLots == 0) {
             return risk.sentLots(order, lots);
         }
@@ -146,9 +145,7 @@ final class OrderFlow implements ExitPolicy.Attempts {
         if (order.listKind() != ListKind.SINGLE) {
             links.onEnd(order);
         }
-        if (order.ownerId() == Owner.OPERATOR) {
-            reconciler.onManualOrderEnd(order.shard());
-        }
+        reconciler.onEnd(order);
     }
 
     @Override

@@ -28,17 +28,25 @@ final class OwnerCommands implements ExitPolicy.Commands {
     private final ExitRules rules;
     private final NewExits exits;
     private final TradeEnds ends;
+    private final Sweeps sweeps;
     private final Halts halts;
     private final Migration migration;
     private final Reconciler reconciler;
 
     OwnerCommands(
-            ExitParts parts, NewExits exits, TradeEnds ends, Halts halts, Migration migration, Reconciler reconciler) {
+            ExitParts parts,
+            NewExits exits,
+            TradeEnds ends,
+            Sweeps sweeps,
+            Halts halts,
+            Migration migration,
+            Reconciler reconciler) {
         this.parts = parts;
         desk = parts.desk();
         rules = parts.risk().exitRules();
         this.exits = exits;
         this.ends = ends;
+        this.sweeps = sweeps;
         this.halts = halts;
         this.migration = migration;
         this.reconciler = reconciler;
@@ -188,6 +196,11 @@ final class OwnerCommands implements ExitPolicy.Commands {
     }
 
     @Override
+    public boolean closeRemainder(Shard shard, int ownerId) {
+        return sweeps.open(shard, ownerId, true);
+    }
+
+    @Override
     public RejectReason closeOffsets(Shard shard) {
         if (!Holdings.isFlat(shard, Owner.ANY) || Holdings.holders(shard) == 0) {
             return RejectReason.REDUCE_ONLY;
@@ -195,6 +208,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
         ends.abandonAll(shard);
         new Transfers().cross(shard, Transfers.valuationTicks(shard));
         publish(shard);
+        closeRemainder(shard, Owner.ANY);
         return RejectReason.NONE;
     }
 

@@ -21,8 +21,9 @@ public final class OwnerExits {
         final Lifetimes lifetimes = new Lifetimes(worker, links, exits);
         final Room room = new Room(state.orders(), worker);
         final ExitSender sender = new ExitSender(parts, links, room, exits, ends);
-        final Reconciler reconciler =
-                new Reconciler(coins, lifetimes, room, sender, parts.desk().backstopAgenda(), parts.passes());
+        final Sweeps sweeps = new Sweeps(parts, exits);
+        final Reconciler reconciler = new Reconciler(
+                coins, lifetimes, room, sender, sweeps, parts.desk().backstopAgenda(), parts.passes());
         return new ExitPolicy(
                 new OrderAdmission(parts, exits, ends),
                 new OrderFlow(parts, links, room, sender, ends, reconciler),
@@ -32,6 +33,7 @@ public final class OwnerExits {
                         parts,
                         exits,
                         ends,
+                        sweeps,
                         new Halts(parts, lifetimes, reconciler),
                         new Migration(parts, links),
                         reconciler),

@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.BackstopAgenda;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.time.Timers;
 
 /**
@@ -17,6 +18,7 @@ final class Reconciler {
     private final Lifetimes lifetimes;
     private final Room room;
     private final ExitSender sender;
+    private final Sweeps sweeps;
     private final BackstopAgenda backstops;
     private final PassLimit passes;
 
@@ -31,12 +33,14 @@ final class Reconciler {
             Lifetimes lifetimes,
             Room room,
             ExitSender sender,
+            Sweeps sweeps,
             BackstopAgenda backstops,
             PassLimit passes) {
         this.coins = coins;
         this.lifetimes = lifetimes;
         this.room = room;
         this.sender = sender;
+        this.sweeps = sweeps;
         this.backstops = backstops;
         this.passes = passes;
     }
@@ -47,7 +51,7 @@ final class Reconciler {
         if (order.role() == OrderRole.CONDITIONAL_ENTRY && order.isArmed() && Holdings.lots(order) == 0) {
             return;
         }
-        if (shard.orders().followPosition()) {
+        if (watches(shard)) {
             add(shard);
         }
         backstops.onTrade(shard);
@@ -55,17 +59,23 @@ final class Reconciler {
 
     /** To be called when a shard's position or wallet has changed. */
     void onTrade(Shard shard) {
-        if (shard.orders().followPosition() || coins.needsReview(shard)) {
+        if (watches(shard) || coins.needsReview(shard)) {
             add(shard);
         } else {
             backstops.onTrade(shard);
         }
     }
 
-    void onManualOrderEnd(Shard shard) {
-        if (coins.isOperatorShort(shard)) {
-            add(shard);
+    void onEnd(SyntheticOrder order) {
+        sweeps.onEnd(order);
+        if (order.ownerId() == Owner.OPERATOR && coins.isOperatorShort(order.shard())) {
+            add(order.shard());
         }
+    }
+
+    /** Whether a change of a position can require an order. */
+    boolean watches(Shard shard) {
+        return shard.orders().followPosition() || sweeps.applyTo(shard);
     }
 
     void add(Shard shard) {
@@ -96,6 +106,7 @@ final class Reconciler {
                 continue;
             }
             coins.review(shard);
+            sweeps.review(shard);
             backstops.onTrade(shard);
             if (shard.orders().followPosition()) {
                 reconcile(shard);
@@ -122,9 +133,17 @@ final class Reconciler {
         for (int rank = Room.TOP_RANK; hasDueExits && rank >= 0; rank--) {
             for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
                 if (isDue(order) && Room.rank(order) == rank) {
-                    sender.send(order);
+                    send(order);
                 }
             }
+        }
+    }
+
+    private void send(SyntheticOrder exit) {
+        if (exit.purpose().isSweep()) {
+            sweeps.send(exit);
+        } else {
+            sender.send(exit);
         }
     }
 

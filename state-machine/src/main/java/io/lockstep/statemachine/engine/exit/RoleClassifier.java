@@ -62,6 +62,8 @@ final class RoleClassifier implements ExitPolicy.Classifier {
             return order.attempt().isReduceOnly();
         } else if (order.shard().instrument().kind().isSpot()) {
             return order.terms().isReduceOnly();
+        } else if (order.purpose().isSweep()) {
+            return Sweeps.reducesShard(order.shard(), order.ownerId());
         } else if (!isOffsetExit(order)) {
             // If a halt ended its entry part meanwhile, a reduce-only excess would be taken from other owners.
             return order.onlyCloses() && Holdings.openingLots(order) == 0;

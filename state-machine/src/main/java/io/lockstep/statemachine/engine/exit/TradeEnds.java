@@ -69,6 +69,7 @@ final class TradeEnds {
 
     static boolean isClose(SyntheticOrder order, int ownerId, Side side) {
         return order.role().reduces()
+                && !order.purpose().isSweep()
                 && order.terms().type() == OrderType.MARKET
                 && Claims.isOf(order, ownerId, side)
                 && !Claims.isLeaving(order)
@@ -103,7 +104,7 @@ final class TradeEnds {
 
     /** The whole shard is being closed. */
     void abandonAll(Shard shard) {
-        for (Owner owner = shard.owners().operator(); owner != null && apply(); owner = owner.next()) {
+        for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             final int side = Transfers.tradeSide(shard, owner, shard.owners().units(owner.id()));
             if (side != 0) {
                 abandon(shard, owner, side, true);
@@ -121,7 +122,6 @@ final class TradeEnds {
             final int side = owner.takeReducedSide();
             if (side != 0
                     && owner.id() != traderId
-                    && apply()
                     && Transfers.tradeSide(shard, owner, shard.owners().units(owner.id())) != side
                     && (owner.id() != Owner.OPERATOR || hasManualStop(shard, side))) {
                 abandon(shard, owner, side, false);
@@ -141,6 +141,9 @@ final class TradeEnds {
 
     /** A portfolio that is itself leaving the position has no entry for it, and keeps the target of its next trade. */
     private void abandon(Shard shard, Owner owner, int side, boolean isForced) {
+        if (!apply()) {
+            return;
+        }
         final PortfolioLeg leg = owner.leg();
         if (leg != null) {
             final Target target = leg.target();

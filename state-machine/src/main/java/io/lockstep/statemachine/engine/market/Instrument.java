@@ -22,6 +22,7 @@ public final class Instrument {
 
     private final InstrumentTerms terms;
     private final OrderFilters filters = new OrderFilters();
+    private final FinerStep finerStep = new FinerStep();
     private final int quantityAssetId;
     private final int settleAssetId;
     private final long unitsPerLot;
@@ -287,5 +288,9 @@ public final class Instrument {
 
     public String settleAsset() {
         return terms.settleAsset();
+    }
+
+    public FinerStep finerStep() {
+        return finerStep;
     }
 }

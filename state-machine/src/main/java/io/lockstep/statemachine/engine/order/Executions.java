@@ -90,6 +90,9 @@ public final class Executions implements Leases.Listener {
         if (order.isBackstop() && order.isEnded()) {
             return RejectReason.NONE; // a conditional order and the order that it triggers both report an end
         }
+        if (order.purpose().isSweep() && attempt.state == OrderState.FILLED) {
+            return RejectReason.NONE; // a gateway reports any completed order with a fraction of a lot as shrunk
+        }
         final ExecutionKind kind = wasShrunk(attempt, report) ? ExecutionKind.EXPIRED : report.kind();
         final OrderState next =
                 OrderState.next(attempt.state, kind, attempt.quantityLots - attempt.filledLots, attempt.filledLots);

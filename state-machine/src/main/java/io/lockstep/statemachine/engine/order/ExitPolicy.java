@@ -164,6 +164,11 @@ public record ExitPolicy(
             return RejectReason.UNKNOWN_STRATEGY;
         }
 
+        /** Closes a position below the cell's step. Returns false if there is none that the venue can trade. */
+        default boolean closeRemainder(Shard shard, int ownerId) {
+            return false;
+        }
+
         /** Closes the positions of a stopped tick strategy. */
         RejectReason exit(StrategySlot slot, boolean isForced);
 

@@ -344,10 +344,12 @@ public final class OrderWorker {
         order.attempt.begin(order.attempt.number + 1, order.terms.priceTicks, sentLots);
         order.attempt.setOwnerId(shard.account().ownerTag(order.ownerId()));
         order.state = OrderState.PENDING;
-        order.reserve(order.role().isExit() ? sentLots : order.leavesLots());
+        final boolean isSweep = order.purpose().isSweep();
+        order.attempt.fractionUnits = isSweep ? order.fractionUnits : 0;
+        order.reserve(order.role().isExit() ? order.openLots() : order.leavesLots());
         scopes.count(Rate.ORDERS, shard, order.strategyId, clock.nowNs());
         LiveAttempts.quote(order, 1);
-        if (!backstops.defers(order)) {
+        if (isSweep || !backstops.defers(order)) {
             order.attempt.placeEntry = outbox.place(order, shard.limit(RiskLimit.PLACE_WITHIN_NS));
         }
         changed(order);

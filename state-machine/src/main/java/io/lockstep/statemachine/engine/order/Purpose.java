@@ -10,6 +10,7 @@ public final class Purpose {
     private long extraLots;
     private boolean hasPosition;
     private boolean isClosedByForce;
+    private boolean isSweep;
     private int failures;
     private HedgeRole hedgeRole = HedgeRole.NONE;
 
@@ -20,6 +21,7 @@ public final class Purpose {
         extraLots = newExtraLots;
         hasPosition = false;
         isClosedByForce = false;
+        isSweep = false;
         failures = 0;
     }
 
@@ -66,6 +68,15 @@ public final class Purpose {
 
     public void setClosedByForce(boolean value) {
         isClosedByForce = value;
+    }
+
+    /** Whether it closes a remainder below the cell's step. It reserves nothing, because no other order can claim that. */
+    public boolean isSweep() {
+        return isSweep;
+    }
+
+    public void setSweep(boolean value) {
+        isSweep = value;
     }
 
     /** The exit's consecutive attempts without a fill. */

@@ -194,7 +194,7 @@ public final class SyntheticOrder {
     /** What may still be filled: as it is, as it is about to be, or of what is at the venue. */
     public long openLots() {
         return role().isExit()
-                ? attempt.liveLots()
+                ? (purpose().isSweep() ? 0 : attempt.liveLots())
                 : Math.max(Math.max(terms.quantityLots, wantedLots()) - filledLots, attempt.liveLots());
     }
 

@@ -56,6 +56,8 @@ public final class TradeCommands {
         final RejectReason reason = checkTrade(shardId, namedId);
         if (namedId == Owner.ANY && reason == RejectReason.UNKNOWN_STRATEGY) {
             return commands().closeOffsets(shards.get(shardId));
+        } else if (reason == RejectReason.REDUCE_ONLY && fractionPpm == Money.PPM) {
+            return commands().closeRemainder(shards.get(shardId), namedId) ? RejectReason.NONE : reason;
         } else if (reason != RejectReason.NONE) {
             return reason;
         }
