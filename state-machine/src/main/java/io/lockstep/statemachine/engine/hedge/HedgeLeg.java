@@ -88,7 +88,9 @@ public final class HedgeLeg {
     long nearestLots(Side side, long units, boolean onlyReduces) {
         final long freeLots = freeLots(side);
         final long nearest = lotsOf(units + (stepUnits() - 1) / 2);
-        if (onlyReduces || (freeLots > 0 && lotsOf(units) <= freeLots)) {
+        // A fee in the coin can leave less than one step.
+        final boolean hasFreeUnits = -side.sign() * units() > inFlightUnits(side);
+        if (onlyReduces || (hasFreeUnits && lotsOf(units) <= freeLots)) {
             final boolean leavesEnough =
                     nearest < freeLots && OrderSizes.isTradable(shard, side.sign() * (freeLots - nearest));
             final long lots = leavesEnough || !OrderSizes.isTradable(shard, side.sign() * nearest)
