@@ -68,13 +68,17 @@ record BackstopRules(CellRecord cell) {
         }
     }
 
+    static boolean hasReached(Order stop, Restrictions restrictions) {
+        final long ppm = restrictions.limit(RiskLimit.BACKSTOP_PPM, stop.holding);
+        return stop.hasReachedBackstop || (ppm > 0 && stop.worstSignedTicks >= stop.side * ticks(stop, ppm) - 1);
+    }
+
     /** A stop-limit keeps a limit that the market has passed until the backstop's price. To be called before its terms are updated. */
     void checkLimit(Order stop, UserView.Terms next) {
         if (next.type() != OrderType.STOP_MARKET || !ExitRules.isLimitPassed(stop)) {
             return;
         }
-        final long ppm = cell.restrictions.limit(RiskLimit.BACKSTOP_PPM, stop.holding);
-        if (ppm == 0 || stop.worstSignedTicks < stop.side * ticks(stop, ppm) - 1) {
+        if (!hasReached(stop, cell.restrictions)) {
             cell.verdicts.fail(Checker.EXITED, stop + " drops its limit before its backstop's price (rule 9)");
         }
     }

@@ -1,5 +1,7 @@
 package io.lockstep.simulation.stops;
 
+import io.lockstep.codecs.outbox.RiskLimit;
+import io.lockstep.codecs.outbox.RiskLimitChangedDecoder;
 import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.simulation.world.ClusterObserver;
@@ -81,6 +83,21 @@ final class CellRecord {
                 holding.toCloseLots = Math.abs(holding.lots());
                 holding.isClosingOnLoss = true;
             });
+        }
+    }
+
+    void onLimit(RiskLimitChangedDecoder change) {
+        holdings()
+                .flatMap(holding -> holding.orders.stream())
+                .forEach(order -> order.hasReachedBackstop = BackstopRules.hasReached(order, restrictions));
+        restrictions.onLimit(change);
+        final Restrictions.Area area = new Restrictions.Area(change.scopeKind(), change.scopeId());
+        if (change.limitKind() == RiskLimit.CLOSE_ON_LOSS && !restrictions.closesOnLoss(area)) {
+            // A close that a kill has held back is no longer wanted. One that has begun must still finish.
+            holdings()
+                    .filter(holding -> holding.isClosingOnLoss && area.covers(holding))
+                    .forEach(holding ->
+                            holding.toCloseLots = Math.min(holding.toCloseLots, holding.dueLots(holding.exitSide())));
         }
     }
 

@@ -74,6 +74,11 @@ final class Order {
     /** Whether a command has allowed it to end. */
     boolean isReleased;
 
+    boolean awaitsLeverage;
+
+    /** Under an earlier backstop distance. */
+    boolean hasReachedBackstop;
+
     /** Whether it is released only because the level before a raise may be ending it. */
     boolean mayEndWithAttempt;
 
@@ -161,6 +166,7 @@ final class Order {
 
         hasSeenTrigger = ended.hasSeenTrigger;
         worstSignedTicks = ended.worstSignedTicks;
+        hasReachedBackstop = ended.hasReachedBackstop;
         partner = ended.partner;
         if (partner != null) {
             partner.partner = this;

@@ -85,9 +85,15 @@ final class ShardRecord {
                 .filter(each -> !each.isPortfolio && inSteps(each.lots()) != 0)
                 .filter(each -> each.isOperator() || view.trades(each.owner, id))
                 .toList();
-        return holders.size() == 1 && operator.enteringLots(holders.getFirst().exitSide()) == 0
-                ? holders.getFirst()
-                : operator;
+        if (holders.size() != 1) {
+            return operator;
+        }
+        final int side = holders.getFirst().exitSide();
+        // Level 9 overlooks an entry that waits for its leverage.
+        final long overlookedLots = view.level() >= StopChecker.OUTCOME_LEVEL
+                ? 0
+                : operator.sum(-side, order -> order.isOpenEntry() && order.awaitsLeverage, order -> order.leavesLots);
+        return operator.enteringLots(side) == overlookedLots ? holders.getFirst() : operator;
     }
 
     /** One sample can consist of several reports. */

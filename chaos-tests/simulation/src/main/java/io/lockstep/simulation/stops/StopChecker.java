@@ -185,8 +185,7 @@ public final class StopChecker {
                 ownership.onFill(fill, view);
                 closes.onFill(cell.orders.get(fill.orderId()), fill.quantityLots());
             }
-            case RiskLimitChangedDecoder.TEMPLATE_ID ->
-                cell.restrictions.onLimit(output.as(new RiskLimitChangedDecoder()));
+            case RiskLimitChangedDecoder.TEMPLATE_ID -> cell.onLimit(output.as(new RiskLimitChangedDecoder()));
             case TradingStateChangedDecoder.TEMPLATE_ID -> onState(output.as(new TradingStateChangedDecoder()));
             case LeaseChangedDecoder.TEMPLATE_ID -> onLease(output.as(new LeaseChangedDecoder()));
             case StrategyChangedDecoder.TEMPLATE_ID -> onStrategy(output.as(new StrategyChangedDecoder()));
@@ -226,6 +225,7 @@ public final class StopChecker {
         order.filledLots = event.filledLots();
         order.priceTicks = event.priceTicks();
         order.unfilledLots = event.quantityLots() - event.filledLots();
+        order.awaitsLeverage = event.reason() == io.lockstep.codecs.outbox.RejectReason.LEVERAGE_PENDING;
         order.leavesLots = order.isEnded ? 0 : event.quantityLots() - event.filledLots();
         order.keepIfContinued();
         if (order.role == Role.TARGET) {
