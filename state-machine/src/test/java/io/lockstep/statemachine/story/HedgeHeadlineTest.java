@@ -106,6 +106,13 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldCountTheTimeBeforeAFillWasReported() {
+        run(
+                "renew 0 1 0 compared=1 bookmark=1; start 1; time +500ms; fill 1/EA-1 10@101 trade=1 TAKER ageMs=400; time +100ms; fill 2/EA-1 10@99 trade=1 TAKER SELL shard=1");
+        assertThat(HedgeFigures.of(state()).getFirst().longestUnhedgedSeconds()).isEqualByComparingTo("0.5");
+    }
+
+    @Test
     void shouldReportTheFigures() {
         run(
                 FIRST_FILL

@@ -49,7 +49,7 @@ final class StoryReports {
                 .quantityLots(0)
                 .lotFraction(0)
                 .feeUnits(0)
-                .venueTimeNs(log.timeNs())
+                .venueTimeNs(log.timeNs() - option(w, "ageMs", 0) * 1_000_000L)
                 .venueCode((int) option(w, "code", 0))
                 .fillOrigin(FillOrigin.ORDER)
                 .feeAsset("");

@@ -25,13 +25,17 @@ final class Balancer {
         final boolean isImbalanced = units > 0 && units > position.toleratedUnits();
         if (isImbalanced && !position.isImbalanced()) {
             position.imbalanceNs = clock.nowNs();
+            position.unseenNs = position.fillAgeNs;
             position.first().clearFailures();
             position.second().clearFailures();
         } else if (!isImbalanced && position.isImbalanced()) {
+            position.unseenNs = Math.max(0, position.unseenNs - position.fillAgeNs);
             position.unhedgedNs = position.unhedgedNs();
             position.longestUnhedgedNs = position.longestUnhedgedNs();
             position.imbalanceNs = 0;
+            position.unseenNs = 0;
         }
+        position.fillAgeNs = 0;
         final boolean isReduced =
                 hasLostLeg || isReduced(position, position.first()) || isReduced(position, position.second());
         position.first().knownUnits = position.first().units();

@@ -30,11 +30,13 @@ final class HedgeOutcomes {
         leg.failures++;
     }
 
-    static void onFill(HedgedPosition position, SyntheticOrder order, long priceTicks, long lots) {
+    static void onFill(HedgedPosition position, SyntheticOrder order, long priceTicks, long lots, long nowNs) {
         final HedgeLeg leg = position.leg(order.shard());
         if (order.hedgeRole() != HedgeRole.NONE || isHedgedOrder(position, order)) {
             leg.knownUnits = leg.units();
             leg.clearFailures();
+            final long filledNs = order.shard().accounts().lastFillNs();
+            position.fillAgeNs = filledNs == 0 ? 0 : Math.max(0, nowNs - filledNs);
             if (leg == position.first() && order.side().sign() * leg.units() > 0) {
                 position.hasFollowed = false;
             }

@@ -39,6 +39,8 @@ public final class HedgeValues {
         position.second().retryAtNs = visitor.visit(position.second().retryAtNs);
         position.hedgesFills = visitor.visit(position.hedgesFills ? 1 : 0) != 0;
         position.holdsSize = visitor.visit(position.holdsSize ? 1 : 0) != 0;
+        position.unseenNs = visitor.visit(position.unseenNs);
+        position.fillAgeNs = visitor.visit(position.fillAgeNs);
         position.isLeaving = visitor.visit(position.isLeaving ? 1 : 0) != 0;
         position.isNearLiquidation = visitor.visit(position.isNearLiquidation ? 1 : 0) != 0;
         position.isFollowing = visitor.visit(position.isFollowing ? 1 : 0) != 0;

@@ -38,6 +38,12 @@ public final class HedgedPosition {
     /** When the current imbalance began; 0 if there is none. */
     long imbalanceNs;
 
+    /** How much earlier the venue made the fill that began it, as during an outage. Only the figures count this time. */
+    long unseenNs;
+
+    /** The same for a fill in the current input; 0 between inputs. */
+    long fillAgeNs;
+
     long blockedNs;
 
     /** The second leg's price when the current hedge became due. */
@@ -244,11 +250,11 @@ public final class HedgedPosition {
 
     /** The total duration of its imbalances. */
     public long unhedgedNs() {
-        return unhedgedNs + imbalanceAgeNs();
+        return unhedgedNs + unseenNs + imbalanceAgeNs();
     }
 
     public long longestUnhedgedNs() {
-        return Math.max(longestUnhedgedNs, imbalanceAgeNs());
+        return Math.max(longestUnhedgedNs, unseenNs + imbalanceAgeNs());
     }
 
     /** The slippage of the second leg's hedges against its best price when each became due, in its settlement asset. */
