@@ -25,7 +25,8 @@ final class Scripted implements PortfolioStrategy {
         SELL,
         CANCEL,
         TIMEOUT,
-        LEVERAGE
+        LEVERAGE,
+        COOLDOWN
     }
 
     private final Portfolio portfolio;
@@ -78,6 +79,7 @@ final class Scripted implements PortfolioStrategy {
             case BUY -> instrument.buyLimit(value, price);
             case SELL -> instrument.sellLimit(value, price);
             case CANCEL -> instrument.cancelOrders();
+            case COOLDOWN -> portfolio.cooldown(Duration.ofMillis((long) value));
             case TIMEOUT -> portfolio.profitTarget(Duration.ofMillis((long) value), -1);
         }
     }

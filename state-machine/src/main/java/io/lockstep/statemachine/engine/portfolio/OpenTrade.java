@@ -83,7 +83,16 @@ public final class OpenTrade {
     }
 
     void pauseEntries(long durationNs) {
-        state[PAUSED_UNTIL_NS] = nowNs() + durationNs;
+        pauseUntil(nowNs() + durationNs);
+    }
+
+    void pauseUntil(long timeNs) {
+        state[PAUSED_UNTIL_NS] = timeNs;
+    }
+
+    /** 0 if entries are not paused. */
+    long pausedUntilNs(long cooldownNs) {
+        return isPaused(cooldownNs) ? Math.max(state[PAUSED_UNTIL_NS], exitNs() == 0 ? 0 : exitNs() + cooldownNs) : 0;
     }
 
     boolean isPaused(long cooldownNs) {

@@ -32,10 +32,11 @@ public final class Owner {
     private static final int CONVERTED_FEE_ASSET = FEES + 7;
     private static final int CONVERTED_FEE_UNITS = FEES + 8;
     private static final int CONVERTED_FEE_VALUE = FEES + 9;
+    private static final int PAUSED_UNTIL_NS = FEES + 10;
 
     private final int id;
     private final Shard shard;
-    private final long[] state = new long[CONVERTED_FEE_VALUE + 1];
+    private final long[] state = new long[PAUSED_UNTIL_NS + 1];
     private final OwnPosition own;
     private final Position view;
 
@@ -97,6 +98,10 @@ public final class Owner {
         }
         leg = newLeg;
         position = newLeg == null ? own : newLeg.position();
+        if (newLeg != null && state[PAUSED_UNTIL_NS] != 0) {
+            newLeg.trade().pauseUntil(state[PAUSED_UNTIL_NS]);
+            state[PAUSED_UNTIL_NS] = 0;
+        }
     }
 
     /** The leg is being removed. What was too small to be closed stays the strategy's own, instead of becoming unassigned. */
@@ -112,6 +117,11 @@ public final class Owner {
     /** After fees and funding, including that of a portfolio's earlier legs on this shard. */
     public long realisedUnits() {
         return own.realisedUnits() + (leg == null ? 0 : position.realisedUnits());
+    }
+
+    /** The leg is being removed, and its cooldown also holds for a later one. */
+    void keepPause(long untilNs) {
+        state[PAUSED_UNTIL_NS] = untilNs;
     }
 
     /** The leg is new, and takes over what an earlier one has left. */

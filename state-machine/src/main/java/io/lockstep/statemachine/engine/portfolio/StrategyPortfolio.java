@@ -139,7 +139,7 @@ public final class StrategyPortfolio {
             }
             for (PortfolioLeg old : previous.legs) {
                 if (indexOf(old.shard()) < 0) {
-                    rules.onRemoved(old);
+                    rules.onRemoved(old, previous.rules);
                 }
             }
             previous.uninstall();
@@ -153,7 +153,7 @@ public final class StrategyPortfolio {
     /** Leaves its shards. What was too small to be sold stays its own, as for a tick strategy. */
     public void retire() {
         for (PortfolioLeg leg : legs) {
-            rules.onRemoved(leg);
+            rules.onRemoved(leg, rules);
         }
         uninstall();
     }

@@ -42,12 +42,14 @@ public final class TradeRules {
     }
 
     /** A leg of the previous version is not part of this one. */
-    void onRemoved(PortfolioLeg leg) {
+    void onRemoved(PortfolioLeg leg, TradeRules previous) {
         if (levels.has(Behaviour.PAIR_LISTS)) {
             pairs.onRemoved(leg);
         }
         if (levels.has(Behaviour.OWNED_MONEY)) {
-            leg.shard().owners().get(leg.strategyId()).keepProfit();
+            final Owner owner = leg.shard().owners().get(leg.strategyId());
+            owner.keepProfit();
+            owner.keepPause(leg.trade().pausedUntilNs(previous.state[COOLDOWN_NS]));
         }
     }
 
