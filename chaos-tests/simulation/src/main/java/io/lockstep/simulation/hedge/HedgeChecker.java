@@ -2,6 +2,7 @@ package io.lockstep.simulation.hedge;
 
 import static io.lockstep.simulation.world.VirtualTime.SECOND;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the six rules of {@code ops/docs/trading/hedging.md} against the venues' ledgers and the alerts. It uses no class of the engine. */
@@ -21,7 +22,18 @@ final class HedgeChecker {
     private final Watch balanced = new Watch();
     private final Watch unreported = new Watch();
     private final Watch connected = new Watch();
-    private final Watch secondBlocked = new Watch();
+
+    /** Each cause takes its own time to be noticed. */
+    private final Map<HedgeEvent, Watch> secondBlocked = Map.of(
+            HedgeEvent.KILL,
+            new Watch(),
+            HedgeEvent.GATEWAY_DOWN,
+            new Watch(),
+            HedgeEvent.MAINTENANCE,
+            new Watch(),
+            HedgeEvent.FEED_DOWN,
+            new Watch());
+
     private final Watch endangered = new Watch();
     private final Watch[] working = {new Watch(), new Watch()};
     private final Watch[] killed = {new Watch(), new Watch()};
@@ -108,18 +120,21 @@ final class HedgeChecker {
         noticedNs = isBooked ? Math.min(noticedNs, cell.time.nowNs()) : noticedNs;
         balanced.update(!isImbalanced && isBooked);
         connected.update(first.isConnected() && second.isConnected());
-        secondBlocked.update(first.isConnected()
-                && !first.has(HedgeEvent.REJECTIONS)
-                && (second.has(HedgeEvent.KILL)
-                        || second.has(HedgeEvent.GATEWAY_DOWN)
-                        || second.has(HedgeEvent.MAINTENANCE)
-                        || second.has(HedgeEvent.FEED_DOWN)));
+        secondBlocked.forEach((cause, watch) ->
+                watch.update(first.isConnected() && !first.has(HedgeEvent.REJECTIONS) && isVisible(cause)));
         if (Math.min(bothWorkNs(), cell.time.nowNs() - disturbedNs) > NOTICE_NS && balanced.ns > SECOND) {
             isDisturbed = false;
             isClosing = false;
         }
         checkAlert(isImbalanced);
         checkProgress();
+    }
+
+    /** Nothing reaches a gateway from a silent venue, not even its refusals. */
+    private boolean isVisible(HedgeEvent cause) {
+        return second.has(cause)
+                && (cause != HedgeEvent.MAINTENANCE
+                        || !(second.has(HedgeEvent.OUTAGE) || second.has(HedgeEvent.LOST_RESPONSES)));
     }
 
     private long bothWorkNs() {
@@ -199,6 +214,7 @@ final class HedgeChecker {
                 5,
                 "a leg has grown after a reduction from outside");
         if (leg == first) {
+            followsUntilNs = unbalances ? 0 : followsUntilNs; // if its hedge fails, rule 3 buys this slice back
             sliceUnits = trade.units();
             sliceNs = nowNs;
         }
@@ -213,7 +229,10 @@ final class HedgeChecker {
                     1,
                     "a fill was hedged twice");
         } else if (unbalances) {
-            require(secondBlocked.ns <= NOTICE_NS, 2, "a slice has traded although the second leg cannot");
+            require(
+                    secondBlocked.values().stream().allMatch(watch -> watch.ns <= NOTICE_NS),
+                    2,
+                    "a slice has traded although the second leg cannot");
             require(
                     trade.acceptedNs() <= failedNs || nowNs > failedNs + cell.plan.cooldownNs() - SECOND,
                     3,

@@ -82,7 +82,9 @@ final class HedgeWorld {
         await("all events end", endings::isEmpty);
         final long units = retarget(1_000);
         await("the position reaches its target", () -> {
-            if (cell.time.nowNs() % (5 * SECOND) == 0) {
+            if (cell.time.nowNs() % (60 * SECOND) == 0) {
+                incidents.removeObstacles();
+            } else if (cell.time.nowNs() % (5 * SECOND) == 0) {
                 incidents.resume();
             }
             return Math.abs(cell.first.units() - units)

@@ -7,17 +7,21 @@ import io.lockstep.commands.ControlStrategy;
 import io.lockstep.commands.HaltEntries;
 import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.OperatorCommand;
+import io.lockstep.commands.SetLeverage;
 import io.lockstep.commands.SetLimit;
 import io.lockstep.commands.SetStop;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.simulation.month.StrictExchange;
 import io.lockstep.simulation.world.VirtualTime;
+import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.RiskScopes;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.engine.venue.LeverageRequest;
 import io.lockstep.venue.exchange.account.PaperAccount;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Market;
@@ -205,6 +209,25 @@ final class Incidents {
             control(StrategyAction.START);
         } else if (cell.owner().state() == StrategyState.PAUSED || cell.hasPauseAlert()) {
             control(StrategyAction.RESUME);
+        }
+    }
+
+    /** Applies the manual's remedy for each reported obstacle that outlasts its event. */
+    void removeObstacles() {
+        final HedgedPosition position = cell.first.shard().owners().hedge(HedgeOwners.OWNER);
+        final RejectReason obstacle = position == null ? RejectReason.NONE : position.obstacle();
+        if (obstacle == RejectReason.SHARED_BACKSTOP || obstacle == RejectReason.LIQUIDATION_DISTANCE) {
+            checker.onDisturbance(true);
+            cell.legs.forEach(leg -> cell.attempt(CloseTrade.class, "owner=unassigned shard=" + leg.id));
+            control(StrategyAction.GRACEFUL_EXIT);
+        }
+        for (Leg leg : cell.legs) {
+            final LeverageRequest request = leg.shard().leverageRequest();
+            if (request.exists() && !request.isPending() && request.code() != 0) {
+                cell.attempt(
+                        SetLeverage.class,
+                        "shard=" + leg.id + " mode=" + request.mode() + " leverage=" + request.leverage());
+            }
         }
     }
 

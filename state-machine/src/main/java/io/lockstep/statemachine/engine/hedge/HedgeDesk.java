@@ -97,7 +97,7 @@ public final class HedgeDesk {
     private void reviewLeaving(HedgedPosition position) {
         position.isNearLiquidation =
                 isNearLiquidation(position, position.first()) || isNearLiquidation(position, position.second());
-        if (position.isLeaving && position.isFlat()) {
+        if (position.isLeaving && position.isFlat() && orders.areLegsKnown(position)) {
             position.isLeaving = false;
             position.wakeOwner();
         } else if (position.isNearLiquidation && !position.isFlat()) {
