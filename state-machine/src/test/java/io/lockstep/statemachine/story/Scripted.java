@@ -48,7 +48,7 @@ final class Scripted implements PortfolioStrategy {
     /** Packs {@code stop 0 90} or {@code buy 0 5@90} into decimal digits: call, leg, value in hundredths from -400, price. */
     static int encode(String[] words) {
         final String[] terms = (words.length > 2 ? words[2] : "0").split("@", -1);
-        final int call = Call.valueOf(words[0].toUpperCase(Locale.ROOT)).ordinal() * 10 + Integer.parseInt(words[1]);
+        final int call = Call.valueOf(words[0].toUpperCase(Locale.ROOT)).ordinal() * 8 + Integer.parseInt(words[1]);
         final int value = (int) Math.round(Double.parseDouble(terms[0]) * 100) + 40_000;
         return (call * 100_000 + value) * 200 + (terms.length > 1 ? Integer.parseInt(terms[1]) : 0);
     }
@@ -59,8 +59,8 @@ final class Scripted implements PortfolioStrategy {
             final int code = calls.get(i).getInt();
             final int call = code / 200 / 100_000;
             make(
-                    Call.values()[call / 10],
-                    portfolio.instruments().get(call % 10),
+                    Call.values()[call / 8],
+                    portfolio.instruments().get(call % 8),
                     (code / 200 % 100_000 - 40_000) / 100.0,
                     code % 200);
         }
