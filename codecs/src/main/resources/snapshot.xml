@@ -462,6 +462,10 @@
         <field name="ownerId" id="2" type="StrategyId"/>
     </sbe:message>
 
+    <sbe:message name="ClockRow" id="147" sinceVersion="4" description="Absent unless the engine's time is ahead of the leader's.">
+        <field name="aheadNs" id="1" type="int64"/>
+    </sbe:message>
+
     <sbe:message name="FinerStepRow" id="146" sinceVersion="4" description="The latest instrument's FinerStepSet. Absent without one.">
         <field name="stepUnits" id="1" type="Units"/>
         <field name="minimumUnits" id="2" type="Units"/>

@@ -1,7 +1,9 @@
 package io.lockstep.clusternode;
 
 import io.lockstep.clusternode.backup.MemberReplacement;
+import io.lockstep.clusternode.config.ClockCheck;
 import io.lockstep.clusternode.peers.EmptyMemberException;
+import io.lockstep.clusternode.storage.AppliedEntry;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.discovery.ServiceKind;
@@ -12,6 +14,7 @@ import io.lockstep.strategies.MissingStrategyError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -77,8 +80,20 @@ public final class NodeMain implements Callable<Integer> {
         settings.set("data-dir", dataDir);
         return settings.runRegistered(ServiceKind.MEMBER, (file, all) -> {
             final NodeConfig config = NodeConfig.load(file, all);
-            return () -> run(config);
+            return () -> hasRightClock(file, all, config) ? run(config) : 3;
         });
+    }
+
+    private static boolean hasRightClock(@Nullable Path file, List<String> all, NodeConfig config) {
+        try {
+            if (file != null) {
+                ClockCheck.verify(file, all, AppliedEntry.read(config.dataDir()).timeNs());
+            }
+            return true;
+        } catch (IOException e) {
+            System.err.println("lockstep node: " + FileErrors.text(e));
+            return false;
+        }
     }
 
     private Member start(NodeConfig config, NodeEnvironment environment) throws IOException {

@@ -116,7 +116,7 @@ enum Mutant {
     THREAD_ASKED(
             "an output depends on the thread that the engine runs on",
             Checker.REPLAY,
-            engine("outbox.Outbox", "append", new Change.AsksThread("nowNs"))),
+            engine("outbox.Outbox", "append", new Change.AsksThread("wallNs"))),
     OUTBOX_NOT_SAID_AGAIN(
             "missed outbox entries are not repeated to the gateway",
             Checker.SETTLED,

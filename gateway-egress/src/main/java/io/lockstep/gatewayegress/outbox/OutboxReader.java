@@ -311,7 +311,7 @@ public final class OutboxReader {
                     m.placedByGatewayId(),
                     m.placedEpoch(),
                     m.committedTimeNs(),
-                    m.deadlineNs()));
+                    FutureAttempts.deadlineNs(nowNs, m.committedTimeNs(), m.deadlineNs())));
         }
         return m.accountId() == accountId;
     }

@@ -4,6 +4,7 @@ import io.lockstep.codecs.Decimals;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.gatewayegress.outbox.AttemptId;
+import io.lockstep.gatewayegress.outbox.FutureAttempts;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueBalance;
@@ -87,6 +88,11 @@ public final class AssetRiskGate {
         }
         if (nowNs > request.deadlineNs()) {
             return Refusal.of(NotSentCause.DEADLINE_PASSED);
+        }
+        if (FutureAttempts.includes(nowNs, request)) {
+            return new Refusal(
+                    NotSentCause.DEADLINE_PASSED,
+                    "its time is in the future: correct the clock of the leader's machine");
         }
         if (oneUnits(shard) == 0) {
             return new Refusal(NotSentCause.NOT_READY, "the contract size of " + shard.symbol() + " is not known yet");

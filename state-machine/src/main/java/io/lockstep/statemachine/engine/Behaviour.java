@@ -318,7 +318,11 @@ public enum Behaviour {
     HEDGED_POSITIONS(
             10,
             "The engine stores and executes hedged positions, and the included pairs only set their targets.",
-            "A pair could stay one-sided without an alert, or buy and resell one leg without end.");
+            "A pair could stay one-sided without an alert, or buy and resell one leg without end."),
+    CLOCK_SLEW(
+            10,
+            "If the engine's time is more than 5 s ahead of the leader's clock, it runs at half speed, and orders carry the leader's time.",
+            "After one start with a clock that was hours ahead, timers stood still and the venue rejected every order for as long.");
 
     private final int level;
     private final String what;

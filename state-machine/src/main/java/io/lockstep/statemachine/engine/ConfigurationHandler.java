@@ -139,7 +139,7 @@ final class ConfigurationHandler implements ConfigurationInputs {
         final RiskScope scope = scopes.define(Scope.SHARD, shardId);
         final Shard shard = new Shard(shardId, account, book, side, shardAccounts, scope, levels, strategies.calls());
         shards.put(shardId, shard);
-        account.bookmark().onShardAdded(shard, clock.nowNs());
+        account.bookmark().onShardAdded(shard, clock.wallNs());
         if (book.instrument().kind().isSpot()) {
             shardAccounts.joinWallet(shard);
         }

@@ -195,7 +195,11 @@ public final class Engine implements Inputs {
     @Override
     public void onTime(long timeNs) {
         levels.endRestore();
-        clock.advance(timeNs);
+        if (timeNs < clock.nowNs() && levels.has(Behaviour.CLOCK_SLEW)) {
+            clock.slew(timeNs);
+        } else {
+            clock.advance(timeNs);
+        }
         outbox.cause(0);
         if (strategies.agenda().nextDueNs() <= clock.nowNs()) {
             runAgenda();

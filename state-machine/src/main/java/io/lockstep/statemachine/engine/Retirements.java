@@ -86,7 +86,7 @@ public final class Retirements {
         }
         if (shard.isWithheld()) {
             shard.setWithheld(false);
-            shard.account().bookmark().onShardAdded(shard, state.clock().nowNs());
+            shard.account().bookmark().onShardAdded(shard, state.clock().wallNs());
             leases.tellShard(shard.shardId());
         }
     }

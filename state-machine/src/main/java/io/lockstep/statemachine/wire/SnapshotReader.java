@@ -12,6 +12,7 @@ import io.lockstep.codecs.snapshot.BookmarkRowDecoder;
 import io.lockstep.codecs.snapshot.BracketsRowDecoder;
 import io.lockstep.codecs.snapshot.BudgetRowDecoder;
 import io.lockstep.codecs.snapshot.ChangeRowDecoder;
+import io.lockstep.codecs.snapshot.ClockRowDecoder;
 import io.lockstep.codecs.snapshot.ComparisonRowDecoder;
 import io.lockstep.codecs.snapshot.ConfirmedIdsRowDecoder;
 import io.lockstep.codecs.snapshot.DeploymentRowDecoder;
@@ -198,6 +199,7 @@ public final class SnapshotReader {
             case EnvironmentRowDecoder.TEMPLATE_ID -> environment(wrap(new EnvironmentRowDecoder(), buffer, at));
             case ShardRowDecoder.TEMPLATE_ID -> shard(wrap(new ShardRowDecoder(), buffer, at));
             case RecentOrderRowDecoder.TEMPLATE_ID -> recentOrder(wrap(new RecentOrderRowDecoder(), buffer, at));
+            case ClockRowDecoder.TEMPLATE_ID -> clock(wrap(new ClockRowDecoder(), buffer, at));
             case FinerStepRowDecoder.TEMPLATE_ID -> market.finerStep(wrap(new FinerStepRowDecoder(), buffer, at));
             case OrderFiltersRowDecoder.TEMPLATE_ID -> market.filters(wrap(new OrderFiltersRowDecoder(), buffer, at));
             case BracketsRowDecoder.TEMPLATE_ID -> market.brackets(wrap(new BracketsRowDecoder(), buffer, at));
@@ -400,5 +402,10 @@ public final class SnapshotReader {
 
     private static CorruptSnapshotException corrupt(String what) {
         return new CorruptSnapshotException("corrupt snapshot: " + what);
+    }
+
+    private int clock(ClockRowDecoder row) {
+        state.clock().restoreAhead(row.aheadNs());
+        return row.encodedLength();
     }
 }

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.wire;
 import static io.lockstep.statemachine.wire.WireEnums.code;
 
 import io.lockstep.codecs.snapshot.AccountRowEncoder;
+import io.lockstep.codecs.snapshot.ClockRowEncoder;
 import io.lockstep.codecs.snapshot.DiskRowEncoder;
 import io.lockstep.codecs.snapshot.EnvironmentRowEncoder;
 import io.lockstep.codecs.snapshot.LimitRowEncoder;
@@ -92,6 +93,9 @@ public final class SnapshotWriter {
                 .heartbeatRunning(SnapshotRows.flag(heartbeatRunning))
                 .level(state.levels().current())
                 .cellIdentity(host.cellIdentity()));
+        if (state.clock().aheadNs() != 0) {
+            rows.done(rows.begin(new ClockRowEncoder()).aheadNs(state.clock().aheadNs()));
+        }
     }
 
     private void members(EngineState state) {

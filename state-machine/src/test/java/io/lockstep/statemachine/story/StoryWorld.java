@@ -307,7 +307,7 @@ public final class StoryWorld {
 
     private void time(String by) {
         final long factor = by.endsWith("ms") ? 1_000_000L : 1_000_000_000L;
-        log.advance(Long.parseLong(by.replaceAll("[^0-9]", "")) * factor);
+        log.advance(Long.parseLong(by.replaceAll("[^-0-9]", "")) * factor);
         log.timer();
     }
 

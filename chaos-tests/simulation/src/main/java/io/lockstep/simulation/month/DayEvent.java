@@ -17,6 +17,7 @@ enum DayEvent {
     FEE_COIN,
     ADOPTION,
     NEW_LEVERAGE,
+    WRONG_CLOCK("correct the clock"),
     EXPIRED_KEY("renew the key at the exchange"),
     UNLISTED_CHANGE("accept-balances, because no history explains the change"),
     LEVERAGE_CHANGED_IN_THE_APP("request the leverage again"),

@@ -45,7 +45,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
                     ? new LogWriter(source, id, WINDOW, (_, reason, _) -> rejection = reason)
                     : new LogWriter(source, id, WINDOW);
             sessions.put(id, this);
-            host.onSessionOpened(++position, time.nowNs(), id, principal.getBytes(StandardCharsets.US_ASCII));
+            host.onSessionOpened(++position, leaderNs(), id, principal.getBytes(StandardCharsets.US_ASCII));
             writer.onSessionOpened(time.nowNs());
             flush();
         }
@@ -75,13 +75,13 @@ public final class MonthLog implements EngineQueries.EngineReader {
             if (!hasLeader()) {
                 return false;
             }
-            host.onMessage(++position, time.nowNs(), id, buffer, offset, length);
+            host.onMessage(++position, leaderNs(), id, buffer, offset, length);
             return true;
         }
 
         void close() {
             sessions.remove(id);
-            host.onSessionClosed(++position, time.nowNs(), id);
+            host.onSessionClosed(++position, leaderNs(), id);
         }
     }
 
@@ -92,6 +92,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
     private EngineHost host;
     private long position;
     private long lastSessionId;
+    private long clockErrorNs;
     /** When the election ends; 0 if there is none. */
     private long electedNs;
 
@@ -121,8 +122,17 @@ public final class MonthLog implements EngineQueries.EngineReader {
             sessions.values().forEach(session -> session.writer.onNewLeader(time.nowNs()));
         }
         if (hasLeader()) {
-            host.onTimer(++position, time.nowNs());
+            host.onTimer(++position, leaderNs());
         }
+    }
+
+    /** Sets how far the leader's clock is ahead. */
+    void setClockError(long durationNs) {
+        clockErrorNs = durationNs;
+    }
+
+    private long leaderNs() {
+        return time.nowNs() + clockErrorNs;
     }
 
     public boolean hasLeader() {
@@ -152,7 +162,7 @@ public final class MonthLog implements EngineQueries.EngineReader {
         final SnapshotReader reader = new SnapshotReader(host);
         backup.forEach(row -> reader.read(row, 0, row.capacity()));
         for (long id = 1; id <= lastSessionId; id++) {
-            host.onSessionClosed(++position, time.nowNs(), id);
+            host.onSessionClosed(++position, leaderNs(), id);
         }
         final UnsafeBuffer report =
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LogLossReportEncoder.BLOCK_LENGTH]);
@@ -160,8 +170,8 @@ public final class MonthLog implements EngineQueries.EngineReader {
                 .wrapAndApplyHeader(report, 0, new MessageHeaderEncoder())
                 .memberId(0);
         host.onSessionOpened(
-                ++position, time.nowNs(), ++lastSessionId, "MEMBER:member-0".getBytes(StandardCharsets.US_ASCII));
-        host.onMessage(++position, time.nowNs(), lastSessionId, report, 0, report.capacity());
+                ++position, leaderNs(), ++lastSessionId, "MEMBER:member-0".getBytes(StandardCharsets.US_ASCII));
+        host.onMessage(++position, leaderNs(), lastSessionId, report, 0, report.capacity());
     }
 
     void restartFromSnapshot() {

@@ -120,6 +120,7 @@ final class MonthWorld {
             case MAINTENANCE -> refusal("maintenance=on", "maintenance=off");
             case EXPIRED_KEY -> refusal("keys-expire-in=0", "keys-expire-in=9999999");
             case SLOW_RESPONSES -> slowResponses();
+            case WRONG_CLOCK -> wrongClock();
             case NEW_STEPS -> newSteps();
             case FINER_STEP -> finerStep();
             case DELISTING -> delisting();
@@ -212,6 +213,25 @@ final class MonthWorld {
         cell.run(3);
         exchange.event(end);
         awaitExit();
+    }
+
+    /** The stop triggers under a leader whose clock is hours wrong. The gateway may die with its attempt unanswered. */
+    private void wrongClock() {
+        cell.log.setClockError(TimeUnit.HOURS.toNanos(random.nextInt(4) == 0 ? -8 : random.nextInt(1, 100)));
+        cell.run(8);
+        triggerStop();
+        cell.publishPrices();
+        if (random.nextBoolean()) {
+            cell.killGateway();
+            cell.startGateway(random.nextBoolean());
+        }
+        cell.run(random.nextInt(10));
+        cell.log.setClockError(0);
+        cell.log.failOver(MonthCell.SECOND);
+        awaitExit();
+        exchange.ticks[id] = StrictExchange.START_TICKS;
+        verify();
+        enter(id);
     }
 
     private void slowResponses() {

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +47,33 @@ public final class ExchangeNetwork {
     /** Whether a deployment's feeds take their rules and prices from test systems. */
     public static boolean followsTestnet(Path deployment) {
         return new ExchangeNetwork(SettingsFile.read(deployment)).followsTestnet();
+    }
+
+    /** The REST addresses of the systems that receive a deployment's orders; none in a dry run. */
+    public static List<URI> orderSystems(Path deployment) {
+        final ExchangeNetwork own = new ExchangeNetwork(SettingsFile.read(deployment));
+        if (!own.isIn(Mode.LIVE) && !own.isIn(Mode.TESTNET)) {
+            return List.of();
+        }
+        final String environment = own.isIn(Mode.LIVE) ? ExchangeHosts.LIVE : ExchangeHosts.TESTNET;
+        final ExchangeHosts hosts =
+                new ExchangeHosts(own.gateway.getConfig("hosts").resolve(), own.network);
+        return own.accounts()
+                .map(account -> visible(() -> account.getString("hosts"))
+                        .orElseGet(() -> hosts.defaultEntry(account.getEnum(Venue.class, "venue"))))
+                .map(entry -> hosts.account(entry, environment).getOrDefault(ExchangeHosts.REST, ""))
+                .filter(url -> !url.isEmpty())
+                .distinct()
+                .map(URI::create)
+                .toList();
+    }
+
+    /** The gateways' {@code proxy} or {@code certificates}; empty for none. */
+    public static String routeSetting(Path deployment, String name) {
+        final ExchangeNetwork own = new ExchangeNetwork(SettingsFile.read(deployment));
+        return visible(() -> own.gateway.getString(name))
+                .filter(value -> !value.isEmpty())
+                .orElseGet(() -> own.network.getString(name));
     }
 
     /**
@@ -116,13 +144,17 @@ public final class ExchangeNetwork {
         }
     }
 
-    private Config firstAccount(ExchangeHosts hosts, String market) {
+    private Stream<Config> accounts() {
         return ExchangeNetwork.<List<? extends Config>>visible(() -> gateway.getConfigList("accounts"))
                 .or(() -> visible(() -> file.forSection(GATEWAY)
                         .resolve(ConfigResolveOptions.defaults().appendResolver(new EmptyValues()))
                         .getConfigList("gateway.accounts")))
                 .stream()
-                .<Config>flatMap(List::stream)
+                .flatMap(List::stream);
+    }
+
+    private Config firstAccount(ExchangeHosts hosts, String market) {
+        return accounts()
                 .filter(account -> visible(() -> hosts.defaultEntry(account.getEnum(Venue.class, "venue")))
                         .orElse("")
                         .equals(market))

@@ -135,7 +135,7 @@ final class OutageConditions {
             return "No gateway holds the account's lease.";
         } else if (disconnectedAccounts.contains(account.accountId())) {
             return "Gateway " + account.holderGatewayId() + " has no connection to the venue.";
-        } else if (oldest != null && state.clock().nowNs() - oldest.committedNs() > RESPONSE_TIMEOUT_NS) {
+        } else if (oldest != null && state.clock().wallNs() - oldest.committedNs() > RESPONSE_TIMEOUT_NS) {
             return "A request for order " + oldest.order().orderId() + " has no response from the venue.";
         }
         return null;

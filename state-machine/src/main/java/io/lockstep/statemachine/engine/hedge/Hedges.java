@@ -130,7 +130,7 @@ public final class Hedges {
     public void onFill(SyntheticOrder order, long priceTicks, long lots) {
         final HedgedPosition position = count == 0 ? null : touch(order.ownerId(), order.shard());
         if (position != null) {
-            HedgeOutcomes.onFill(position, order, priceTicks, lots, nowNs());
+            HedgeOutcomes.onFill(position, order, priceTicks, lots, clock.wallNs());
         }
     }
 

@@ -57,11 +57,15 @@ public final class HookStrategy implements Strategy, PortfolioListener {
     /** Uses up a signal's time. A signal that a later check rejects therefore cannot trade when it is repeated. */
     RejectReason admit(PortfolioLeg leg, long timeNs) {
         final long[] lastNs = lastSignalNs[leg.index()];
-        if (timeNs > context.nowNs() + MAX_CLOCK_SKEW_NS) {
+        if (portfolio.wallNs() < context.nowNs()) { // these may be from the wrong clock
+            earliestNs[0] = Math.min(earliestNs[0], portfolio.wallNs() + MAX_CLOCK_SKEW_NS + 1);
+            lastNs[0] = Math.min(lastNs[0], portfolio.wallNs() + MAX_CLOCK_SKEW_NS);
+        }
+        if (timeNs > portfolio.wallNs() + MAX_CLOCK_SKEW_NS) {
             return RejectReason.SIGNAL_IN_FUTURE;
         } else if (timeNs == lastNs[0]) {
             return RejectReason.SIGNAL_DUPLICATE;
-        } else if (timeNs < Math.max(earliestNs[0], context.nowNs() - maxSignalAgeNs.get())) {
+        } else if (timeNs < Math.max(earliestNs[0], portfolio.wallNs() - maxSignalAgeNs.get())) {
             return RejectReason.SIGNAL_LATE;
         } else if (timeNs < lastNs[0]) {
             return RejectReason.SIGNAL_REORDERED;
@@ -72,7 +76,7 @@ public final class HookStrategy implements Strategy, PortfolioListener {
 
     /** Invalidates every signal that the lost part of the log may have admitted. */
     void onLogLoss() {
-        earliestNs[0] = context.nowNs() + MAX_CLOCK_SKEW_NS + 1;
+        earliestNs[0] = portfolio.wallNs() + MAX_CLOCK_SKEW_NS + 1;
     }
 
     /** The shard may return without its last signal. */
@@ -86,7 +90,7 @@ public final class HookStrategy implements Strategy, PortfolioListener {
     /** Rounds down, because senders give their time in whole seconds. */
     @Override
     public void onStart() {
-        earliestNs[0] = Math.max(earliestNs[0], context.nowNs() / SECOND_NS * SECOND_NS);
+        earliestNs[0] = Math.max(earliestNs[0], portfolio.wallNs() / SECOND_NS * SECOND_NS);
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class Outbox {
     /** Asks the gateway to look up an attempt whose placement the log has lost. No lease or send journal matches the entry. */
     public OutboxEntry resolve(SyntheticOrder order) {
         final OutboxEntry entry = append(OutboxKind.PLACE, order);
-        restoreOrigin(entry, 0, 0, clock.nowNs(), clock.nowNs(), 0);
+        restoreOrigin(entry, 0, 0, clock.wallNs(), clock.wallNs(), 0);
         tell(entry, entry.sequence - 1);
         return entry;
     }
@@ -114,7 +114,7 @@ public final class Outbox {
         account.lastSequence = entry.sequence;
         entry.epoch = account.epoch;
         entry.gatewayId = account.holderGatewayId;
-        entry.committedNs = clock.nowNs();
+        entry.committedNs = clock.wallNs();
         entry.deadlineNs = 0;
         entry.causeTimeNs = causeTimeNs;
         return entry;

@@ -373,6 +373,11 @@ public final class StrategyPortfolio {
         return tradeBlocks;
     }
 
+    /** The time to compare with that of a sender. */
+    public long wallNs() {
+        return clock.wallNs();
+    }
+
     public TradeRules rules() {
         return rules;
     }

@@ -302,7 +302,7 @@ public final class RiskEngine {
 
     private boolean isOpen(Instrument instrument) {
         return instrument.status() == InstrumentStatus.TRADING
-                && (instrument.expiryNs() == 0 || clock.nowNs() < instrument.expiryNs());
+                && (instrument.expiryNs() == 0 || clock.wallNs() < instrument.expiryNs());
     }
 
     private RejectReason price() {

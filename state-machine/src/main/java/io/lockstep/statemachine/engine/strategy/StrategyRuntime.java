@@ -210,7 +210,7 @@ public final class StrategyRuntime implements OrderListener {
         if (calculation == null) {
             return RejectReason.UNKNOWN_PARAMETER;
         }
-        final RejectReason reason = calculation.set(value, timeNs, clock.nowNs());
+        final RejectReason reason = calculation.set(value, timeNs + clock.aheadNs(), clock.nowNs());
         if (reason == RejectReason.NONE && slot.isActive()) {
             call(slot, calculation, 0, 0, (to, result, _, _) -> to.onCalculation(result));
         }
