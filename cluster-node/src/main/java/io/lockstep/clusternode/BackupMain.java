@@ -5,9 +5,12 @@ import io.lockstep.clusternode.backup.CopySource;
 import io.lockstep.clusternode.backup.MemberCopy;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.FullDisk;
+import io.lockstep.process.RuntimeWatch;
 import io.lockstep.process.options.SettingsOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -82,7 +85,8 @@ public final class BackupMain implements Callable<Integer> {
                         "--follow needs its own address, such as --set backup=127.0.0.1:20030. Give the members the"
                                 + " same setting, so that they retain the log that it needs");
             }
-            return () -> follow(config);
+            RuntimeWatch.start();
+            return () -> FullDisk.explaining("lockstep backup", () -> List.of(to), () -> follow(config));
         });
     }
 

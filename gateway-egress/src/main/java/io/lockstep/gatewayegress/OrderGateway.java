@@ -22,6 +22,7 @@ import io.lockstep.process.PlannedRestart;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.Pulse;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.RuntimeWatch;
 import io.lockstep.process.VenueExposure;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.WriterId;
@@ -131,7 +132,8 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         KillFiles.announce(runtime, config.cluster().members(), config.killFile(), config.principal());
         final PlannedRestart restart = new PlannedRestart(config.dataDir());
         restart.consume();
-        shutdownPolicy = () -> restart.consume() ? GracefulShutdown.Policy.KEEP : config.onShutdown();
+        shutdownPolicy = () ->
+                restart.consume() || RuntimeWatch.isRestarting() ? GracefulShutdown.Policy.KEEP : config.onShutdown();
         driver = LoopDriver.launch(runtime, bell);
         group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         writer = new LogWriter(config.sourceId(), WriterId.draw(), WINDOW);

@@ -66,7 +66,8 @@ final class WireArchive implements AutoCloseable {
             aeron = Aeron.connect(new Aeron.Context()
                     .aeronDirectoryName(aeronDirectory)
                     .epochClock(ProcessClock::epochMs)
-                    .idleStrategy(YoungSleeper.forHousekeeping()));
+                    .idleStrategy(YoungSleeper.forHousekeeping())
+                    .errorHandler(new ErrorLines(line -> LOG.warn("wire journal: {}", line))));
             archive = AeronArchive.connect(new AeronArchive.Context()
                     .aeron(aeron)
                     .ownsAeronClient(true)
@@ -95,9 +96,14 @@ final class WireArchive implements AutoCloseable {
         return true;
     }
 
+    /** Aeron closes its clients for good after a long pause of the process. */
+    boolean hasTimedOut() {
+        return archive.context().aeron().isClosed() || server.context().aeron().isClosed();
+    }
+
     /** A recording ends for good with the first write that fails. */
     boolean hasEnded() {
-        return shelf.recorded(publication.sessionId()) == Long.MAX_VALUE;
+        return hasTimedOut() || shelf.recorded(publication.sessionId()) == Long.MAX_VALUE;
     }
 
     /** Removes the oldest part where there is too much. */
@@ -109,9 +115,14 @@ final class WireArchive implements AutoCloseable {
     @Override
     public void close() {
         final long untilNs = System.nanoTime() + PATIENCE_NS;
-        while (shelf.recorded(publication.sessionId()) < publication.position() && System.nanoTime() < untilNs) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        try {
+            while (!hasTimedOut()
+                    && shelf.recorded(publication.sessionId()) < publication.position()
+                    && System.nanoTime() < untilNs) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            }
+        } finally {
+            CloseHelper.quietCloseAll(publication, archive, archive.context().aeron(), server);
         }
-        CloseHelper.quietCloseAll(publication, archive, server);
     }
 }

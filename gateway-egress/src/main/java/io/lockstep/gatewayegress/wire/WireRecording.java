@@ -75,7 +75,10 @@ public final class WireRecording implements AutoCloseable {
                             ? "the wire journal is paused: its disk is full"
                             : "the wire journal has resumed");
         }
-        if (looks++ % LOOKS_BETWEEN_TIDYING != 0 && !hasChanged) {
+        if (archive != null && archive.hasTimedOut()) {
+            LOG.warn("the wire journal has timed out, as after a long pause: starting a new recording");
+            CloseHelper.quietClose(exchange(null));
+        } else if (looks++ % LOOKS_BETWEEN_TIDYING != 0 && !hasChanged) {
             return;
         }
         try {

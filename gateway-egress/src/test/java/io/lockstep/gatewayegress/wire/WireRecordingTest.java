@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -126,6 +127,25 @@ final class WireRecordingTest {
             recording.of(1).write(5_000, WireKind.PINGED, WireChannel.ORDERS, "");
         });
         assertThat(read()).last().extracting(WireEntry::timeNs).isEqualTo(5_000L);
+    }
+
+    /** To its clients, a driver whose clock leaps looks like one whose process was paused. */
+    @Test
+    void aRecordingResumesAfterAeronHasTimedOutItsClients() throws IOException {
+        final AtomicLong leapMs = new AtomicLong();
+        try (RuntimeDirectory runtime = new RuntimeDirectory("wire-test");
+                MediaDriver driver = MediaDriver.launch(EmbeddedDriver.context(runtime)
+                        .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(50))
+                        .epochClock(() -> System.currentTimeMillis() + leapMs.get()));
+                WireRecording recording = new WireRecording(
+                        runtime, driver.aeronDirectoryName(), directory, 64 * MIB, FreeSpace.of(directory))) {
+            writeUntil(recording, recording::written, "before");
+            leapMs.set(TimeUnit.MINUTES.toMillis(2));
+            writeUntil(recording, recording::dropped, "during");
+            leapMs.set(0);
+            writeUntil(recording, recording::written, "after");
+        }
+        assertThat(read()).last().extracting(WireEntry::text).isEqualTo("after");
     }
 
     /** Writes until a count changes. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param principal the gateway's name in the principals file; empty for a gateway of an earlier release
  */
 public record GatewayAnnouncement(List<String> members, Path killDirectory, String principal) {
-    private static final String FILE = "kill-switch";
+    static final String FILE = "kill-switch";
     private static final String STATUS_FILE = "status-address";
 
     /** Creates the kill directory, and publishes the announcement in a runtime directory. */

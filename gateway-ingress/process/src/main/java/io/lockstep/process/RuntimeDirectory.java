@@ -14,7 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -49,6 +51,11 @@ public final class RuntimeDirectory implements AutoCloseable {
     /** Of this process: whoever opens and closes a file gives back its own locks on it. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
+    /** What new connections and {@code kill} need. Once created, these stay until the directory is closed. */
+    private static final List<String> LASTING =
+            List.of(LOCK, GatewayAnnouncement.FILE, "aeron/cnc.dat", "aeron/publications", "aeron/images");
+
+    private final Set<String> created = new HashSet<>(Set.of(LOCK));
     private final Path path;
     private final FileChannel lock;
 
@@ -59,6 +66,7 @@ public final class RuntimeDirectory implements AutoCloseable {
      */
     public RuntimeDirectory(String role) {
         this(choose(SHARED_MEMORY, Path.of(System.getProperty("java.io.tmpdir")), ENOUGH), role);
+        RuntimeWatch.add(this);
     }
 
     RuntimeDirectory(Path parent, String role) {
@@ -134,8 +142,21 @@ public final class RuntimeDirectory implements AutoCloseable {
         return path;
     }
 
+    /** A lasting file that existed at an earlier call, and is gone. For one thread. */
+    Optional<Path> deletedFile() {
+        for (final String name : LASTING) {
+            if (!Files.notExists(path.resolve(name))) {
+                created.add(name);
+            } else if (created.contains(name)) {
+                return Optional.of(path.resolve(name));
+            }
+        }
+        return Optional.empty();
+    }
+
     @Override
     public void close() {
+        RuntimeWatch.remove(this);
         IoUtil.delete(path.toFile(), true); // locked, so that it is not another's meanwhile
         CloseHelper.quietClose(lock);
         OWN.remove(path);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,48 @@ final class RuntimeDirectoryTest {
         }
         assertThat(same.resolve("cnc.dat")).exists();
         assertThat(memory).isDirectoryContaining(same::equals);
+    }
+
+    @Test
+    void shouldNoticeEachDeletedFileThatItNeeds() throws IOException {
+        for (final String name : List.of("", "lock", "kill-switch", "aeron", "aeron/images")) {
+            try (RuntimeDirectory own = new RuntimeDirectory(memory, "gateway-1")) {
+                assertThat(own.deletedFile()).isEmpty();
+                Files.createDirectories(own.path().resolve("aeron/images"));
+                Files.createFile(own.path().resolve("kill-switch"));
+                assertThat(own.deletedFile()).isEmpty();
+                IoUtil.delete(own.file(name), false);
+                assertThat(own.deletedFile()).as(name).isPresent();
+            }
+        }
+    }
+
+    /** A service that has closed one directory, and uses another. */
+    static final class Service {
+        public static void main(String[] args) throws IOException {
+            RuntimeWatch.start();
+            new RuntimeDirectory("closed").close();
+            IoUtil.delete(new RuntimeDirectory("deleted").file(""), false);
+            final int _ = System.in.read();
+        }
+    }
+
+    @Test
+    void shouldEndAServiceWhoseDirectoryVanishes() throws Exception {
+        final Process service = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Service.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            assertThat(service.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(service.exitValue()).isEqualTo(3);
+            assertThat(service.inputReader().readAllAsString()).contains("-deleted/lock was deleted");
+        } finally {
+            service.destroyForcibly();
+        }
     }
 
     @Test

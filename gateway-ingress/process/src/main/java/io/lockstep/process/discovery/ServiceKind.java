@@ -10,9 +10,12 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The kinds of process that register, and how each one's entry follows from its settings. */
 public enum ServiceKind {
@@ -40,6 +43,16 @@ public enum ServiceKind {
     /** Whether one process serves all cells of a deployment file. */
     public boolean isFirmWide() {
         return this == EDGE || this == RISK;
+    }
+
+    /** The directory that the process writes to. Empty if it has none, or its settings have become invalid. */
+    public Optional<Path> dataDir(@Nullable Path file, List<String> overrides) {
+        try {
+            return Optional.of(
+                    Path.of(ConfigFiles.load(section, file, overrides).getString("data-dir")));
+        } catch (RuntimeException _) {
+            return Optional.empty();
+        }
     }
 
     /** @param overrides the process's {@code --set} options */

@@ -1,7 +1,9 @@
 package io.lockstep.process.options;
 
+import io.lockstep.process.FullDisk;
 import io.lockstep.process.NotThereYetException;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.RuntimeWatch;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -117,11 +121,15 @@ public final class SettingsOptions {
             if (System.getProperty("lockstep.home") != null && Deployment.isStrict(chosen)) {
                 ClockWatch.start();
             }
-            return () -> {
+            RuntimeWatch.start();
+            final Supplier<List<Path>> directories =
+                    () -> Stream.concat(kind.dataDir(chosen, all).stream(), RuntimeDirectory.parents().stream())
+                            .toList();
+            return () -> FullDisk.explaining(command == null ? "lockstep" : command.name(), directories, () -> {
                 try (RuntimeDirectory _ = RunningDeployment.announce(chosen)) {
                     return process.getAsInt();
                 }
-            };
+            });
         });
     }
 

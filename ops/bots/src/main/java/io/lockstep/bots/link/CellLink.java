@@ -5,6 +5,7 @@ import io.lockstep.gatewayegress.observer.ObservedLog;
 import io.lockstep.gatewayegress.observer.Observer;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.RuntimeWatch;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
@@ -46,6 +47,7 @@ public final class CellLink implements AutoCloseable {
         this.cluster = cluster;
         this.principal = principal;
         runtime = new RuntimeDirectory(role);
+        RuntimeWatch.start();
         driver = LoopDriver.launch(runtime, bell);
         link = new ClusterLink(cluster, principal, driver, protocol);
         thread = Thread.ofPlatform().daemon().name("cell-link").start(() -> run(protocol));

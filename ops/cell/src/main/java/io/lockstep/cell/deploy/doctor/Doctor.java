@@ -51,6 +51,7 @@ public final class Doctor {
                     .toList());
             machine.disk(deployment.dataDir());
             if (SystemUtil.isLinux()) {
+                machine.logout(deployment.dataDir());
                 machine.sharedMemory(SHARED_MEMORY);
             }
         }

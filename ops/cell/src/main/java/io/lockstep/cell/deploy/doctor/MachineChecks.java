@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.doctor;
 
+import io.lockstep.cell.deploy.Logout;
 import io.lockstep.process.deployment.DeployedProcess;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -26,8 +27,6 @@ final class MachineChecks {
 
     /** With less, a process puts its buffers into the temporary directory, which is slower. */
     private static final long MIN_SHARED_MEMORY = 256 * MB;
-
-    private static final int FIRST_ORDINARY_UID = 1_000;
 
     private final Findings findings;
 
@@ -110,21 +109,19 @@ final class MachineChecks {
                             + " MB to use it",
                     "mount -o remount,size=1G " + directory + "; for a container, --shm-size=1g");
         }
-        if (isRemovedAtLogout()) {
-            findings.warn(
-                    SHARED_MEMORY,
-                    "systemd deletes this user's files in " + directory + " at their last logout",
-                    "use lockstep up --systemd, which runs as a system user, or set RemoveIPC=no in /etc/systemd/logind.conf");
-        }
+
         findings.otherwiseOk(SHARED_MEMORY, directory + " has " + free / MB + " MB free");
     }
 
-    private static boolean isRemovedAtLogout() throws IOException {
-        final Path settings = Path.of("/etc/systemd/logind.conf");
-        return Files.isDirectory(Path.of("/run/systemd/system"))
-                && (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid") >= FIRST_ORDINARY_UID
-                && !(Files.isReadable(settings)
-                        && Files.readAllLines(settings).stream()
-                                .anyMatch(line -> line.matches("RemoveIPC *= *(no|false)")));
+    /** The services run as the owner of the data, who need not be the user of this command. */
+    void logout(Path dataDir) throws IOException {
+        if (Files.exists(dataDir) && Logout.HERE.deletesSharedMemory(dataDir)) {
+            final String user = Files.getOwner(dataDir).getName();
+            findings.warn(
+                    SHARED_MEMORY,
+                    "systemd deletes the shared memory of " + user
+                            + " at their last logout, which restarts the cell's services",
+                    "sudo loginctl enable-linger " + user + "; lockstep up --systemd does that too");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.up;
 
+import io.lockstep.cell.deploy.Logout;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -163,6 +164,7 @@ public final class SystemdUnits {
                 lines.accept(directory + " now belongs to the user " + user);
             }
         }
+        Logout.HERE.protect(deployment.dataDir(), shell, lines);
         final List<String> enable = new ArrayList<>(List.of("systemctl", "enable", "--now"));
         for (final DeployedProcess process : launcher.services()) {
             lines.accept("wrote "

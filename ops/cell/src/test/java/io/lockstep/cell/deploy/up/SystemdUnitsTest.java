@@ -56,6 +56,8 @@ final class SystemdUnitsTest {
         assertThat(Files.readString(units.resolve("lockstep-gateway-1.service")))
                 .contains(" gateway --config \"" + directory + "/100%% of a cell/lockstep.conf\" --id 1\n")
                 .containsPattern("After=.* lockstep-member-2.service");
+        commands.removeIf(
+                command -> command.startsWith("loginctl enable-linger ")); // depends on the user and the machine
         assertThat(commands).hasSize(2).first().isEqualTo("systemctl daemon-reload");
         assertThat(commands.getLast()).startsWith("systemctl enable --now lockstep-member-0.service");
     }
