@@ -9,6 +9,7 @@ import io.lockstep.connect.redis.RedisSettings;
 import io.lockstep.connect.runtime.LogSettings;
 import io.lockstep.connect.traces.TraceSettings;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.secrets.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,8 @@ public record ConnectConfig(
         @Nullable PostgresSettings postgres,
         @Nullable RedisSettings redis,
         @Nullable NotifySettings notifications,
-        @Nullable TraceSettings traces) {
+        @Nullable TraceSettings traces,
+        @Nullable Path deployment) {
 
     /** @throws RuntimeException naming the invalid setting */
     public static ConnectConfig load(@Nullable Path file, List<String> settings) {
@@ -49,7 +51,8 @@ public record ConnectConfig(
                 isSet(config, "postgres.url") ? PostgresSettings.of(config, secrets) : null,
                 isSet(config, "redis.url") ? RedisSettings.of(config, secrets) : null,
                 NotifySettings.of(config, secrets),
-                isSet(config, "traces.endpoint") ? TraceSettings.of(config, secrets) : null);
+                isSet(config, "traces.endpoint") ? TraceSettings.of(config, secrets) : null,
+                SettingsFile.ifDeployment(file));
         if (Stream.of(
                         loaded.kafkaEvents,
                         loaded.kafkaOrders,

@@ -50,7 +50,10 @@ public final class ConnectProcess implements WorkLoop.Worker {
                     config.httpHost(), config.httpPort(), metrics, this::status, () -> status().healthy());
             if (config.notifications() != null) {
                 final NotifyConnector notifier = new NotifyConnector(
-                        config.notifications(), log, new ConnectorWatch(() -> status().connectors(), maxLag));
+                        config.notifications(),
+                        log,
+                        new ConnectorWatch(() -> status().connectors(), maxLag),
+                        config.deployment());
                 notifier.serve(statusServer, metrics);
                 connectors.add(notifier);
             }

@@ -33,6 +33,7 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Sections;
+import io.lockstep.observer.RedundancyWatch;
 import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.secrets.Secret;
 import io.netty.channel.ChannelHandler;
@@ -112,9 +113,11 @@ public final class Edge implements AutoCloseable {
         for (final EdgeCell cell : cells) {
             final Members members =
                     new Members(cell.config().cluster(), cell.config().gateways());
-            resources.addAll(List.of(cell.desk(), members));
+            final RedundancyWatch redundancy = new RedundancyWatch(cell.config().deployment());
+            cell.history().inbox().watchRedundancy(redundancy::conditions);
+            resources.addAll(List.of(cell.desk(), members, redundancy));
             final Sections own =
-                    new Sections(cell.history(), members, cell.config().mode());
+                    new Sections(cell.history(), members, cell.config().mode(), redundancy::latest);
             sections.put(cell, own);
             firm.add(cell.contents().name(), cell.replica(), own);
             apis.put(cell.contents().name(), api(cell, own, shared, cells.size() > 1));

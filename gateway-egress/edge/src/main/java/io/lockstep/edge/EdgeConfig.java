@@ -6,6 +6,7 @@ import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
 import io.lockstep.process.secrets.Secret;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificateKey null is plain HTTP. A literal is the name of a file, which may be world-readable, as it always could
  * @param people null keeps them in memory only
  * @param dataDir null where no member's files are on this machine
+ * @param deployment the deployment file; null if there is none
  */
 public record EdgeConfig(
         ClusterAddress cluster,
@@ -40,7 +42,8 @@ public record EdgeConfig(
         Path history,
         IdentitySettings identity,
         @Nullable TelegramSettings telegram,
-        List<HostPort> gateways) {
+        List<HostPort> gateways,
+        @Nullable Path deployment) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public EdgeConfig {
@@ -84,7 +87,8 @@ public record EdgeConfig(
                 HistorySettings.cache(null).root(),
                 IdentitySettings.DEFAULT,
                 null,
-                List.of());
+                List.of(),
+                null);
     }
 
     private static boolean isLoopback(String host) {
@@ -118,7 +122,8 @@ public record EdgeConfig(
                 TelegramSettings.of(config.getConfig("telegram"), secrets),
                 config.getStringList("gateways").stream()
                         .map(text -> HostPort.parse("gateways", text))
-                        .toList());
+                        .toList(),
+                SettingsFile.ifDeployment(file));
     }
 
     private static @Nullable Path path(Config config, String name) {

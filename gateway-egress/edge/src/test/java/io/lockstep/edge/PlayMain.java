@@ -56,7 +56,8 @@ public final class PlayMain {
                 history,
                 identity,
                 telegram,
-                List.of());
+                List.of(),
+                null);
     }
 
     static Edge edge(PlayCell cell, EdgeConfig config) throws IOException {

@@ -11,8 +11,10 @@ import io.lockstep.events.alerts.Thresholds;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
+import io.lockstep.observer.RedundancyWatch;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,6 +45,7 @@ final class LogAlertSource implements AlertSource {
     private final StatusPoller<GatewayStatus> gateways;
     private final StatusPoller<ConnectorWatch.Peer> instances;
     private final ConnectorWatch connectors;
+    private final RedundancyWatch redundancy;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("notify-source").daemon().factory());
     private volatile Set<Integer> disconnectedAccounts = Set.of();
@@ -55,7 +58,9 @@ final class LogAlertSource implements AlertSource {
     private long position;
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task handles its failures, and ends with the executor
-    LogAlertSource(CellLog log, NotifySettings settings, Outbox outbox, ConnectorWatch connectors) {
+    LogAlertSource(
+            CellLog log, NotifySettings settings, Outbox outbox, ConnectorWatch connectors, @Nullable Path deployment) {
+        redundancy = new RedundancyWatch(deployment);
         this.connectors = connectors;
         this.log = log;
         this.outbox = outbox;
@@ -143,6 +148,7 @@ final class LogAlertSource implements AlertSource {
                     outbox.setPositions(Objects.requireNonNull(current).openPositions());
                 });
         monitor.setExternal(accounts.addTo(disks.addTo(failingConnectors(now))));
+        monitor.setRedundancy(redundancy::conditions);
         current = monitor;
         try {
             final LiveEventStream opened = log.openLive(start.streamStart(), NotifyConnector.NAME);
@@ -159,7 +165,7 @@ final class LogAlertSource implements AlertSource {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(stream, gateways, instances);
+        CloseHelper.quietCloseAll(stream, gateways, instances, redundancy);
         threads.shutdownNow();
     }
 }

@@ -11,6 +11,7 @@ import io.lockstep.process.ProcessClock;
 import io.lockstep.process.status.StatusServer;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,8 +40,9 @@ public final class NotifyConnector implements Connector {
     private volatile @Nullable Active active;
     private volatile Instant lastRoundAt = now();
 
-    public NotifyConnector(NotifySettings settings, CellLog log, ConnectorWatch connectors) {
-        this(settings, outbox -> new LogAlertSource(log, settings, outbox, connectors));
+    /** @param deployment the file that lists the processes to watch; null if there is none */
+    public NotifyConnector(NotifySettings settings, CellLog log, ConnectorWatch connectors, @Nullable Path deployment) {
+        this(settings, outbox -> new LogAlertSource(log, settings, outbox, connectors, deployment));
     }
 
     NotifyConnector(NotifySettings settings, Function<Outbox, AlertSource> sources) {

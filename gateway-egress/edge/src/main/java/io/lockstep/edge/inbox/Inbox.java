@@ -4,6 +4,7 @@ import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.Event;
 import io.lockstep.events.EventKind;
+import io.lockstep.events.alerts.Alert;
 import io.lockstep.events.alerts.AlertMonitor;
 import io.lockstep.events.alerts.ClusterWatch;
 import io.lockstep.events.alerts.MonitorState;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ public final class Inbox implements EventListener {
 
     private record Row(MonitorState monitor, List<Entry> latest, List<Entry> firing) {}
 
+    private UnaryOperator<List<Alert>> redundancy = UnaryOperator.identity();
     private volatile AlertMonitor monitor = monitor(MonitorState.startingAt(Instant.EPOCH));
     private final Set<EventKind> kinds = monitor.kinds();
     private final ClusterWatch cluster = new ClusterWatch(Thresholds.DEFAULT.clusterTimeout(), null);
@@ -99,6 +102,12 @@ public final class Inbox implements EventListener {
                 () -> checkCluster(EpochNanos.toInstant(ProcessClock.epochNs())), 1, 1, TimeUnit.SECONDS);
     }
 
+    /** See {@link AlertMonitor#setRedundancy}. */
+    public synchronized void watchRedundancy(UnaryOperator<List<Alert>> source) {
+        redundancy = source;
+        monitor.setRedundancy(source);
+    }
+
     public synchronized void checkCluster(Instant now) {
         final long timeNs = logTimeNs;
         cluster.setPositions(monitor.openPositions());
@@ -142,6 +151,7 @@ public final class Inbox implements EventListener {
     public synchronized void restore(HistoryStore store, EventContext context) {
         final Row row = store.read("inbox", Row.class);
         final AlertMonitor restored = monitor(row.monitor);
+        restored.setRedundancy(redundancy);
         restored.onStart(context);
         monitor = restored;
         logTimeNs = EpochNanos.of(row.monitor.time());

@@ -1,6 +1,7 @@
 package io.lockstep.edge.model;
 
 import io.lockstep.commands.json.Doc;
+import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.TradingState;
@@ -34,7 +35,10 @@ public record Summary(
         @Doc(
                 "Present while the history is incomplete before this time: the edge is still reading the log, or the log no longer has it")
         @Nullable
-        Instant historySince) {
+        Instant historySince,
+
+        @Doc("Whether the cell survives the loss of any one machine. Absent without a deployment file") @Nullable
+        Redundancy redundancy) {
     public record Strategy(String name, StrategyState state) {}
 
     public record Restriction(String scope, TradingState state) {}

@@ -29,6 +29,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -125,6 +126,9 @@ public final class CellControl {
                         ? prefix + String.join("\n", summary.headline().lines())
                         : stale + label() + ": it is unknown whether any strategy can trade");
         summary.restricted().forEach(each -> lines.add(each.state() + ": " + each.scope()));
+        Optional.ofNullable(summary.redundancy())
+                .filter(each -> !each.problems().isEmpty())
+                .ifPresent(each -> lines.addAll(each.lines()));
         lines.add("Open orders: " + summary.openOrders());
         lines.add("Open trades: " + trades().count());
         trades().forEach(trade -> lines.add(trade.text() + ", " + trade.stop() + trade.pnl()));

@@ -20,6 +20,7 @@ import io.lockstep.edge.model.ShardPosition;
 import io.lockstep.edge.model.StrategyInfo;
 import io.lockstep.edge.model.Summary;
 import io.lockstep.edge.model.TrialBalance;
+import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
@@ -33,6 +34,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** All sections of the cell's current state, by name. */
 public final class Sections {
@@ -42,9 +45,15 @@ public final class Sections {
     private final Members members;
     private final Trades trades;
     private final CellHistory history;
+    private final Supplier<@Nullable Redundancy> redundancy;
+
+    public Sections(CellHistory history, Members members, String mode) {
+        this(history, members, mode, () -> null);
+    }
 
     /** @param mode the setting of that name; see {@link Badge} */
-    public Sections(CellHistory history, Members members, String mode) {
+    public Sections(CellHistory history, Members members, String mode, Supplier<@Nullable Redundancy> redundancy) {
+        this.redundancy = redundancy;
         this.mode = mode;
         this.members = members;
         this.history = history;
@@ -184,7 +193,8 @@ public final class Sections {
                 Headline.of(Badge.of(state, mode), Obstacles.of(state), members.blockedAccounts())
                         .with(HedgeProblem.of(state)),
                 state.scopes().allows(RiskLimit.SINGLE_OPERATOR),
-                history.since());
+                history.since(),
+                redundancy.get());
     }
 
     public List<OpenTrade> openTrades(EngineState state) {

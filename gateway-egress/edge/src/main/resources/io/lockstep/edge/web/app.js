@@ -195,6 +195,14 @@ function Election() {
   return isLeaderless && html`<div class="banner care" role="status"><b>The cluster has no leader.</b><span>Trading continues after the election, which needs a majority of the members.</span></div>`;
 }
 
+/** A layout without redundancy may be intended, so only a fault gets a banner. */
+function LostRedundancy() {
+  const faults = cell.figures.summary?.data.redundancy?.problems.filter((each) => each.cause === 'FAULT') ?? [];
+  return faults.length > 0 && !isOld() && html`<div class="banner care" role="status">
+    <b>${faults.some((each) => each.endangersTrading) ? 'One more failure can stop trading.' : 'Redundancy is reduced.'}</b>
+    <span>${faults.map((each) => each.text).join('. ')}.</span><a href="#cluster">What to do</a></div>`;
+}
+
 function Halted() {
   const summary = cell.figures.summary?.data;
   if (!summary?.restricted.length) {
@@ -236,7 +244,7 @@ function App() {
   return html`<${Top} /><nav class="pages" aria-label="pages">${listed().map(
     (each) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${BY_KEY.includes(each) ? `${each.name} ( ${BY_KEY.indexOf(each)} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
   )}</nav>
-  <main><${OldData} /><${Election} /><${FullDisks} /><${ExpiredBudget} /><${IncompleteHistory} page=${chosen.id} /><${Halted} />${chosen.page === overview && html`<${Headline} />`}
+  <main><${OldData} /><${Election} />${chosen.page !== cluster && html`<${LostRedundancy} />`}<${FullDisks} /><${ExpiredBudget} /><${IncompleteHistory} page=${chosen.id} /><${Halted} />${chosen.page === overview && html`<${Headline} />`}
     <h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
   <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}`;
 }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,7 @@ public final class AlertMonitor implements EventListener {
     private boolean hasGap;
     private volatile String openPositions = "";
     private volatile List<Alert> external = List.of();
+    private volatile UnaryOperator<List<Alert>> redundancy = UnaryOperator.identity();
 
     /**
      * @param restored the stream must begin at its {@link MonitorState#streamStart}, or anywhere if it has no cursor
@@ -191,6 +193,10 @@ public final class AlertMonitor implements EventListener {
         differences.values().removeIf(alert -> !rules().events().isUnresolved(alert));
         final List<Alert> alerts = new ArrayList<>(differences.values());
         alerts.addAll(external);
+        alerts.addAll(redundancy.apply(tracker.conditions().stream()
+                .map(MonitorState.Condition::alert)
+                .filter(alert -> alert.topic() == Topic.REDUNDANCY)
+                .toList()));
         rules().risks().addTo(alerts, tracker);
         rules().outages().addTo(alerts, disconnectedAccounts.get());
         new CapacityConditions(rules().context().state(), trend).addTo(alerts);
@@ -225,6 +231,11 @@ public final class AlertMonitor implements EventListener {
     /** Sets the conditions that the log does not record. Any thread may call it. */
     public void setExternal(List<Alert> conditions) {
         external = conditions;
+    }
+
+    /** Sets the source of {@link Topic#REDUNDANCY}, which maps its previous conditions to the current ones. Any thread may call it. */
+    public void setRedundancy(UnaryOperator<List<Alert>> source) {
+        redundancy = source;
     }
 
     /** The latest positions, for {@link ClusterWatch#setPositions}. Any thread may call it. */

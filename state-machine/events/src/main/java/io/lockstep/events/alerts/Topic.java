@@ -32,6 +32,7 @@ public enum Topic {
     CAPACITY,
     UNHEDGED_POSITION,
     HEDGE_BLOCKED,
+    REDUNDANCY,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -18,6 +18,21 @@ function Latency({ hops }) {
   <//>`;
 }
 
+/** The badge's colour, as that of a trading state, and its text. */
+const REDUNDANCY = { REDUNDANT: ['ACTIVE', 'Redundant'], DEGRADED: ['REDUCING', 'Degraded'], AT_RISK: ['HALTED', 'At risk'], SINGLE_MACHINE: ['STOPPED', 'One machine'] };
+
+function Redundancy() {
+  const redundancy = cell.figures.summary?.data.redundancy;
+  if (!redundancy) {
+    return null;
+  }
+  const [state, text] = REDUNDANCY[redundancy.state];
+  return html`<${Panel} title="Redundancy" class="w12" actions=${html`<${State} state=${state} text=${text} />`}>
+    <div class="redundancy"><p>${redundancy.text}</p>
+      ${redundancy.problems.map((each) => html`<p key=${each.subject}><b>${each.text}.</b> <span class="dim">${each.remedy}</span></p>`)}</div>
+  <//>`;
+}
+
 export function Page() {
   const members = cell.figures.members?.data;
   const gateways = cell.figures.gateways?.data;
@@ -30,6 +45,7 @@ export function Page() {
         <button class="danger" onClick=${() => kill('leader')}>Kill the leader</button>
         <button class="danger" onClick=${() => kill('gateway')}>Kill the order gateway</button></div>
     <//>`}
+    <${Redundancy} />
     ${(members ?? [undefined, undefined, undefined]).map(
       (member, id) => html`<${Panel} key=${id} title="Member ${id}" value=${member} class="w4 ${member?.role === 'LEADER' ? 'leads' : ''}"
           actions=${member && html`<${State} state=${member.role} />`}>

@@ -13,6 +13,7 @@ const TOPICS = {
   'unprotected-position': 'Unprotected position',
   'unhedged-position': 'Unhedged position',
   'hedge-blocked': 'Paused hedge or blocked exit',
+  redundancy: 'Redundancy',
   'bot-down': 'Bot not running',
   'connector-down': 'Failing connector',
   backstop: 'Missing or cancelled backstop',

@@ -2,7 +2,6 @@ package io.lockstep.cell.deploy.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
@@ -12,6 +11,9 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.redundancy.ProcessReport;
+import io.lockstep.process.redundancy.Redundancy;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
@@ -19,7 +21,6 @@ import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.statemachine.headline.NetPosition;
 import io.lockstep.statemachine.wire.OwnedPositions;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +57,8 @@ public record CellStatus(
         List<HedgeFigures> hedges,
         List<Row> processes,
         VenueEnvironment mode,
-        Headline headline) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+        Headline headline,
+        Redundancy redundancy) {
 
     /** @param status the process's own {@code /status}; null if it does not respond */
     public record Row(
@@ -126,7 +128,17 @@ public record CellStatus(
                         ? trading.headline(mode)
                         : Headline.unknown(
                                 mode,
-                                "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"));
+                                "NO STRATEGY CAN TRADE: no leader responds. Unless the members are starting, start them with lockstep up"),
+                redundancy(deployment, rows));
+    }
+
+    private static Redundancy redundancy(Deployment deployment, List<Row> rows) {
+        return Redundancy.of(IntStream.range(0, rows.size())
+                .mapToObj(index -> new ProcessReport(
+                        deployment.processes().get(index),
+                        rows.get(index).state() == Health.State.READY,
+                        rows.get(index).status()))
+                .toList());
     }
 
     /** The gateways' settings may need variables that only their own machines have. */
@@ -161,7 +173,7 @@ public record CellStatus(
         final Health health = client.health(process);
         final JsonNode status = health.state() == Health.State.DOWN || process.kind() == ProcessKind.EDGE
                 ? null
-                : client.body(process, "/status").map(CellStatus::parse).orElse(null);
+                : client.body(process, "/status").map(StatusJson::tree).orElse(null);
         final String withoutStatus = health.state() == Health.State.UNKNOWN ? "listens only on its own machine" : "";
         return new Row(
                 process.name(),
@@ -171,14 +183,6 @@ public record CellStatus(
                 status == null ? withoutStatus : summary(process.kind(), status),
                 health.warnings(),
                 status);
-    }
-
-    private static JsonNode parse(String json) {
-        try {
-            return JSON.readTree(json);
-        } catch (IOException _) {
-            return JSON.createObjectNode();
-        }
     }
 
     private static String summary(ProcessKind kind, JsonNode status) {
@@ -246,6 +250,7 @@ public record CellStatus(
                 row.state().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 row.summary())));
         TextTable.write(table, table.getFirst().size(), lines);
+        redundancy.lines().forEach(line -> lines.accept("redundancy: " + line));
         obstacles.forEach(obstacle -> lines.accept("cannot trade: " + obstacle));
         positions.forEach(each -> lines.accept("position: "
                 + OwnedPositions.text(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
+import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
@@ -68,7 +69,8 @@ final class TradingStateTest {
                         List.of(),
                         List.of(),
                         VenueEnvironment.PAPER,
-                        Headline.unknown(VenueEnvironment.PAPER, ""))
+                        Headline.unknown(VenueEnvironment.PAPER, ""),
+                        new Redundancy(Redundancy.State.SINGLE_MACHINE, "", List.of()))
                 .print(lines::add);
         return lines.get(1);
     }

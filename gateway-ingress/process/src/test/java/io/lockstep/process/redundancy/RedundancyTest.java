@@ -1,0 +1,129 @@
+package io.lockstep.process.redundancy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lockstep.process.HostPort;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.redundancy.Redundancy.Problem;
+import io.lockstep.process.redundancy.Redundancy.State;
+import io.lockstep.process.status.StatusJson;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class RedundancyTest {
+    private static final String ACCOUNT = "{'accounts':[{'id':7,'venue':{'up':true}}]}";
+    private static final String BOOK = "{'books':[{'instrument':4,'phase':'SYNCED'}]}";
+    private static final String NOTIFIER = "{'connectors':[{'name':'notify','state':'STANDBY'}]}";
+
+    private final Map<String, ProcessReport> cell = new TreeMap<>();
+
+    RedundancyTest() {
+        place(ProcessKind.MEMBER, "{}", "a", "b", "c");
+        place(ProcessKind.GATEWAY, ACCOUNT, "a", "b");
+        place(ProcessKind.FEED, BOOK, "b", "c");
+        place(ProcessKind.RUNNER, "{}", "a", "c");
+        place(ProcessKind.CONNECT, NOTIFIER, "a", "b");
+        place(ProcessKind.VENUE, "{}", "c");
+    }
+
+    private void place(ProcessKind kind, String status, String... hosts) {
+        cell.values().removeIf(each -> each.process().kind() == kind);
+        for (int i = 0; i < hosts.length; i++) {
+            final DeployedProcess process = new DeployedProcess(kind, i + 1, new HostPort(hosts[i], 1));
+            cell.put(process.name(), new ProcessReport(process, true, null));
+            set(process.name(), true, status);
+        }
+    }
+
+    private void set(String name, boolean isReady, @Nullable String status) {
+        cell.computeIfPresent(
+                name,
+                (_, old) -> new ProcessReport(
+                        old.process(), isReady, status == null ? null : StatusJson.tree(status.replace("'", "\""))));
+    }
+
+    private Redundancy expect(State state, String... problems) {
+        final Redundancy found = Redundancy.of(List.copyOf(cell.values()));
+        assertThat(found.problems()).extracting(Problem::text).containsExactly(problems);
+        assertThat(found.state()).isEqualTo(state);
+        return found;
+    }
+
+    @Test
+    void shouldReportEachFailedProcess() {
+        expect(State.REDUNDANT);
+        cell.remove("venue");
+        Map.copyOf(cell).forEach((name, healthy) -> {
+            final State state = name.startsWith("connect") ? State.DEGRADED : State.AT_RISK;
+            set(name, false, null);
+            expect(state, name + " on " + healthy.process().host() + " does not respond");
+            set(name, false, "not JSON");
+            expect(state, name + " on " + healthy.process().host() + " is not ready");
+            cell.put(name, healthy);
+        });
+    }
+
+    @Test
+    void shouldReportALostMachineOnce() {
+        List.of("member-3", "feed-2", "runner-2").forEach(name -> set(name, false, null));
+        assertThat(expect(State.AT_RISK, "No process on c responds: member-3, feed-2, runner-2")
+                        .text())
+                .endsWith("the cluster, market data, bots.");
+    }
+
+    @Test
+    void shouldCountMachinesAndNotProcesses() {
+        place(ProcessKind.MEMBER, "{}", "a", "b", "c", "d", "e");
+        set("member-5", false, null);
+        expect(State.DEGRADED, "member-5 on e does not respond");
+        place(ProcessKind.MEMBER, "{}", "a", "a", "b");
+        place(ProcessKind.GATEWAY, ACCOUNT, "c", "c");
+        expect(State.AT_RISK, "The loss of a stops the cluster", "The loss of c stops orders");
+    }
+
+    @Test
+    void shouldTellAnUnfitStandbyFromAnOutageOfTheExchange() {
+        set("gateway-2", true, ACCOUNT.replace("true", "false"));
+        set("feed-1", true, "{'unserved':[{'instrument':4}]}");
+        expect(State.AT_RISK, "gateway-2 on b cannot serve account 7", "feed-1 on b cannot serve instrument 4");
+        set("gateway-1", true, ACCOUNT.replace("true", "false"));
+        set("feed-2", true, BOOK.replace("SYNCED", "WAITING"));
+        expect(State.REDUNDANT);
+    }
+
+    @Test
+    void shouldNeedAStandbyForEachAccount() {
+        set("gateway-2", true, ACCOUNT.replace('7', '8'));
+        expect(State.AT_RISK, "The loss of a or b stops orders");
+    }
+
+    @Test
+    void shouldWatchTheNotifierItself() {
+        set("connect-2", false, NOTIFIER);
+        expect(State.REDUNDANT);
+        set("connect-2", true, NOTIFIER.replace("notify", "redis"));
+        expect(State.DEGRADED, "The loss of a stops notifications");
+        place(ProcessKind.CONNECT, "");
+        expect(State.DEGRADED, "No notifier reports a failure");
+    }
+
+    @Test
+    void shouldReportFaultsOnOneMachine() {
+        cell.clear();
+        place(ProcessKind.MEMBER, "{}", "a", "a", "a");
+        expect(State.SINGLE_MACHINE);
+        set("member-2", false, null);
+        assertThat(expect(State.SINGLE_MACHINE, "member-2 on a does not respond")
+                        .problems())
+                .allMatch(Problem::endangersTrading);
+        place(ProcessKind.MEMBER, "{'damage':['Restore 0-0.rec.']}", "a");
+        assertThat(expect(State.SINGLE_MACHINE, "member-1 on a has damaged files")
+                        .lines()
+                        .getLast())
+                .endsWith("Restore 0-0.rec.");
+    }
+}
