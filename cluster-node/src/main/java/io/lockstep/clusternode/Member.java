@@ -11,6 +11,8 @@ import io.lockstep.clusternode.monitoring.EngineWatchdog;
 import io.lockstep.clusternode.monitoring.MemberMetrics;
 import io.lockstep.clusternode.monitoring.NodeCounters;
 import io.lockstep.clusternode.peers.LogGapDetector;
+import io.lockstep.clusternode.repair.Scrubber;
+import io.lockstep.clusternode.repair.SegmentSource;
 import io.lockstep.clusternode.service.EngineService;
 import io.lockstep.clusternode.service.HashReporter;
 import io.lockstep.clusternode.storage.AppliedEntry;
@@ -22,12 +24,14 @@ import io.lockstep.process.FreeSpace;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.log.LogReaders;
+import io.lockstep.process.log.MemberFiles;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.statemachine.engine.strategy.Quarantine;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
+import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HexFormat;
@@ -52,6 +56,7 @@ public final class Member implements AutoCloseable {
     private final NodeCounters counters;
     private final EngineWatchdog health;
     private final Maintenance upkeep;
+    private final Scrubber scrubber;
     private final LogGapDetector leftBehind;
     private final StatusServer statusServer;
 
@@ -94,13 +99,30 @@ public final class Member implements AutoCloseable {
                 stopped::countDown);
         node.peers().reportSnapshot(this::snapshotPosition);
         leftBehind = new LogGapDetector(config, node.data(), counters::takesPart, stopped::countDown);
+        scrubber = new Scrubber(
+                config,
+                true,
+                node.data(),
+                upkeep::forcedPosition,
+                node::connectToArchive,
+                state.suspects(),
+                stopped::countDown);
+        final CollectorRegistry metrics = MemberMetrics.registry(state, counters, upkeep, node.logSync());
+        metrics.register(scrubber);
         statusServer = new StatusServer(
                 config.httpHost(),
                 config.members().get(config.id()).httpPort(),
-                MemberMetrics.registry(state, counters, upkeep, node.logSync()),
+                metrics,
                 this::status,
                 health::isHealthy);
         statusServer.watch(free);
+        addRoutes();
+        LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
+    }
+
+    private void addRoutes() {
+        statusServer.warnOf(() -> String.join("\n", scrubber.damage()));
+        statusServer.route(MemberFiles.SEGMENTS, SegmentSource.endpoint(node.data(), node.principals()::current));
         statusServer.warnOf(upkeep.forecast()::warning);
         statusServer.warnOf(() -> String.join("\n", node.peers().differences()));
         statusServer.route(ReaderPositions.ROUTE, upkeep.readers()::handle);
@@ -115,7 +137,6 @@ public final class Member implements AutoCloseable {
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));
         statusServer.show(LogLayout.ROUTE, _ -> LogLayout.of(node.data()).text());
         statusServer.show(LogTerms.ROUTE, _ -> LogTerms.text(node.clusterDirectory()));
-        LOG.info("member {} runs, status at http://{}:{}/status", config.id(), config.httpHost(), statusServer.port());
     }
 
     /** Fetches what was deployed or quarantined while this member was down. */
@@ -161,7 +182,8 @@ public final class Member implements AutoCloseable {
                 state.diskOfCell().name(),
                 state.failure() != null,
                 strategies.ids(),
-                kept.quarantines().names());
+                kept.quarantines().names(),
+                scrubber.damage());
     }
 
     public NodeState state() {
@@ -200,6 +222,6 @@ public final class Member implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, leftBehind, health, upkeep, reporter, node);
+        CloseHelper.quietCloseAll(statusServer, leftBehind, health, scrubber, upkeep, reporter, node);
     }
 }

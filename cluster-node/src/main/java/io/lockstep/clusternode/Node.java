@@ -16,7 +16,6 @@ import io.aeron.security.CredentialsSupplier;
 import io.lockstep.clusternode.access.MemberAccess;
 import io.lockstep.clusternode.access.PrincipalsFile;
 import io.lockstep.clusternode.aeron.AeronVersionCheck;
-import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.clusternode.aeron.ArchivingDriver;
 import io.lockstep.clusternode.aeron.DeadLeaderDetector;
 import io.lockstep.clusternode.aeron.ElectionGuards;
@@ -26,9 +25,9 @@ import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.config.PortCheck;
 import io.lockstep.clusternode.config.ThreadMode;
-import io.lockstep.clusternode.maintenance.LogCompression;
 import io.lockstep.clusternode.monitoring.NodeCounters;
 import io.lockstep.clusternode.peers.PeerMonitor;
+import io.lockstep.clusternode.repair.StartCheck;
 import io.lockstep.clusternode.service.EngineService;
 import io.lockstep.clusternode.service.SupersededSnapshots;
 import io.lockstep.clusternode.storage.DataDirectory;
@@ -123,13 +122,13 @@ public final class Node implements AutoCloseable {
         this.config = config;
         environment = surroundings;
 
-        errors = new NodeErrors(surroundings, bell, onTermination);
         final Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
             principals = new PrincipalsFile(config.principals(), config.id());
             opened.push(principals);
             data = new DataDirectory(config.dataDir());
             opened.push(data);
+            errors = new NodeErrors(surroundings, bell, onTermination, data.forcedLog(), state.suspects());
             guards = prepare();
 
             peers = new PeerMonitor(config, state, principals, data);
@@ -174,10 +173,7 @@ public final class Node implements AutoCloseable {
     private ElectionGuards prepare() throws IOException {
         AeronVersionCheck.requireSupported();
         PortCheck.check(config);
-        data.checkWhole();
-        LogCompression.removeLeftovers(data);
-        AfterPowerCut.repair(
-                data.archive(), data.cluster(), data.forcedLog(), config.durability() == NodeConfig.Durability.FORCED);
+        new StartCheck(config, data).run(environment::isStopping);
         warnOfLengths();
         return new ElectionGuards(data.cluster(), config.electionTimeoutNs());
     }
@@ -390,6 +386,7 @@ public final class Node implements AutoCloseable {
     private void markLogDurable() throws IOException {
         if (!errors.hasFsyncFailed()) {
             marks.onStop(data);
+            new StartCheck(config, data).onStop();
         }
     }
 }

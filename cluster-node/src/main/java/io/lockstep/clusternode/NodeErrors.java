@@ -1,7 +1,10 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.aeron.AppliedTail;
 import io.lockstep.clusternode.aeron.ElectionGuards;
+import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.LogSync;
+import io.lockstep.clusternode.repair.Suspects;
 import io.lockstep.clusternode.service.SupersededSnapshots;
 import io.lockstep.process.wake.Bell;
 import java.io.IOException;
@@ -23,9 +26,18 @@ final class NodeErrors implements ErrorHandler {
     private final NodeEnvironment environment;
     private final Bell consensusBell;
     private final Runnable stopMember;
+    private final ForcedLog forcedLog;
+    private final Suspects suspects;
     private volatile boolean hasFsyncFailed;
 
-    NodeErrors(NodeEnvironment environment, Bell consensusBell, Runnable stopMember) {
+    NodeErrors(
+            NodeEnvironment environment,
+            Bell consensusBell,
+            Runnable stopMember,
+            ForcedLog forcedLog,
+            Suspects suspects) {
+        this.forcedLog = forcedLog;
+        this.suspects = suspects;
         this.environment = environment;
         this.consensusBell = consensusBell;
         this.stopMember = stopMember;
@@ -38,6 +50,8 @@ final class NodeErrors implements ErrorHandler {
             LOG.info("{}", error.getMessage());
             return;
         }
+        suspects.onError(error);
+        AppliedTail.truncation(error).ifPresent(this::onTruncation);
         final Throwable explained = ElectionGuards.explain(error);
         if (explained instanceof AgentTerminationException stop && !(error instanceof AgentTerminationException)) {
             // Otherwise the election would continue, and claim truncated entries. The agent's runner reports it here.
@@ -50,6 +64,15 @@ final class NodeErrors implements ErrorHandler {
         }
         if (hasFsyncFailed || explained instanceof AgentTerminationException || explained instanceof Error) {
             stopMember.run();
+        }
+    }
+
+    /** Runs on the consensus module's thread, so the log cannot grow meanwhile. */
+    private void onTruncation(long position) {
+        try {
+            forcedLog.onTruncation(position);
+        } catch (IOException e) {
+            throw new AgentTerminationException("cannot write " + forcedLog.file(), e);
         }
     }
 

@@ -1,9 +1,12 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.backup.MemberReplacement;
 import io.lockstep.clusternode.config.ClockCheck;
 import io.lockstep.clusternode.peers.EmptyMemberException;
+import io.lockstep.clusternode.repair.StartCheck;
 import io.lockstep.clusternode.storage.AppliedEntry;
+import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.discovery.ServiceKind;
@@ -68,6 +71,13 @@ public final class NodeMain implements Callable<Integer> {
                     + " replace --fetch does. Use it only where a volume cannot be left unmounted, as on Kubernetes.")
     private boolean replacesIfEmpty;
 
+    @Option(
+            names = "--accept-log-loss",
+            description =
+                    "For a cell of one member whose log is damaged: truncate the log at the damage, and keep the rest in"
+                            + " separate files. The cell starts halted, with the cause LOG_LOSS.")
+    private boolean acceptsLogLoss;
+
     private final CountDownLatch closed = new CountDownLatch(1);
 
     public static void main(String[] args) {
@@ -80,6 +90,10 @@ public final class NodeMain implements Callable<Integer> {
         settings.set("data-dir", dataDir);
         return settings.runRegistered(ServiceKind.MEMBER, (file, all) -> {
             final NodeConfig config = NodeConfig.load(file, all);
+            if (acceptsLogLoss && config.members().count() > 1) {
+                throw new IllegalArgumentException("--accept-log-loss requires a cell of one member, but this one has "
+                        + config.members().count() + ": use lockstep replace");
+            }
             return () -> hasRightClock(file, all, config) ? run(config) : 3;
         });
     }
@@ -98,6 +112,17 @@ public final class NodeMain implements Callable<Integer> {
 
     private Member start(NodeConfig config, NodeEnvironment environment) throws IOException {
         try {
+            return new Member(config, environment);
+        } catch (DamagedDataException e) {
+            if (environment.isStopping()) {
+                throw e;
+            } else if (acceptsLogLoss) {
+                try (DataDirectory data = new DataDirectory(config.dataDir())) {
+                    new StartCheck(config, data).acceptLoss();
+                }
+            } else {
+                new MemberReplacement(config, REPLACEMENT_TIMEOUT, LOG::warn).afterDamage(e);
+            }
             return new Member(config, environment);
         } catch (EmptyMemberException e) {
             if (!replacesIfEmpty) {

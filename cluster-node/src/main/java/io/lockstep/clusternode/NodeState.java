@@ -4,6 +4,7 @@ import io.aeron.cluster.service.Cluster;
 import io.lockstep.clusternode.monitoring.BotSampler;
 import io.lockstep.clusternode.monitoring.RejectionCounters;
 import io.lockstep.clusternode.monitoring.TradingMetrics;
+import io.lockstep.clusternode.repair.Suspects;
 import io.lockstep.clusternode.service.LogLossGuard;
 import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.codecs.CellIdentity;
@@ -36,6 +37,7 @@ public final class NodeState {
     private final BotSampler bots = new BotSampler();
     private final LogLossGuard logLoss = new LogLossGuard();
     private final EntryMarker entryMarker = new EntryMarker();
+    private final Suspects suspects = new Suspects();
     private boolean hasResponded;
     private volatile LongSupplier entryPosition = () -> Long.MAX_VALUE;
     private volatile boolean caughtUp;
@@ -173,6 +175,10 @@ public final class NodeState {
 
     public EntryMarker entryMarker() {
         return entryMarker;
+    }
+
+    public Suspects suspects() {
+        return suspects;
     }
 
     public LogLossGuard logLoss() {

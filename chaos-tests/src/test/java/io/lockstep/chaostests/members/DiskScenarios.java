@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.log.SegmentFiles;
+import io.lockstep.clusternode.aeron.ForcedLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,7 +159,7 @@ final class DiskScenarios {
     /** The last that was written never came to the disk: it ends behind a whole entry. */
     private static void cutOff(MemberCluster cluster) throws IOException {
         final MemberUnderTest follower = killFollower(cluster);
-        cut(follower, entryNearTheEnd(follower));
+        cut(follower, entryNearTheEnd(follower), 0);
         follower.start();
         cluster.awaitOrders(SOME_ORDERS);
     }
@@ -176,8 +176,7 @@ final class DiskScenarios {
         cluster.awaitOrders(SOME_ORDERS);
         final MemberUnderTest follower = cluster.followersOf(leader).getFirst();
         follower.kill();
-        cut(follower, before);
-        Files.writeString(follower.directory().resolve("forced"), "0 0");
+        cut(follower, before, 0);
         follower.start();
         cluster.await("it to take part", () -> !follower.isInElection());
     }
@@ -185,7 +184,7 @@ final class DiskScenarios {
     /** The last that was written came to the disk by half: it is cut off, and comes again from the leader. */
     private static void torn(MemberCluster cluster) throws IOException {
         final MemberUnderTest follower = killFollower(cluster);
-        cut(follower, entryNearTheEnd(follower) + HEAD_OF_AN_ENTRY);
+        cut(follower, entryNearTheEnd(follower), HEAD_OF_AN_ENTRY);
         follower.start();
         cluster.awaitOrders(SOME_ORDERS);
     }
@@ -203,11 +202,13 @@ final class DiskScenarios {
         return ends;
     }
 
-    private static void cut(MemberUnderTest member, long position) throws IOException {
+    /** As a power failure does: the lost part was not recorded as fsynced. */
+    private static void cut(MemberUnderTest member, long entry, int keptBytes) throws IOException {
+        new ForcedLog(member.directory()).onTruncation(entry);
         for (SegmentFiles.Segment segment : SegmentFiles.find(archive(member))) {
             try (RandomAccessFile file = new RandomAccessFile(segment.file().toFile(), "rw")) {
                 final long length = file.length();
-                file.setLength(Math.clamp(position - segment.position(), 0, length));
+                file.setLength(Math.clamp(entry + keptBytes - segment.position(), 0, length));
                 file.setLength(length);
             }
         }
@@ -226,14 +227,14 @@ final class DiskScenarios {
                 flip(segment.file(), at);
             }
         }
-        cluster.errors().excuse("a power failure is not the cause");
-        assertThatThrownBy(follower::start).hasMessageContaining("a power failure is not the cause");
-        replace(cluster, follower);
+        follower.start();
+        assertThat(archive(follower)).isDirectoryContaining("glob:**.damaged");
+        cluster.awaitOrders(SOME_ORDERS);
     }
 
     private static boolean hasForced(MemberUnderTest member) {
         try {
-            return !Files.readString(member.directory().resolve("forced")).endsWith(" 0\n");
+            return new ForcedLog(member.directory()).position(0) > MemberCluster.TERM_LENGTH;
         } catch (IOException e) {
             return false;
         }

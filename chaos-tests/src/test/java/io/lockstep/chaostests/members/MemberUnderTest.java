@@ -52,6 +52,10 @@ final class MemberUnderTest implements NodeEnvironment, AutoCloseable {
         return config.id();
     }
 
+    NodeConfig config() {
+        return config;
+    }
+
     SettableClock settableClock() {
         return clock;
     }

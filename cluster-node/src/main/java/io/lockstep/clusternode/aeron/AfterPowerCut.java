@@ -1,18 +1,20 @@
 package io.lockstep.clusternode.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.client.ClusterException;
+import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.process.ProcessClock;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.HashSet;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,36 +50,29 @@ public final class AfterPowerCut {
         try (RecordingLog raft = state.exists() ? new RecordingLog(cluster, false) : null) {
             final long logId = raft == null ? RecordingPos.NULL_RECORDING_ID : raft.findLastTermRecordingId();
             final CatalogFile catalog = new CatalogFile(archive);
-            final Set<Long> torn = tornSnapshots(recordings, logId, catalog, isForcing);
             final Recording log = recordings.get(logId);
             if (raft != null && log != null) {
-                giveUp(raft, torn);
-                cutLog(log, forcedLog.position(logId), snapshotPosition(raft), isForcing);
-                final Recording left =
-                        Objects.requireNonNull(Recording.all(archive).get(logId));
-                final long end = TornTail.writtenEnd(left);
-                catalog.limitStopPosition(logId, TornTail.wholeEnd(left.fromLastFile()));
+                giveUpDamaged(raft, log, archive, catalog);
+                final long end = cutLog(log, forcedLog, catalog.stopPosition(logId), snapshotPosition(raft), isForcing);
+                catalog.limitStopPosition(logId, Math.max(0, forcedLog.position(logId)), end);
                 giveUpBehind(raft, end);
-                mustReach(log, snapshotPosition(raft));
+                giveUpDamaged(raft, log, archive, catalog);
                 forgetTermsBehind(raft, cluster, end);
             }
+            cutSnapshots(recordings, logId);
         }
     }
 
-    private static Set<Long> tornSnapshots(
-            NavigableMap<Long, Recording> recordings, long logId, CatalogFile catalog, boolean isForcing)
-            throws IOException {
-        final Set<Long> torn = new HashSet<>();
+    private static void cutSnapshots(NavigableMap<Long, Recording> recordings, long logId) throws IOException {
         int looked = 0;
         for (Recording other : recordings.descendingMap().values()) {
-            if (other.id() != logId
-                    && looked++ < SNAPSHOTS
-                    && (TornTail.cut(other, other.lastBut(1), 0, isForcing)
-                            || TornTail.wholeEnd(other.fromLastFile()) < catalog.stopPosition(other.id()))) {
-                torn.add(other.id());
+            if (other.id() != logId && looked++ < SNAPSHOTS) {
+                final TornTail tail = TornTail.find(other, other.lastBut(1));
+                if (!tail.isEmpty()) {
+                    tail.cut();
+                }
             }
         }
-        return torn;
     }
 
     /**
@@ -89,9 +84,9 @@ public final class AfterPowerCut {
         final long voted = new VoteFile(cluster).read();
         try {
             knowOf(voted, cluster);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException | IndexOutOfBoundsException | ClusterException e) {
             final File votes = new File(cluster, NodeStateFile.FILENAME);
-            LOG.warn("{} was not fsynced before a power failure, and is recreated", votes);
+            LOG.warn("{} is incomplete, and is recreated from the last vote", votes);
             Files.delete(votes.toPath());
             knowOf(voted, cluster);
         }
@@ -104,19 +99,23 @@ public final class AfterPowerCut {
     }
 
     /** Of a log that an older build wrote it is not known what was forced: all but the last two segments, most likely. */
-    private static void cutLog(Recording log, long known, long snapshotPosition, boolean isForcing) throws IOException {
+    private static long cutLog(
+            Recording log, ForcedLog forcedLog, long stopPosition, long snapshotPosition, boolean isForcing)
+            throws IOException {
+        final long known = forcedLog.position(log.id());
         final long forced = known < 0 ? log.lastBut(1) : known;
-        mustReach(log, snapshotPosition);
-        TornTail.cut(log, Math.min(snapshotPosition, forced), forced, isForcing);
-    }
-
-    private static void mustReach(Recording log, long snapshotPosition) throws IOException {
-        if (snapshotPosition < log.segments().firstKey()) {
-            throw new IOException(
-                    "the log in " + log.segments().firstEntry().getValue().getParent() + " begins at "
-                            + log.segments().firstKey()
-                            + ", and there is no complete snapshot to start from. See ops/runbooks/damaged-log.md");
+        final TornTail tail = TornTail.find(log, Math.max(log.compressedEnd(), Math.min(snapshotPosition, forced)));
+        if (tail.position() != stopPosition) { // otherwise the archive itself has ended the log here
+            tail.requireUnsynced(forced, isForcing);
         }
+        if (!tail.isEmpty()) {
+            if (tail.position() != stopPosition && !tail.isInterruptedWrite()) {
+                new LogEndMarkers(forcedLog.file().resolveSibling("")).markAsCut(tail.file());
+            }
+            tail.cut();
+        }
+        forcedLog.onTruncation(tail.position());
+        return tail.position();
     }
 
     /** Of the last one; 0 where there is none. */
@@ -125,10 +124,29 @@ public final class AfterPowerCut {
         return snapshot == null ? 0 : snapshot.logPosition;
     }
 
-    private static void giveUp(RecordingLog raft, Set<Long> torn) {
-        while (isTorn(raft, ConsensusModule.Configuration.SERVICE_ID, torn) || isTorn(raft, 0, torn)) {
-            LOG.warn("the snapshot at {} is incomplete: using the previous one", snapshotPosition(raft));
+    /** A snapshot holds nothing that the log does not, so an earlier one leads to the same state. */
+    private static void giveUpDamaged(RecordingLog raft, Recording log, File archive, CatalogFile catalog)
+            throws IOException {
+        final long begin = log.segments().firstKey();
+        final String noSnapshot =
+                "the log in " + archive + " begins at " + begin + ", and there is no complete snapshot to start from";
+        for (Path file = damagedPart(raft, archive, catalog);
+                file != null;
+                file = damagedPart(raft, archive, catalog)) {
+            final long position = snapshotPosition(raft);
+            if (begin > 0
+                    && raft.entries().stream()
+                            .noneMatch(entry -> entry.isValid
+                                    && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
+                                    && entry.logPosition >= begin
+                                    && entry.logPosition < position)) {
+                throw new DamagedDataException(file + " is damaged or missing, " + noSnapshot);
+            }
+            LOG.warn("the snapshot at {} is incomplete or damaged in {}: using the previous one", position, file);
             raft.invalidateLatestSnapshot();
+        }
+        if (snapshotPosition(raft) < begin) {
+            throw new DamagedDataException(noSnapshot);
         }
     }
 
@@ -156,8 +174,23 @@ public final class AfterPowerCut {
         }
     }
 
-    private static boolean isTorn(RecordingLog raft, int serviceId, Set<Long> torn) {
-        final RecordingLog.@Nullable Entry snapshot = raft.getLatestSnapshot(serviceId);
-        return snapshot != null && torn.contains(snapshot.recordingId);
+    /** The first file of the latest snapshot that is not intact. */
+    private static @Nullable Path damagedPart(RecordingLog raft, File archive, CatalogFile catalog) throws IOException {
+        for (final int service : List.of(ConsensusModule.Configuration.SERVICE_ID, 0)) {
+            final RecordingLog.Entry part = raft.getLatestSnapshot(service);
+            if (part == null) {
+                return null;
+            }
+            final Recording recording = Recording.all(archive).get(part.recordingId);
+            if (recording == null || recording.segments().firstKey() > 0) {
+                return Recording.segment(archive, part.recordingId, 0);
+            }
+            final TornTail tail = TornTail.find(recording, 0);
+            final long stop = catalog.stopPosition(part.recordingId);
+            if (stop == AeronArchive.NULL_POSITION ? !tail.isEmpty() : tail.position() != stop) {
+                return tail.file();
+            }
+        }
+        return null;
     }
 }

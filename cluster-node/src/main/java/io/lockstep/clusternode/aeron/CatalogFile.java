@@ -61,10 +61,12 @@ final class CatalogFile {
         return entry == null ? AeronArchive.NULL_POSITION : entry.stopPosition;
     }
 
-    /** If the recording ends before its stop position, makes the archive compute that position from the segments when it starts. */
-    void limitStopPosition(long recordingId, long end) throws IOException {
+    /** If the stop position is outside a range, makes the archive compute it from the segments when it starts. */
+    void limitStopPosition(long recordingId, long least, long end) throws IOException {
         final Entry entry = entries.get(recordingId);
-        if (entry != null && entry.stopPosition > end) {
+        if (entry != null
+                && entry.stopPosition != AeronArchive.NULL_POSITION
+                && (entry.stopPosition < least || entry.stopPosition > end)) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.write(
                         ByteBuffer.allocate(Long.BYTES).putLong(0, AeronArchive.NULL_POSITION),

@@ -6,6 +6,8 @@ import io.lockstep.clusternode.config.MemberAddresses;
 import io.lockstep.clusternode.maintenance.LogCompression;
 import io.lockstep.clusternode.maintenance.Retention;
 import io.lockstep.clusternode.maintenance.Snapshots;
+import io.lockstep.clusternode.repair.Scrubber;
+import io.lockstep.clusternode.repair.Suspects;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.clusternode.storage.DataSwap;
 import io.lockstep.clusternode.storage.LogEndMarkers;
@@ -16,6 +18,7 @@ import io.lockstep.process.status.BackupStatus;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusServer;
 import io.prometheus.client.Collector;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.GaugeMetricFamily;
 import java.io.IOException;
@@ -43,6 +46,7 @@ public final class Backup implements AutoCloseable {
     private final Retention retention;
     private final CopyCompression compression;
     private final StatusServer statusServer;
+    private final Scrubber scrubber;
     private final ErrorLines fetchErrors = new ErrorLines(LOG::warn);
     private long nextFetchNs = System.nanoTime();
     private long tidiedAt = -1;
@@ -60,7 +64,7 @@ public final class Backup implements AutoCloseable {
             final boolean isWhole = prepare();
             new LogEndMarkers(data.path()).markAsBackup();
             watch = new CopyMonitor(config, data, isWhole);
-            copy = begun = new LiveCopy(config, own, data, watch);
+            copy = begun = new LiveCopy(config, own, data, watch, false);
             retention = Retention.ofBackup(config, data, copy::connectToArchive);
             statusServer = new StatusServer(config.httpHost(), own.httpPort(), metrics(), this::status, this::isWell);
         } catch (IOException | RuntimeException e) {
@@ -69,6 +73,15 @@ public final class Backup implements AutoCloseable {
         }
         statusServer.watch(new FreeSpace(data.path(), config.upkeep().warnBelow()));
         statusServer.livesWhile(copy::isAlive);
+        scrubber = new Scrubber(
+                config,
+                false,
+                data,
+                () -> watch.isOfUse() ? position() : 0,
+                copy::connectToArchive,
+                new Suspects(),
+                watch::onEnd);
+        statusServer.warnOf(() -> String.join("\n", scrubber.damage()));
         LOG.info("the backup is running, status at http://{}:{}/status", config.httpHost(), own.httpPort());
     }
 
@@ -188,6 +201,6 @@ public final class Backup implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(statusServer, copy, data);
+        CloseHelper.quietCloseAll(statusServer, scrubber, copy, data);
     }
 }

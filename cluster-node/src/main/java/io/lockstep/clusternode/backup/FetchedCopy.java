@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.agrona.IoUtil;
 
 /** A {@link LiveCopy} that ends when it has caught up: for a stopped member, on its own ports. */
 final class FetchedCopy {
@@ -28,9 +29,26 @@ final class FetchedCopy {
     static void make(
             NodeConfig config, Path to, PeerStatusClient.Status leader, Duration timeout, Consumer<String> progress)
             throws IOException {
+        try {
+            make(config, to, leader, timeout, progress, false);
+        } catch (IOException e) {
+            progress.accept("the copy from a follower failed (" + e.getMessage() + "): copying from the leader …");
+            IoUtil.delete(to.toFile(), false);
+            make(config, to, leader, timeout, progress, true);
+        }
+    }
+
+    private static void make(
+            NodeConfig config,
+            Path to,
+            PeerStatusClient.Status leader,
+            Duration timeout,
+            Consumer<String> progress,
+            boolean readsLeader)
+            throws IOException {
         try (DataDirectory data = new DataDirectory(to)) {
             final CopyMonitor watch = new CopyMonitor(config, data, false);
-            try (LiveCopy _ = new LiveCopy(config, config.members().get(config.id()), data, watch)) {
+            try (LiveCopy _ = new LiveCopy(config, config.members().get(config.id()), data, watch, readsLeader)) {
                 await(watch, new CopyCompression(config, data), leader, timeout, progress);
             } catch (RuntimeException e) {
                 throw new IOException("cannot start the copy: " + e, e);

@@ -58,8 +58,10 @@ final class LiveCopy implements AutoCloseable {
      * Begins, or goes on where the directory ends.
      *
      * @param own where members answer
+     * @param readsLeader for when no follower can supply the log
      */
-    LiveCopy(NodeConfig config, MemberAddresses.Address own, DataDirectory data, CopyMonitor watch) throws IOException {
+    LiveCopy(NodeConfig config, MemberAddresses.Address own, DataDirectory data, CopyMonitor watch, boolean readsLeader)
+            throws IOException {
         this.config = config;
         this.own = own;
         this.data = data;
@@ -81,7 +83,7 @@ final class LiveCopy implements AutoCloseable {
             driver = launchedDriver = MediaDriver.launch(
                     EmbeddedDriver.context(runtime).sharedIdleStrategy(idle()).errorHandler(watch::onError));
             archive = launchedArchive = Archive.launch(archiveContext(segmentLength));
-            backup = ClusterBackup.launch(backupContext(login));
+            backup = ClusterBackup.launch(backupContext(login, readsLeader));
             watch.watch(backup.context().aeron().countersReader());
         } catch (RuntimeException e) {
             CloseHelper.quietCloseAll(launchedArchive, launchedDriver, runtime);
@@ -126,7 +128,7 @@ final class LiveCopy implements AutoCloseable {
                 .errorHandler(watch::onError);
     }
 
-    private ClusterBackup.Context backupContext(Login login) {
+    private ClusterBackup.Context backupContext(Login login, boolean readsLeader) {
         final MemberAddresses members = config.members();
         return new ClusterBackup.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -142,7 +144,12 @@ final class LiveCopy implements AutoCloseable {
                 .catchupChannel("aeron:udp?alias=backup")
                 .catchupEndpoint(anyPort())
                 // A leader reads its archive on the thread that commits.
-                .sourceType(members.count() > 1 ? ClusterBackup.SourceType.FOLLOWER : ClusterBackup.SourceType.ANY)
+                .sourceType(
+                        readsLeader
+                                ? ClusterBackup.SourceType.LEADER
+                                : members.count() > 1
+                                        ? ClusterBackup.SourceType.FOLLOWER
+                                        : ClusterBackup.SourceType.ANY)
                 .credentialsSupplier(login)
                 .clusterBackupIntervalNs(ASK_EVERY_NS)
                 .clusterBackupResponseTimeoutNs(ANSWER_NS)

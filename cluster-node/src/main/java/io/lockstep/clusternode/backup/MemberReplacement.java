@@ -2,6 +2,7 @@ package io.lockstep.clusternode.backup;
 
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.access.Attachments;
+import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.aeron.VoteFile;
 import io.lockstep.clusternode.peers.PeerStatusClient;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * copy are verified.
  */
 public final class MemberReplacement {
+    /** A disk that keeps losing data needs an operator, and the old data of each replacement takes space. */
+    private static final int MAX_AUTOMATIC = 3;
+
     private final NodeConfig config;
     private final PeerStatusClient others;
     private final Duration timeout;
@@ -59,9 +63,31 @@ public final class MemberReplacement {
             final Recording log = copy(source, directory, exchange.next(), first);
             final PeerStatusClient.Status leader = others.awaitWell(timeout); // a long log takes minutes
             mustFit(source, LogFingerprint.nearEnd(log), leader);
-            noSecondVote(exchange.next(), leader.term());
+            noSecondVote(exchange.next(), newestVote(data, leader.term()));
             exchange.carryOut().ifPresent(kept -> progress.accept("the member's previous data is kept in " + kept));
             data.checkWhole();
+        }
+    }
+
+    /**
+     * Replaces a member that has refused its data, if the settings allow it.
+     *
+     * @throws IOException with the damage, and the reason why the member is not replaced
+     */
+    public void afterDamage(DamagedDataException damage) throws IOException {
+        if (config.members().count() == 1 || !config.upkeep().repair().replaces()) {
+            throw damage;
+        }
+        try {
+            if (DataSwap.keptIn(config.dataDir()) >= MAX_AUTOMATIC) {
+                throw new IOException("it has the old data of " + MAX_AUTOMATIC
+                        + " replacements. Check the disk, and run lockstep replace --id " + config.id());
+            }
+            progress.accept(damage.getMessage() + ". Replacing this member's data");
+            carryOut(null, true);
+        } catch (IOException e) {
+            throw new IOException(
+                    damage.getMessage() + ". The member is not replaced automatically: " + e.getMessage(), e);
         }
     }
 
@@ -103,6 +129,13 @@ public final class MemberReplacement {
                     + " leader's at position "
                     + ofCopy.position() + ". Take a copy of member " + leader.id());
         }
+    }
+
+    /** The old data can have a vote in an election that nobody won. */
+    private static long newestVote(DataDirectory old, long leaderTerm) {
+        return VoteFile.readAll(old.cluster()).values().stream()
+                .filter(vote -> VoteFile.isPossible(vote, leaderTerm))
+                .reduce(leaderTerm, Math::max);
     }
 
     /** The member may have voted in any term up to now. */

@@ -23,7 +23,8 @@ public record MaintenanceConfig(
         long readerLagBytes,
         boolean compresses,
         boolean deletes,
-        boolean thinsSnapshots) {
+        boolean thinsSnapshots,
+        RepairConfig repair) {
     public MaintenanceConfig {
         if (deletes && !coldDir.isEmpty()) {
             throw new IllegalArgumentException(
@@ -49,6 +50,7 @@ public record MaintenanceConfig(
                 node.getBytes("retain.reader-lag"),
                 node.getBoolean("retain.compress"),
                 node.getBoolean("retain.delete"),
-                node.getBoolean("retain.thin-snapshots"));
+                node.getBoolean("retain.thin-snapshots"),
+                RepairConfig.of(node));
     }
 }

@@ -1,6 +1,8 @@
 package io.lockstep.clusternode.maintenance;
 
+import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.repair.HeaderHashes;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.codecs.segment.CompressedSegment;
 import io.lockstep.codecs.segment.SegmentNames;
@@ -40,12 +42,21 @@ public final class LogCompression {
         if (end == null || end > Math.min(limit, log.lastBut(1))) {
             return Optional.empty();
         }
+        final long base = log.segments().lowerKey(end);
+        verify(data, log, base);
         try {
             CompressedSegment.compress(log.firstPlainSegment());
         } catch (LinkageError e) {
             throw unavailable(e);
         }
         return Optional.of(log.firstPlainSegment());
+    }
+
+    /** Verifies a closed segment of the log, which must reach to the next one. */
+    static void verify(DataDirectory data, Recording log, long base) throws IOException {
+        final int length = Math.toIntExact(log.segments().higherKey(base) - base);
+        new HeaderHashes(data.archive(), base / length)
+                .verify(log.segments().floorEntry(base).getValue(), length, FrameScan.FULL_SPEED);
     }
 
     static IOException unavailable(LinkageError error) {

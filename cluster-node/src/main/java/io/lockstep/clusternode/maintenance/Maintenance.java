@@ -17,6 +17,7 @@ import io.lockstep.process.ProcessClock;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import java.io.IOException;
 import java.io.SyncFailedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,7 @@ public final class Maintenance implements AutoCloseable {
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long TIDY_EVERY_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long WARN_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long FORCE_EVERY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int CLUSTER_ID = 0;
 
     /** The first level at which no member can return to a release that does not read compressed segments. */
@@ -70,7 +73,14 @@ public final class Maintenance implements AutoCloseable {
     private final Set<String> warnings = new HashSet<>();
 
     private long warningsNs = System.nanoTime();
-    private long forcedAt;
+    private final boolean forcesEverySecond;
+    private long forcedNs = System.nanoTime();
+
+    /** Listed again only when the log has a new segment, because an old archive has thousands of files. */
+    private @Nullable Recording listedLog;
+
+    private long listedEnd;
+    private volatile long forcedAt;
     private boolean isCompressing;
     private volatile long tidiedNs = System.nanoTime();
     private volatile boolean isTidying;
@@ -95,11 +105,12 @@ public final class Maintenance implements AutoCloseable {
         this.counters = counters;
         this.data = data;
         segmentLength = config.segmentLength();
+        forcesEverySecond = config.durability() == NodeConfig.Durability.FORCED || config.syncIntervalNs() > 0;
         retainedSnapshots = config.upkeep().retainSnapshots();
         readers = new ReaderPositions(config.upkeep().readers(), config.upkeep().readerLagBytes());
         snapshots = new Snapshots(data.cluster(), config.upkeep());
         compresses = config.upkeep().compresses();
-        expander = new SegmentExpander(data, counters.reader(), disk::bytesUntilHardlyAny);
+        expander = new SegmentExpander(data, counters.reader(), disk::bytesUntilHardlyAny, state.suspects());
         thread = daemon("upkeep", this::run);
         thread.start();
     }
@@ -127,6 +138,11 @@ public final class Maintenance implements AutoCloseable {
     /** The position up to which the log is compressed. */
     public long compressedEnd() {
         return expander.compressedEnd();
+    }
+
+    /** The position up to which the log is committed and fsynced; 0 at first. */
+    public long forcedPosition() {
+        return forcedAt;
     }
 
     public DiskForecast forecast() {
@@ -160,6 +176,7 @@ public final class Maintenance implements AutoCloseable {
             running = false;
             stopMember.run();
         } catch (IOException | RuntimeException e) {
+            state.suspects().onError(e);
             warn(e.toString());
         }
     }
@@ -245,7 +262,7 @@ public final class Maintenance implements AutoCloseable {
         final Map<Long, Recording> recordings = Recording.all(data.archive());
         final Recording log = recordings.get(snapshots.logRecording());
         if (log != null) {
-            data.forcedLog().force(log);
+            data.forcedLog().force(log, counters.commitPosition());
             DurableFiles.force(log.segments().lastEntry().getValue());
         }
         for (final long id : snapshots.recordings().toArray()) {
@@ -262,12 +279,23 @@ public final class Maintenance implements AutoCloseable {
 
     private void forceLog() throws IOException {
         final long position = counters.commitPosition();
-        if (position - forcedAt >= segmentLength / 4) {
-            final Recording log = Recording.all(data.archive()).get(snapshots.logRecording());
-            if (log != null) {
-                data.forcedLog().force(log);
-                forcedAt = position;
-            }
+        final boolean isDue = forcesEverySecond
+                ? System.nanoTime() - forcedNs >= FORCE_EVERY_NS
+                : position - forcedAt >= segmentLength;
+        if (!isDue || position <= forcedAt) {
+            return;
+        }
+        forcedNs = System.nanoTime();
+        final Recording log = listedLog != null && position <= listedEnd
+                ? listedLog
+                : Recording.all(data.archive()).get(snapshots.logRecording());
+        listedLog = null;
+        if (log != null) {
+            data.forcedLog().force(log, position);
+            forcedAt = position;
+            listedEnd = log.segments().lastKey()
+                    + Files.size(log.segments().lastEntry().getValue());
+            listedLog = log;
         }
     }
 

@@ -92,10 +92,11 @@ public final class Retention {
         if (old.isEmpty() && cold.isEmpty()) {
             return false;
         }
-        if (!deletes && !cold.isEmpty()) {
+        if (log != null && !deletes && !cold.isEmpty()) {
             final ColdStorage copy =
                     new ColdStorage(config.dataDir(), Path.of(config.upkeep().coldDir()), owner);
             for (Map.Entry<Long, Path> segment : cold) {
+                LogCompression.verify(data, log, segment.getKey());
                 copy.add(segment.getValue());
             }
         }
@@ -118,7 +119,7 @@ public final class Retention {
     }
 
     /** The archive forgets first and deletes then: after a kill or a power cut there may be files that it does not know. */
-    static void removeSnapshot(AeronArchive local, Recording snapshot) throws IOException {
+    public static void removeSnapshot(AeronArchive local, Recording snapshot) throws IOException {
         try {
             local.purgeRecording(snapshot.id());
         } catch (ArchiveException e) {

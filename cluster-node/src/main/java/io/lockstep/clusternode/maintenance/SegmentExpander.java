@@ -3,6 +3,7 @@ package io.lockstep.clusternode.maintenance;
 import io.aeron.AeronCounters;
 import io.aeron.archive.CatalogView;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.repair.Suspects;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.codecs.segment.CompressedSegment;
 import io.lockstep.codecs.segment.SegmentNames;
@@ -48,6 +49,7 @@ final class SegmentExpander implements AutoCloseable {
     private final DataDirectory data;
     private final CountersReader counters;
     private final LongSupplier spareBytes;
+    private final Suspects suspects;
     private final ErrorLines errors = new ErrorLines(line -> LOG.warn("cannot replay the compressed log: {}", line));
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("segment-expander").factory());
@@ -57,7 +59,9 @@ final class SegmentExpander implements AutoCloseable {
     private volatile long compressedEnd;
 
     /** @param spareBytes the disk space that further copies may take */
-    SegmentExpander(DataDirectory data, CountersReader counters, LongSupplier spareBytes) throws IOException {
+    SegmentExpander(DataDirectory data, CountersReader counters, LongSupplier spareBytes, Suspects suspects)
+            throws IOException {
+        this.suspects = suspects;
         this.data = data;
         this.counters = counters;
         this.spareBytes = spareBytes;
@@ -153,6 +157,7 @@ final class SegmentExpander implements AutoCloseable {
             }
             copies.add(CompressedSegment.expand(SegmentNames.compressed(plain)));
         } catch (IOException e) {
+            suspects.onError(e);
             errors.onError(e);
         }
     }

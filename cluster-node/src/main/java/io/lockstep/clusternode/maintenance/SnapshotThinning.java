@@ -1,6 +1,7 @@
 package io.lockstep.clusternode.maintenance;
 
 import io.aeron.archive.client.AeronArchive;
+import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.codecs.DurableFiles;
@@ -97,6 +98,8 @@ public final class SnapshotThinning {
         final Path directory = Files.createDirectories(data.path().resolve(SegmentNames.OLD_SNAPSHOTS));
         DurableFiles.force(data.path());
         for (final Map.Entry<Long, Path> segment : snapshot.segments().entrySet()) {
+            FrameScan.of(segment.getValue())
+                    .require(segment.getValue(), Math.min(Files.size(segment.getValue()), end - segment.getKey()));
             // Readers require the segments of a recording to have one length, which is a power of two.
             final long length = Math.min(Files.size(segment.getValue()), 2 * Long.highestOneBit(end));
             final Path plain = Recording.segment(directory.toFile(), logPosition, segment.getKey());

@@ -15,6 +15,7 @@ import io.lockstep.process.log.DifferentCellException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -134,7 +135,7 @@ public final class PeerMonitor implements AutoCloseable {
     /** A log without this file was copied, or written by an older build: its cell is established. */
     private long readMembersSeen() throws IOException {
         final String text = Files.exists(membersSeenFile)
-                ? Files.readString(membersSeenFile).strip()
+                ? Files.readString(membersSeenFile, StandardCharsets.ISO_8859_1).strip()
                 : "";
         if (text.matches("-?[0-9]{1,18}")) {
             return Long.parseLong(text);

@@ -1,6 +1,7 @@
 package io.lockstep.clusternode.storage;
 
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.Recording;
 import java.io.File;
@@ -17,6 +18,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path path;
     private final LockedFile lock;
+    private final ForcedLog forcedLog;
 
     public DataDirectory(Path path) throws IOException {
         this.path = path.toAbsolutePath().normalize();
@@ -25,6 +27,7 @@ public final class DataDirectory implements AutoCloseable {
                     + ", which does not exist: mount its disk, or create that directory on a new disk");
         }
         Files.createDirectories(this.path);
+        forcedLog = new ForcedLog(this.path);
         lock = new LockedFile(
                 this.path.resolve("lock"),
                 PATIENCE_NS,
@@ -32,12 +35,18 @@ public final class DataDirectory implements AutoCloseable {
                         + " (a member, or lockstep replace): stop it, or set another data-dir");
     }
 
-    /** @throws IOException if somebody has deleted the log and left what refers to it, or has replaced only a part */
-    public void checkWhole() throws IOException {
+    /** @throws IOException if a replacement or a backup has written only a part */
+    public void checkFinished() throws IOException {
         if (DataSwap.wasInterrupted(path)) {
-            throw new IOException("the replacement of " + path + " was interrupted: run lockstep replace again");
+            throw new DamagedDataException(
+                    "the replacement of " + path + " was interrupted: run lockstep replace again");
         }
         mustBeFinished(path);
+    }
+
+    /** @throws IOException if somebody has deleted the log and left what refers to it, or has replaced only a part */
+    public void checkWhole() throws IOException {
+        checkFinished();
         final File state = new File(cluster(), "recording.log");
         final String[] recordings = archive().list((directory, name) -> name.endsWith(".rec"));
         if (state.length() > 0 && (recordings == null || recordings.length == 0)) {
@@ -79,7 +88,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     public ForcedLog forcedLog() {
-        return new ForcedLog(path);
+        return forcedLog;
     }
 
     public File cluster() {

@@ -63,6 +63,12 @@ public final class DataSwap implements AutoCloseable {
         return kept;
     }
 
+    /** The number of earlier replacements whose old data is still in a directory. */
+    public static int keptIn(Path directory) {
+        final String[] kept = directory.toFile().list((_, name) -> name.startsWith(KEPT));
+        return kept == null ? 0 : kept.length;
+    }
+
     private Path placeToKeep() throws IOException {
         int number = 1;
         while (Files.exists(directory.resolve(KEPT + number))) {

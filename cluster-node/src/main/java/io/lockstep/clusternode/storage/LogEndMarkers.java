@@ -4,6 +4,7 @@ import io.lockstep.clusternode.aeron.ForcedLog;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.codecs.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,13 +34,22 @@ public final class LogEndMarkers {
         delete(UNSYNCED);
     }
 
+    /** To be called before entries that may have been acknowledged are cut off. */
+    public void markAsCut(Path damaged) throws IOException {
+        write(INCOMPLETE, "it was truncated at damage in " + damaged);
+    }
+
     /** To be called before {@link #onStart}. A copy can be older than the log that the cell has acknowledged. */
     public void detectCopy() throws IOException {
-        final String created = originalCreated();
-        if (read(ORIGINAL_CREATED).filter(before -> !before.equals(created)).isPresent()) {
+        if (isCopy()) {
             write(INCOMPLETE, "its directory is a copy");
         }
         renewOriginal();
+    }
+
+    public boolean isCopy() throws IOException {
+        final String created = originalCreated();
+        return read(ORIGINAL_CREATED).filter(before -> !before.equals(created)).isPresent();
     }
 
     private String originalCreated() throws IOException {
@@ -88,7 +98,7 @@ public final class LogEndMarkers {
     public void onStop(DataDirectory data) throws IOException {
         final Recording log = data.log();
         if (log != null) {
-            data.forcedLog().force(log);
+            data.forcedLog().forceAll(log, data.archive());
             DurableFiles.force(log.segments().lastEntry().getValue());
             DurableFiles.force(data.archive().toPath());
         }
@@ -122,7 +132,9 @@ public final class LogEndMarkers {
 
     private Optional<String> read(String name) throws IOException {
         final Path file = directory.resolve(name);
-        return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+        return Files.exists(file)
+                ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip())
+                : Optional.empty();
     }
 
     private void write(String name, String line) throws IOException {

@@ -1,8 +1,8 @@
 package io.lockstep.clusternode.storage;
 
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.Recording;
-import io.lockstep.clusternode.aeron.TornTail;
 import io.lockstep.codecs.segment.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ public record LogFingerprint(long position, String header) {
     public static final String ROUTE = "/log-sample/";
 
     /** @param position where a frame begins */
-    static LogFingerprint at(long position, @Nullable Recording log) throws IOException {
+    public static LogFingerprint at(long position, @Nullable Recording log) throws IOException {
         final Map.Entry<Long, Path> segment =
                 log == null ? null : log.segments().floorEntry(position);
         final ByteBuffer header = ByteBuffer.allocate(DataHeaderFlyweight.HEADER_LENGTH);
@@ -41,7 +41,7 @@ public record LogFingerprint(long position, String header) {
     /** The last frame with something in it: members may differ in what fills up a term. */
     public static LogFingerprint last(Recording log) throws IOException {
         for (Map.Entry<Long, Path> segment : log.segments().descendingMap().entrySet()) {
-            final int offset = TornTail.lastDataFrame(segment.getValue());
+            final int offset = FrameScan.of(segment.getValue()).lastDataFrame();
             if (offset >= 0) {
                 return at(segment.getKey() + offset, log);
             }

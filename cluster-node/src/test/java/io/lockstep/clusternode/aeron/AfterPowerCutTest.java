@@ -11,14 +11,19 @@ import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.storage.LogEndMarkers;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log of four segments, recording 0, and two snapshots of two recordings each: 1 and 2, 3 and 4. */
 final class AfterPowerCutTest {
@@ -166,9 +171,61 @@ final class AfterPowerCutTest {
     void shouldSayWhatNoPowerCutHasDone() throws IOException {
         new MadeRecording(FULL).spoil(SOME).save(file(0, 2));
         new ForcedLog(directory)
-                .force(Recording.all(archive()).values().iterator().next());
+                .force(Recording.all(archive()).values().iterator().next(), 3L * SEGMENT);
         assertThatThrownBy(() -> repair()).hasMessageContaining("a power failure is not the cause");
         assertThat(file(0, 3)).exists();
+    }
+
+    private void forceUpTo(long position) throws IOException {
+        new ForcedLog(directory).force(Recording.all(archive()).firstEntry().getValue(), position);
+    }
+
+    @Test
+    void shouldRefuseALogThatEndsBeforeItsFsyncedPosition() throws IOException {
+        forceUpTo(3L * SEGMENT + SOME * FRAME);
+        new MadeRecording(SOME - 1).save(file(0, 3));
+        assertThatThrownBy(this::repair).hasMessageContaining(file(0, 3) + " is damaged");
+    }
+
+    @Test
+    void shouldAcceptALogThatAnElectionHasTruncated() throws IOException {
+        forceUpTo(3L * SEGMENT + SOME * FRAME);
+        new MadeRecording(1).save(file(0, 3));
+        catalog(3L * SEGMENT + FRAME);
+        repair();
+        assertThat(new ForcedLog(directory).position(0)).isEqualTo(3L * SEGMENT + FRAME);
+    }
+
+    /** Any subset of the sectors that were written since the last fsync may reach the disk. */
+    @Test
+    void shouldStartWithoutAHaltAfterAnyPowerFailure() throws IOException {
+        final byte[] written = new MadeRecording(SOME).first(SOME);
+        final int forced = (SOME - 49) * FRAME;
+        forceUpTo(3L * SEGMENT + forced);
+        final Random random = new Random(1);
+        for (int run = 0; run < 20; run++) {
+            final byte[] left = written.clone();
+            for (int sector = forced & -512; sector < SOME * FRAME; sector += 512) {
+                if (random.nextInt(3) == 0) {
+                    Arrays.fill(left, Math.max(forced, sector), sector + 512, (byte) 0);
+                }
+            }
+            Files.write(file(0, 3), left);
+            AfterPowerCut.repair(archive(), cluster(), new ForcedLog(directory), true);
+            assertThat(FrameScan.of(file(0, 3)).end()).isGreaterThanOrEqualTo(forced);
+            assertThat(new LogEndMarkers(directory).onStart("boot", true)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {SOME - 5, SOME - 1})
+    void shouldReportALossForAChangedByteAfterTheRecordedPosition(int frame) throws IOException {
+        new MadeRecording(SOME).spoil(frame).save(file(0, 3));
+        repair();
+        assertThat(new LogEndMarkers(directory).onStart("boot", true))
+                .get()
+                .asString()
+                .contains(file(0, 3).toString());
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +19,19 @@ final class TornTailTest {
     private Path archive;
 
     private boolean cut(long forced, boolean isForcing) throws IOException {
-        return TornTail.cut(Recording.all(archive.toFile()).values().iterator().next(), forced, forced, isForcing);
+        final TornTail tail =
+                TornTail.find(Recording.all(archive.toFile()).firstEntry().getValue(), forced);
+        tail.requireUnsynced(forced, isForcing);
+        final boolean isTorn = !tail.isEmpty();
+        if (isTorn) {
+            tail.cut();
+        }
+        return isTorn;
+    }
+
+    private void assertKept(MadeRecording made, int from, int to) {
+        assertThat(archive.resolve("0-0.rec." + from * FRAME + TornTail.KEPT))
+                .hasBinaryContent(Arrays.copyOfRange(made.first(to), from * FRAME, to * FRAME));
     }
 
     private Path segment(long position) {
@@ -51,7 +64,7 @@ final class TornTailTest {
         made.save(segment(0));
         assertThat(cut(0, true)).isTrue();
         assertThat(segment(0)).hasBinaryContent(made.first(FRAMES - 100));
-        assertThat(archive).isDirectoryNotContaining("glob:**" + TornTail.KEPT);
+        assertKept(made, FRAMES - 100, FRAMES);
     }
 
     /** The next segment was begun, and the end of this one was not on the disk. What stands behind it is kept, and not used. */
@@ -64,8 +77,8 @@ final class TornTailTest {
         assertThat(cut(0, false)).isTrue();
         assertThat(segment(0)).hasBinaryContent(holed.first(FULL - 30));
         assertThat(segment(SEGMENT)).doesNotExist();
-        assertThat(archive.resolve("0-" + SEGMENT + ".rec" + TornTail.KEPT)).hasBinaryContent(last.first(FRAMES));
-        assertThat(archive.resolve("0-0.rec" + TornTail.KEPT)).hasBinaryContent(holed.first(FULL));
+        assertThat(archive.resolve("0-" + SEGMENT + ".rec.0" + TornTail.KEPT)).hasBinaryContent(last.first(FRAMES));
+        assertKept(holed, FULL - 30, FULL);
         assertThat(cut(0, false)).isFalse();
     }
 
@@ -87,7 +100,7 @@ final class TornTailTest {
         assertThat(segment(0)).hasBinaryContent(made.first(FRAMES));
         final Recording recording =
                 Recording.all(archive.toFile()).values().iterator().next();
-        assertThatThrownBy(() -> TornTail.cut(recording, 0, SEGMENT, false))
+        assertThatThrownBy(() -> TornTail.find(recording, 0).requireUnsynced(SEGMENT, false))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("damaged-log.md");
         assertThat(segment(0)).hasBinaryContent(made.first(FRAMES));

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.aeron.MadeRecording;
 import io.lockstep.clusternode.storage.DataDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -92,9 +93,10 @@ final class RetentionTest {
     private void write(DataDirectory data) throws IOException {
         Files.createDirectories(data.archive().toPath());
         Files.createDirectories(data.cluster().toPath());
+        final byte[] frames = Arrays.copyOf(new MadeRecording(LENGTH).first(LENGTH), LENGTH);
         for (int i = 0; i < SEGMENTS; i++) {
             final Path segment = data.archive().toPath().resolve(LOG + "-" + i * LENGTH + ".rec");
-            Files.write(segment, new byte[LENGTH]);
+            Files.write(segment, frames);
             Files.setLastModifiedTime(segment, FileTime.from(Instant.now().minus(Duration.ofDays(2))));
         }
         try (RecordingLog log = new RecordingLog(data.cluster(), true)) {

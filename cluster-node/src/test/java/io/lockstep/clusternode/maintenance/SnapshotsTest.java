@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.lockstep.clusternode.config.MaintenanceConfig;
+import io.lockstep.clusternode.config.RepairConfig;
 import io.lockstep.process.ProcessClock;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,21 @@ final class SnapshotsTest {
         try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
                 Snapshots snapshots = new Snapshots(
                         cluster.toFile(),
-                        new MaintenanceConfig(HOUR_NS, 1_000, 0, 0, 0, "", 0, 1, List.of(), 0, true, false, false))) {
+                        new MaintenanceConfig(
+                                HOUR_NS,
+                                1_000,
+                                0,
+                                0,
+                                0,
+                                "",
+                                0,
+                                1,
+                                List.of(),
+                                0,
+                                true,
+                                false,
+                                false,
+                                new RepairConfig(0, 1, false)))) {
             snapshots.look(0);
             assertThat(snapshots.isDue(BEGIN_NS, 999)).isFalse();
             log.appendTerm(5, 0, 0, BEGIN_NS);
@@ -56,7 +71,21 @@ final class SnapshotsTest {
         try (RecordingLog log = new RecordingLog(cluster.toFile(), true);
                 Snapshots snapshots = new Snapshots(
                         cluster.toFile(),
-                        new MaintenanceConfig(HOUR_NS, 0, 0, 0, 0, "", 0, 1, List.of(), 0, true, false, false))) {
+                        new MaintenanceConfig(
+                                HOUR_NS,
+                                0,
+                                0,
+                                0,
+                                0,
+                                "",
+                                0,
+                                1,
+                                List.of(),
+                                0,
+                                true,
+                                false,
+                                false,
+                                new RepairConfig(0, 1, false)))) {
             log.appendTerm(0, 0, 0, -1);
             snapshots.look(0);
             assertThat(snapshots.isDue(ProcessClock.epochNs(), 999)).isFalse();

@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.zip.CRC32C;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -175,14 +176,28 @@ public final class CompressedSegment implements SegmentFile {
         return index.lastEntry().getValue().end;
     }
 
-    @Override
-    public Block blockAt(int offset) throws IOException {
-        final Entry entry = Objects.requireNonNull(index.floorEntry(offset)).getValue();
+    /** Verifies the stored bytes without decompressing them, and passes the length of each read to {@code pace}. */
+    public static void verifyChecksums(Path file, IntConsumer pace) throws IOException {
+        try (CompressedSegment segment = new CompressedSegment(file)) {
+            for (final Entry entry : segment.index.values()) {
+                pace.accept(segment.readVerified(entry).remaining());
+            }
+        }
+    }
+
+    private ByteBuffer readVerified(Entry entry) throws IOException {
         final ByteBuffer stored = readStored(entry.fileStart, (long) entry.fileEnd - entry.fileStart);
         if (checksum(stored) != entry.checksum) {
             throw new DamagedSegmentException(
                     file, "the checksum of the block at offset " + entry.start + " does not match");
         }
+        return stored;
+    }
+
+    @Override
+    public Block blockAt(int offset) throws IOException {
+        final Entry entry = Objects.requireNonNull(index.floorEntry(offset)).getValue();
+        final ByteBuffer stored = readVerified(entry);
         final int length = entry.end - entry.start;
         if (decoded.length < length) {
             decoded = new byte[length + length / 16];

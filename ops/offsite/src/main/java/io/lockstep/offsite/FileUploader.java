@@ -24,6 +24,11 @@ final class FileUploader {
     private final Chunks chunks;
     private final Set<String> stored;
 
+    @FunctionalInterface
+    interface Verifier {
+        void verify(Path file) throws IOException;
+    }
+
     /** @param stored the chunks that the bucket has; each uploaded one is added */
     FileUploader(Chunks chunks, Set<String> stored) {
         this.chunks = chunks;
@@ -40,12 +45,13 @@ final class FileUploader {
         return upload(file, end, SMALL_CHUNK, 0);
     }
 
-    /** Skips a file that has not changed since the previous upload. */
-    Manifest.Entry uploadComplete(Path file, Manifest.@Nullable Entry previous) throws IOException {
+    /** Skips a segment that has not changed since the previous upload, and refuses a damaged one. */
+    Manifest.Entry uploadComplete(Path file, Manifest.@Nullable Entry previous, Verifier verifier) throws IOException {
         final long modifiedMs = Files.getLastModifiedTime(file).toMillis();
         if (previous != null && previous.modifiedMs() == modifiedMs && previous.length() == Files.size(file)) {
             return previous;
         }
+        verifier.verify(file);
         return upload(
                 file,
                 Long.MAX_VALUE,

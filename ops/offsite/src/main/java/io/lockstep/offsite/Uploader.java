@@ -2,6 +2,7 @@ package io.lockstep.offsite;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.aeron.TornTail;
 import io.lockstep.clusternode.maintenance.ColdStorage;
@@ -115,7 +116,9 @@ final class Uploader {
             files.put(
                     name,
                     uploader.uploadComplete(
-                            snapshot, previous == null ? null : previous.files().get(name)));
+                            snapshot,
+                            previous == null ? null : previous.files().get(name),
+                            file -> FrameScan.of(file).require(file, TornTail.writtenEnd(file))));
         }
         return new Manifest(
                 Manifest.formatOf(segments),
@@ -164,7 +167,8 @@ final class Uploader {
                     segment.getKey(),
                     segment.getKey().equals(local.lastKey())
                             ? uploader.uploadUpTo(segment.getValue(), Math.max(0, position - segment.getKey()))
-                            : uploader.uploadComplete(segment.getValue(), segments.get(segment.getKey())));
+                            : uploader.uploadComplete(
+                                    segment.getValue(), segments.get(segment.getKey()), FrameScan::requireFull));
         }
         return segments;
     }

@@ -74,7 +74,8 @@ final class FileUploaderTest {
         final byte[] content = new byte[2 * CHUNK + 5];
         content[lastByte] = 1;
 
-        final Manifest.Entry entry = uploader.uploadComplete(Files.write(directory.resolve("snapshot"), content), null);
+        final Manifest.Entry entry =
+                uploader.uploadComplete(Files.write(directory.resolve("snapshot"), content), null, _ -> {});
 
         assertThat(chunks.get(entry.chunks().values().iterator().next()).length)
                 .isBetween(lastByte + 1, lastByte + BLOCK);

@@ -57,6 +57,12 @@ public final class ClusterCommand implements Callable<Integer> {
             description = "Data directory of the members (default: a temporary directory).")
     private @Nullable Path dataDir;
 
+    @Option(
+            names = "--scrub",
+            description =
+                    "Compare the engine's round trip while all members scrub their logs with that without scrubbing.")
+    private boolean comparesScrubbing;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -69,6 +75,10 @@ public final class ClusterCommand implements Callable<Integer> {
         final int runs = options.orDefault(rounds, 4, 1);
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
+        if (comparesScrubbing) {
+            compareScrubbing(load, runs, figures);
+            return 0;
+        }
         figures.say(
                 "settings",
                 "Three members as in ops/config/node.conf (shared threads with back-off, replicated"
@@ -86,6 +96,30 @@ public final class ClusterCommand implements Callable<Integer> {
         measure(load, runs);
         report(figures);
         return 0;
+    }
+
+    /** The warm-up writes the log, which the members then reread without a pause. */
+    private void compareScrubbing(Load load, int runs, Figures figures) throws IOException {
+        final List<String> settings = List.of("repair.scrub-rate=0", "repair.scrub-interval=1ms");
+        final double[][] p99 = new double[settings.size()][runs];
+        final Path parent = dataDir == null ? Files.createTempDirectory("lockstep-bench-") : dataDir;
+        for (int run = 0; run < 2 * runs; run++) {
+            final int side = ((run + 1) / 2) % 2;
+            final Outcome outcome = ClusterRun.run(
+                    Service.ENGINE,
+                    load,
+                    List.of("durability=forced", settings.get(side)),
+                    parent.resolve("run-" + run));
+            figures.say(side == 0 ? "without" : "scrubbing", outcome.toString());
+            p99[side][run / 2] = outcome.micros(99);
+        }
+        if (dataDir == null) {
+            Files.delete(parent);
+        }
+        figures.add("cluster.scrub.p99.withoutMicros", Median.of(p99[0]), "us");
+        figures.add("cluster.scrub.p99.scrubbingMicros", Median.of(p99[1]), "us");
+        figures.add("cluster.scrub.p99.ratio", Median.of(p99[1]) / Median.of(p99[0]), "ratio");
+        figures.print();
     }
 
     private void measure(Load load, int runs) throws IOException {

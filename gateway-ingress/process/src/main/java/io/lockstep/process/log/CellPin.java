@@ -38,7 +38,7 @@ public final class CellPin {
         if (Files.exists(file)) {
             try {
                 pin.isStored = true;
-                pin.check(CellIdentity.parse(Files.readString(file)));
+                pin.check(CellIdentity.parse(Files.readString(file, StandardCharsets.ISO_8859_1)));
             } catch (IllegalArgumentException e) {
                 throw new IOException(file + " is damaged: " + e.getMessage(), e);
             } catch (DifferentCellException e) {

@@ -31,6 +31,9 @@ public final class MemberFiles {
      */
     public static final String ATTACHMENTS = "/attachments";
 
+    /** Ranges of the log and of snapshots, for a member that repairs its own. The response carries a proof. */
+    public static final String SEGMENTS = "/segments";
+
     public static final int MAX_BYTES = 16 << 20;
     public static final String PRINCIPAL = "Lockstep-Principal";
     public static final String CHALLENGE = "Lockstep-Challenge";
@@ -88,7 +91,7 @@ public final class MemberFiles {
                             .header(DIGEST, digest)
                             .header(PROOF, proof(principal, route, challenge, digest))
                             .PUT(HttpRequest.BodyPublishers.ofByteArray(body)));
-            if (route.equals(ATTACHMENTS)
+            if ((route.equals(ATTACHMENTS) || route.equals(SEGMENTS))
                     && !responseProof(principal, challenge, body, response.body())
                             .equals(response.headers().firstValue(PROOF).orElse(""))) {
                 throw new IOException("the response from " + status + " is damaged, or not from a member of this cell");

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param disksOfCell the free disk space of a majority of members: ENOUGH, LITTLE or HARDLY_ANY
  * @param strategies the kinds and versions of the strategy jars that the member has
  * @param quarantines the log entries that operators have quarantined, which every replay must honour
+ * @param damage one sentence for each damaged file that is not repaired yet
  */
 public record MemberStatus(
         int id,
@@ -45,7 +46,8 @@ public record MemberStatus(
         @Nullable String disksOfCell,
         boolean failed,
         @Nullable List<String> strategies,
-        @Nullable List<String> quarantines) {
+        @Nullable List<String> quarantines,
+        @Nullable List<String> damage) {
     /** The Raft role; JOINING until a member or backup has caught up. */
     public enum Role {
         LEADER,

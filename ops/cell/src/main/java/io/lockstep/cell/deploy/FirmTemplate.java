@@ -59,6 +59,8 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
 
                 %s
 
+                node.durability = forced
+
                 # Coins that the paper accounts begin with would count towards those limits.
                 venue.balances { BTC = "0", ETH = "0" }
 

@@ -192,8 +192,7 @@ public final class InitMain implements Callable<Integer> {
                 template.trading(),
                 text(
                         ConfigUtil.quoteString(dataDir + "/") + "${deployment.mode}",
-                        "# lockstep go-live changes it.\nmode = paper\ncompact = true\n" + addresses,
-                        hosts.size() == 1),
+                        "# lockstep go-live changes it.\nmode = paper\ncompact = true\n" + addresses),
                 template.paperAccount());
         final Path derived = file.resolveSibling(DerivedCell.FILE);
         DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8));
@@ -256,14 +255,13 @@ public final class InitMain implements Callable<Integer> {
     }
 
     private String text() throws IOException {
-        return text(ConfigUtil.quoteString(dataDir), new Layout(hosts, basePort).text(), false) + "\n"
+        return text(ConfigUtil.quoteString(dataDir), new Layout(hosts, basePort).text()) + "\n"
                 + (cell == null
                         ? "# Instruments, limits and strategies are those of ops/config/cell.conf, unless you add a section cell { … }.\n"
                         : Files.readString(cell));
     }
 
-    /** @param isOnlyCopy whether no other machine has the log after a power cut */
-    private String text(String dataDirValue, String processes, boolean isOnlyCopy) {
+    private String text(String dataDirValue, String processes) {
         return """
                 # This file describes the whole cell, and is the same on every machine. Its settings: ops/config/deployment.conf.
                 deployment {
@@ -283,7 +281,7 @@ public final class InitMain implements Callable<Integer> {
                 %s
 
                 # Any other setting goes into its process's section: ops/docs/reference/settings.md.
-                %snode.durability = forced
+                node.durability = forced
                 """.formatted(
                         ConfigUtil.quoteString(name),
                         newIdentity(),
@@ -291,8 +289,7 @@ public final class InitMain implements Callable<Integer> {
                         dataDirValue,
                         processes.indent(2).stripTrailing(),
                         ConfigUtil.quoteString(zookeeper),
-                        SafeDefaults.text().strip(),
-                        isOnlyCopy ? "" : "# ");
+                        SafeDefaults.text().strip());
     }
 
     private void printNextSteps(Firm firm) {

@@ -55,6 +55,16 @@ final class InitMainTest {
                         && venue.getBoolean("restrictions.bybit-late-rejections"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"--name plain", "'--cells a,b'", "'--hosts 10.0.0.1,10.0.0.2,10.0.0.3'"})
+    void shouldFsyncEveryInput(String options) {
+        init(options).expect(0);
+        assertThat(Firm.load(directory.resolve("lockstep.conf")).cells())
+                .map(cell ->
+                        ConfigFiles.load("node", cell.file(), List.of("id=0")).getString("durability"))
+                .containsOnly("forced");
+    }
+
     @Test
     void shouldOverwriteNothing() throws IOException {
         init("--name first").expect(0);
