@@ -96,7 +96,7 @@ final class HedgeWorld {
                 "the exit closes both legs",
                 () -> cell.legs.stream()
                         .allMatch(leg -> leg.isBooked()
-                                && Math.abs(leg.units()) < (leg.rules.isSpot() ? leg.minUnits(cell.ticks()) : 1)));
+                                && Math.abs(leg.units()) < (leg.hasMinimumClose() ? leg.minUnits(cell.ticks()) : 1)));
     }
 
     /** Returns the signed target. */

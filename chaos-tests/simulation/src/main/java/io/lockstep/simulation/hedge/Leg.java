@@ -203,6 +203,11 @@ final class Leg {
         return exchange.heldUnits(0) * rules.multiple() - operatorUnits() - makerUnits;
     }
 
+    /** A derivative's minimum order is waived only for a reduction of the account's net position. */
+    boolean hasMinimumClose() {
+        return rules.isSpot() || Long.signum(units()) * exchange.heldUnits(0) * rules.multiple() < Math.abs(units());
+    }
+
     long unrealisedUnits(long ticks) {
         return holding().unrealisedUnits(ticks * rules.multiple());
     }

@@ -61,7 +61,9 @@ final class ModelTrades {
         if (!world.ledger.post()) {
             return false;
         }
-        final BigInteger feeValue = isFeeInBase ? BigInteger.ZERO : world.values.fixFee(shard, feeAsset, fee, instrument.value(fill.price(), traded));
+        final BigInteger feeValue = isFeeInBase
+                ? BigInteger.ZERO
+                : world.values.fixFee(shard, feeAsset, fee, instrument.value(fill.price(), traded));
         if (order == null || order.strategy == ModelWorld.OPERATORS) {
             final boolean onlyReduces = order != null && order.leg.reduceOnly();
             coins.divide(

@@ -36,13 +36,19 @@ final class Values {
     }
 
     /** Returns a fill's fee in the settlement asset. One in a third asset keeps this value; without a price it is the taker fee. */
-    BigInteger fixFee(ModelShard shard, String asset, BigInteger fee, BigInteger tradedValue) { final String settle = shard.instrument.settleAsset();
+    BigInteger fixFee(ModelShard shard, String asset, BigInteger fee, BigInteger tradedValue) {
+        final String settle = shard.instrument.settleAsset();
         if (asset.equals(settle)) {
             return fee;
         }
         final long takerPpm = shard.feePpm == null ? shard.instrument.rules.takerFeePpm() : shard.feePpm;
-final BigInteger estimate = fee.signum() > 0 && Amounts.fits(tradedValue) ? tradedValue.abs().multiply(whole(takerPpm > 0 ? takerPpm : 1_000)).divide(Amounts.PPM) : BigInteger.ZERO;
-final BigInteger value = Objects.requireNonNullElse(convert(asset, fee, settle, LAST), estimate);
+        final BigInteger estimate = fee.signum() > 0 && Amounts.fits(tradedValue)
+                ? tradedValue
+                        .abs()
+                        .multiply(whole(takerPpm > 0 ? takerPpm : 1_000))
+                        .divide(Amounts.PPM)
+                : BigInteger.ZERO;
+        final BigInteger value = Objects.requireNonNullElse(convert(asset, fee, settle, LAST), estimate);
         if (value.signum() != 0 && (shard.converted.signum() == 0 || shard.convertedAsset.equals(asset))) {
             shard.convertedAsset = asset;
             shard.converted = shard.converted.add(fee);
