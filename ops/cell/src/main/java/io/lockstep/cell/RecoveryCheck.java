@@ -107,11 +107,22 @@ public final class RecoveryCheck {
         }
         awaitOrders(ORDERS_AFTERWARDS);
 
-        final Set<String> seen = new HashSet<>();
-        names(cell).stream()
-                .filter(name -> !seen.add(name))
-                .forEach(name -> violations.add("client order id " + name + " was reused"));
+        violations.addAll(reusedIds());
         return violations;
+    }
+
+    /** For a loss after which entries must continue without an operator. */
+    List<String> runWithoutHalt() throws IOException {
+        await("entries without a halt", () -> entries() >= entriesBefore + ORDERS_AFTERWARDS);
+        return reusedIds();
+    }
+
+    private List<String> reusedIds() throws IOException {
+        final Set<String> seen = new HashSet<>();
+        return names(cell).stream()
+                .filter(name -> !seen.add(name))
+                .map(name -> "client order id " + name + " was reused")
+                .toList();
     }
 
     /** Waits until so many more orders have reached the venue. */

@@ -53,15 +53,28 @@ public final class RestoreDrill {
         return check.run(StateCause.LOG_LOSS);
     }
 
-    /** Restarts the gateways under their ids with empty directories, while the members keep running. */
+    /** Restarts the gateways under their ids with empty directories, while the members keep running. Only a single gateway halts the cell. */
     public List<String> loseJournals() throws IOException {
+        final boolean hasStandby = cell.gateways().size() > 1;
+        if (hasStandby) {
+            tradeThroughEachGateway();
+        }
         cell.gateways().forEach(CellProcess::stop);
         deleteJournals();
         final RecoveryCheck check = new RecoveryCheck(cell, supervisor, isEntry);
         for (CellProcess gateway : cell.gateways()) {
             gateway.start();
         }
-        return check.run(StateCause.SEND_JOURNAL_LOSS);
+        return hasStandby ? check.runWithoutHalt() : check.run(StateCause.SEND_JOURNAL_LOSS);
+    }
+
+    /** With ZooKeeper, the engine knows only the gateways that were once elected. */
+    private void tradeThroughEachGateway() throws IOException {
+        for (CellProcess gateway : cell.gateways()) {
+            cell.gateways().forEach(CellProcess::stop);
+            gateway.start();
+            new RecoveryCheck(cell, () -> {}).awaitOrders(1);
+        }
     }
 
     private void deleteJournals() throws IOException {

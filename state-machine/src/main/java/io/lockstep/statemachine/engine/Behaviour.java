@@ -311,6 +311,10 @@ public enum Behaviour {
             10,
             "A strategy's limits and PnL count its own trades, with removed pairs and all fees. A sale of unowned coins opens no short, and an owner cannot change the leverage of another's trade.",
             "Dropping a pair shifted the loss limit, and a bracket lost its stop after a sale of the holder's coins."),
+    REBUILT_GATEWAYS(
+            10,
+            "A gateway may return with an empty send journal if it holds no lease, and the cell has another gateway.",
+            "Bringing back a lost machine halted the healthy cell."),
     TICK_CALCULATIONS(
             10,
             "A tick strategy can request a calculation from the Python workers.",

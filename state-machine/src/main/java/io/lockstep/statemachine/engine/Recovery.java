@@ -85,9 +85,31 @@ final class Recovery {
                 || (unissued > 0 && unissued >= orders.firstSafeId())
                 || isLastAttemptLost(history)) {
             begin(StateCause.LOG_LOSS, Math.max(highestSent, unissued));
-        } else if (history.highestSentOrderId() == 0 && knownJournal != 0 && knownJournal != history.journalSinceNs()) {
+        } else if (history.highestSentOrderId() == 0
+                && knownJournal != 0
+                && knownJournal != history.journalSinceNs()
+                && !isRebuiltStandby(gatewayId)) {
             begin(StateCause.SEND_JOURNAL_LOSS, 0);
         }
+    }
+
+    /**
+     * A new journal proves nothing about attempts from before its first lease, so the venue is queried for those. An id that holds a lease may
+     * be in use by two processes, and the only gateway's journal was the only evidence of orders that the log has lost.
+     */
+    private boolean isRebuiltStandby(int gatewayId) {
+        for (int id = 0; id < accounts.end(); id++) {
+            final Account account = accounts.find(id);
+            if (account != null && account.isLeased() && account.holderGatewayId() == gatewayId) {
+                return false;
+            }
+        }
+        for (int id = 0; id < state.gatewaysEnd(); id++) {
+            if (id != gatewayId && state.journalSinceNs(id) != 0) {
+                return levels.has(Behaviour.REBUILT_GATEWAYS);
+            }
+        }
+        return false;
     }
 
     private static long plausible(long orderId) {

@@ -48,7 +48,12 @@ final class ModelRecovery {
         final boolean isAttemptLost = last != null && last.id > world.lostOrderIds && last.attempt < sent.lastAttempt();
         if (isOrderLost || isAttemptLost) {
             recover(Math.max(highest, unissued));
-        } else if (sent.highest() == 0 && before != null && before != sent.journal()) {
+        } else if (sent.highest() == 0
+                && before != null
+                && before != sent.journal()
+                && (journals.size() == 1
+                        || world.accounts.values().stream()
+                                .anyMatch(each -> each.holder != null && each.gateway == gateway))) {
             recover(0);
         }
     }
