@@ -5,6 +5,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.snapshot.Role;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
+import io.lockstep.process.log.UsersCopy;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import io.lockstep.strategies.StrategyJarException;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The code that operators upload to a member: strategy jars, which it runs, and bot packages, which it only keeps for runners. It serves
- * all {@link Attachments}.
+ * all {@link Attachments}, and keeps the {@link UsersCopy}.
  */
 public final class CodeStore {
     private static final Logger LOG = LoggerFactory.getLogger(CodeStore.class);
@@ -45,6 +46,8 @@ public final class CodeStore {
     /** The handlers for the status server, by route. */
     public Map<String, FileEndpoint> endpoints(Supplier<Principals> principals, LongSupplier cellIdentity) {
         return Map.<String, FileEndpoint.Action>of(
+                        MemberFiles.EDGE_USERS,
+                        (copy, principal, _) -> exchangeUsers(copy, principal.role()),
                         MemberFiles.STRATEGY_JARS,
                         (jar, _, sender) -> backedUp(storeJar(jar, sender)),
                         MemberFiles.BOT_PACKAGES,
@@ -58,6 +61,13 @@ public final class CodeStore {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
                         each -> new FileEndpoint(each.getKey(), each.getValue(), principals, cellIdentity)));
+    }
+
+    private synchronized byte[] exchangeUsers(byte[] copy, Role role) throws IOException {
+        if (role != Role.MEMBER) {
+            throw new IOException("the edge's users need the role MEMBER, not " + role);
+        }
+        return UsersCopy.decode(copy).storeIfLater(dataDir).encode();
     }
 
     private byte[] storeJar(byte[] jar, String sender) throws IOException {

@@ -9,6 +9,7 @@ import io.lockstep.clusternode.storage.EntryMarker;
 import io.lockstep.clusternode.storage.LogEndMarkers;
 import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.segment.SegmentNames;
+import io.lockstep.process.log.UsersCopy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -137,7 +138,8 @@ public final class MemberCopy {
     private static void copyOthers(Path from, Path to) throws IOException {
         for (Path file : DataSwap.content(from)) {
             final String name = String.valueOf(file.getFileName());
-            if (!Set.of("archive", "cluster", "forced", EntryMarker.FILE_NAME).contains(name)) {
+            if (!Set.of("archive", "cluster", "forced", EntryMarker.FILE_NAME, UsersCopy.FILE_NAME)
+                    .contains(name)) {
                 copy(file, to.resolve(name));
             }
         }

@@ -9,6 +9,7 @@ import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
+import io.lockstep.process.log.UsersCopy;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.Quarantines;
@@ -100,6 +101,21 @@ final class FileEndpointTest {
                 CELL,
                 principals.require(principal),
                 digest.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void shouldExchangeTheUsersOnlyWithAMembersSecret() throws IOException {
+        final byte[] copy = new UsersCopy(1, "users").encode();
+        for (final Principals.Principal principal : principals.all()) {
+            if (principal.name().startsWith("member-")) {
+                assertThat(MemberFiles.send(address, MemberFiles.EDGE_USERS, CELL, principal, copy))
+                        .isEqualTo(copy);
+            } else {
+                assertThatThrownBy(() -> MemberFiles.send(address, MemberFiles.EDGE_USERS, CELL, principal, copy))
+                        .hasMessageContaining("need the role MEMBER");
+            }
+        }
+        assertThat(UsersCopy.read(directory).text()).isEqualTo("users");
     }
 
     @Test

@@ -82,10 +82,17 @@ public final class EdgeMain implements Callable<Integer> {
         return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
             final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = cells(file, all);
             return () -> WorkLoop.run("edge", () -> {
+                final UsersReplication replication =
+                        file == null || !SettingsFile.read(file).isDeployment()
+                                ? null
+                                : UsersReplication.of(cells.firstEntry().getValue());
+                if (replication != null) {
+                    replication.restoreIfMissing();
+                }
                 final Running first = new Running(cells, linkFor, resetSecondFactor);
                 publishInfo(Objects.requireNonNull(cells.firstEntry().getValue().people())
                         .resolveSibling(ProcessInfo.EDGE_FILE));
-                return new Restarting(cells, first);
+                return new Restarting(cells, first, replication);
             });
         });
     }
@@ -119,11 +126,19 @@ public final class EdgeMain implements Callable<Integer> {
     private static final class Restarting implements WorkLoop.Worker {
         private final SequencedMap<FirmDirectory.Entry, EdgeConfig> configs;
         private final RestartPolicy policy = new RestartPolicy(System.nanoTime());
+        private final @Nullable UsersReplication replication;
         private @Nullable Running running;
 
-        private Restarting(SequencedMap<FirmDirectory.Entry, EdgeConfig> configs, Running first) {
+        private Restarting(
+                SequencedMap<FirmDirectory.Entry, EdgeConfig> configs,
+                Running first,
+                @Nullable UsersReplication replication) {
             this.configs = configs;
+            this.replication = replication;
             running = first;
+            if (replication != null) {
+                replication.start();
+            }
         }
 
         @Override
@@ -131,7 +146,7 @@ public final class EdgeMain implements Callable<Integer> {
             if (running != null
                     && running.followers.stream()
                             .anyMatch(follower -> policy.isDue(follower.stream().failure(), System.nanoTime()))) {
-                close();
+                stopEdge();
                 try {
                     running = new Running(configs, null, null);
                     policy.onRestart(System.nanoTime());
@@ -152,6 +167,11 @@ public final class EdgeMain implements Callable<Integer> {
 
         @Override
         public void close() {
+            stopEdge();
+            CloseHelper.quietClose(replication);
+        }
+
+        private void stopEdge() {
             CloseHelper.quietClose(running);
             running = null;
         }

@@ -34,6 +34,9 @@ public final class MemberFiles {
     /** Ranges of the log and of snapshots, for a member that repairs its own. The response carries a proof. */
     public static final String SEGMENTS = "/segments";
 
+    /** The request is a {@link UsersCopy}, and the response is the member's latest, with a proof. */
+    public static final String EDGE_USERS = "/edge-users";
+
     public static final int MAX_BYTES = 16 << 20;
     public static final String PRINCIPAL = "Lockstep-Principal";
     public static final String CHALLENGE = "Lockstep-Challenge";
@@ -42,6 +45,15 @@ public final class MemberFiles {
 
     private static final HexFormat HEX = HexFormat.of();
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** The member does not have the route. */
+    public static final class OlderReleaseException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        OlderReleaseException() {
+            super("its release does not support this transfer: upgrade it");
+        }
+    }
 
     private MemberFiles() {}
 
@@ -91,7 +103,7 @@ public final class MemberFiles {
                             .header(DIGEST, digest)
                             .header(PROOF, proof(principal, route, challenge, digest))
                             .PUT(HttpRequest.BodyPublishers.ofByteArray(body)));
-            if ((route.equals(ATTACHMENTS) || route.equals(SEGMENTS))
+            if ((route.equals(ATTACHMENTS) || route.equals(SEGMENTS) || route.equals(EDGE_USERS))
                     && !responseProof(principal, challenge, body, response.body())
                             .equals(response.headers().firstValue(PROOF).orElse(""))) {
                 throw new IOException("the response from " + status + " is damaged, or not from a member of this cell");
@@ -127,7 +139,7 @@ public final class MemberFiles {
                     e);
         }
         if (response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-            throw new IOException("its release does not support this transfer: upgrade it");
+            throw new OlderReleaseException();
         }
         if (response.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException(text(response.body()));
