@@ -10,7 +10,7 @@
 . "$home/ops/launcher/test-selected.sh"
 
 list_class_paths=(dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt -Dmdep.regenerateFile=true)
-long_parts=(components cells demos members recovery simulation mutation benchmarks speed python bots drills wheels package month upgrade chaos-{1..4})
+long_parts=(components cells demos members recovery simulation mutation benchmarks speed python bots drills wheels package machines month upgrade chaos-{1..4})
 
 # The slow tests of the default run. They must need nothing but the JDK.
 default_slow_tests=(
@@ -198,7 +198,8 @@ run_long_part() {
         cells) run_long_classes io/lockstep/cell '!io/lockstep/cell/demo' ;;
         demos) run_long_classes io/lockstep/cell/demo ;;
         members) run_long_classes io/lockstep/chaostests/members ;;
-        recovery) run_long_classes io/lockstep/chaostests '!io/lockstep/chaostests/members' ;;
+        recovery) run_long_classes io/lockstep/chaostests '!io/lockstep/chaostests/'{members,reference} ;;
+        machines) run_long_classes io/lockstep/chaostests/reference ;;
         simulation | benchmarks) run_long_classes "io/lockstep/$1" ;;
         mutation) test_mutants ;;
         speed) "$home/lockstep" bench engine --against last-release ;;

@@ -8,8 +8,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A built source tree, whose launcher starts processes as {@code up} does in a compact deployment. */
-public record Installation(Path home) {
+/**
+ * A built source tree, whose launcher starts processes as {@code up} does in a compact deployment.
+ *
+ * @param prefix the words before each command, such as those that enter a network namespace
+ */
+public record Installation(Path home, List<String> prefix) {
+    public Installation(Path home) {
+        this(home, List.of());
+    }
+
     public static Installation current() {
         final String home = System.getProperty("lockstep.home", System.getProperty("lockstep.root", "."));
         return new Installation(Path.of(home).toAbsolutePath().normalize());
@@ -27,6 +35,7 @@ public record Installation(Path home) {
                 "LOCKSTEP_NO_BUILD=1",
                 "LOCKSTEP_COMPACT=1",
                 home.resolve("lockstep").toString()));
+        command.addAll(0, prefix);
         command.addAll(arguments);
         return command;
     }

@@ -85,19 +85,23 @@ public final class ReferenceCell {
      */
     public ReferenceCell(Path directory, Installation installation, Place place, List<String> settings)
             throws IOException {
-        folder = Files.createDirectories(directory.resolve("deployment"));
-        file = folder.resolve("lockstep.conf");
-        this.installation = installation;
-        this.place = place;
-        Files.writeString(folder.resolve("rotation.py"), resource("rotation.py"));
-
-        buildJar("Leveraged");
+        this(directory, installation, place);
         final Path logs = Files.createDirectories(Cell.logs(dataDir(directory)));
         init(ThisMachine.withFreePorts(logs).basePort());
         append(String.join("\n", settings));
         createLog(logs);
         lockstep("grow", "--hosts=127.0.0.1,127.0.0.2,127.0.0.3");
         moveToPlace();
+    }
+
+    /** Writes only the strategies. */
+    ReferenceCell(Path directory, Installation installation, Place place) throws IOException {
+        folder = Files.createDirectories(directory.resolve("deployment"));
+        file = folder.resolve("lockstep.conf");
+        this.installation = installation;
+        this.place = place;
+        Files.writeString(folder.resolve("rotation.py"), resource("rotation.py"));
+        buildJar("Leveraged");
     }
 
     /** Outside the folder, so that a container can mount the settings without the members' disks. */
@@ -110,7 +114,7 @@ public final class ReferenceCell {
     }
 
     /** The paper venue is also the exchange whose tickers the pair list reads. */
-    private void init(int basePort) throws IOException {
+    void init(int basePort) throws IOException {
         final String venue = "http://" + place.address("venue", portOffset(ProcessKind.VENUE, 0));
         lockstep(
                 "init",
@@ -254,22 +258,26 @@ public final class ReferenceCell {
         cell.startStandbys();
         try (TraderChecks checks = new TraderChecks(cell, () -> {}, events)) {
             checks.awaitEntry(MAKER);
-            lockstep(
-                    "command",
-                    "submit",
-                    "--shard=BTCUSDT.spot#0",
-                    "BUY",
-                    "0.01",
-                    "--type=MARKET",
-                    "--bracket-stop=57000",
-                    "--bracket-take-profit=72000");
-            lockstep("command", "set", MAKER, "halfSpreadPpm", "20");
+            placeBracket();
             checks.awaitProtection();
         }
     }
 
+    void placeBracket() throws IOException {
+        lockstep(
+                "command",
+                "submit",
+                "--shard=BTCUSDT.spot#0",
+                "BUY",
+                "0.01",
+                "--type=MARKET",
+                "--bracket-stop=57000",
+                "--bracket-take-profit=72000");
+        lockstep("command", "set", MAKER, "halfSpreadPpm", "20");
+    }
+
     /** In release 0.5.0, {@code trading.strategies} cannot list an included strategy, so it gets a cell file with the derived shards. */
-    private void addMarketMaker() throws IOException {
+    void addMarketMaker() throws IOException {
         final Config derived = ConfigFactory.parseFile(
                         folder.resolve(DerivedCell.FILE).toFile())
                 .withOnlyPath("cell");

@@ -100,6 +100,11 @@ public enum Harness {
                     "{ election-timeout = 2s, leader-heartbeat-timeout = 4s, startup-canvass-timeout = 8s, session-timeout = 8s }",
                     "The members pause for long while three JVMs start on two cores.")),
 
+    /** The test that loses whole machines. */
+    RENTED_REFERENCE(
+            BUSY_REFERENCE,
+            new Setting("operator.timeout", "60s", "Commands must outlast the start of three machines on two cores.")),
+
     FIRM_CHAOS(
             INIT,
             new Setting(

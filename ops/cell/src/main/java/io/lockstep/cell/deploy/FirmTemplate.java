@@ -61,6 +61,9 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
 
                 node.durability = forced
 
+                # Fits a WireGuard tunnel. A log keeps the value that it was created with.
+                node.mtu = 1344
+
                 # Coins that the paper accounts begin with would count towards those limits.
                 venue.balances { BTC = "0", ETH = "0" }
 

@@ -1,7 +1,6 @@
 package io.lockstep.cell.deploy;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigRenderOptions;
 import io.lockstep.cell.deploy.trading.DeploymentEdit;
 import io.lockstep.cell.deploy.up.LocalProcess;
 import io.lockstep.clusternode.backup.MemberCopy;
@@ -16,13 +15,17 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.LocalHost;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ./lockstep grow}. */
@@ -31,7 +34,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Spreads a stopped cell of one member over three or five machines. It changes the deployment file, and creates the secrets and logs of the new processes here, for you to copy.",
+                "Spreads a stopped cell of one member over three or five machines. It changes the deployment file, and creates the secrets and logs of the new processes here, for you to copy. With --wireguard, it also moves a stopped cell that already has these machines into a tunnel.",
         footer = {"", "Exit codes: 0 done, 1 failed, 2 invalid options or settings.", "More: ops/runbooks/grow.md"})
 public final class GrowMain extends DeploymentCommand {
     @Option(
@@ -39,8 +42,11 @@ public final class GrowMain extends DeploymentCommand {
             split = ",",
             required = true,
             paramLabel = "HOST",
-            description = "The machines' addresses on their private network, this one first.")
+            description = "The machines' addresses, this one first.")
     private List<String> hosts = List.of();
+
+    @Mixin
+    private final TunnelOption tunnel = new TunnelOption();
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new GrowMain()).execute(args));
@@ -50,20 +56,54 @@ public final class GrowMain extends DeploymentCommand {
     protected int run() throws IOException {
         final Deployment old = deployment();
         final DeployedProcess member = old.all(ProcessKind.MEMBER).getFirst();
-        final Layout layout = new Layout(hosts, member.address().port());
-        if (old.all(ProcessKind.MEMBER).size() > 1
-                || FirmFile.cellOf(old.file()) != null
-                || !old.all(ProcessKind.GATEWAY).stream().allMatch(gateway -> gateway.id() == 1)) {
-            throw new IllegalArgumentException("only a single cell with one member and the gateway 1 can grow");
-        } else if (hosts.size() == 1 || !LocalHost.owns(layout.hosts().getFirst())) {
-            throw new IllegalArgumentException(
-                    "--hosts takes three or five machines, this one first, but got " + hosts);
+        final Layout outer = new Layout(hosts, member.address().port());
+        final boolean onlyAddsTunnel =
+                tunnel.isWanted() && old.all(ProcessKind.MEMBER).size() == hosts.size();
+        if (FirmFile.cellOf(old.file()) != null
+                || (!onlyAddsTunnel
+                        && (old.all(ProcessKind.MEMBER).size() > 1
+                                || old.all(ProcessKind.GATEWAY).size() > 1))) {
+            throw new IllegalArgumentException("only a single cell with one member and one gateway can grow");
         } else if (LocalProcess.isUnderUp(old)) {
             throw new IOException("lockstep up is running: stop it first");
         }
         final Path secrets = old.secretsDirectory()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "deployment.secrets must be a directory, to create the new secrets in"));
+        final Layout layout = new Layout(tunnel.resolve(outer, Prompt.standard(this::print)), outer.basePort());
+        // Behind address translation, a machine has none of the tunnel's outer addresses.
+        final boolean isFirst = LocalHost.owns(outer.hosts().getFirst())
+                || (tunnel.isWanted() && outer.hosts().stream().noneMatch(LocalHost::owns));
+        if (onlyAddsTunnel) {
+            moveIntoTunnel(old, layout, secrets);
+        } else if (hosts.size() == 1 || !isFirst) {
+            throw new IllegalArgumentException(
+                    "--hosts takes three or five machines, this one first, but got " + hosts);
+        } else {
+            grow(old, layout, secrets);
+        }
+        tunnel.printAdvice(this::print);
+        return 0;
+    }
+
+    private void moveIntoTunnel(Deployment old, Layout layout, Path secrets) throws IOException {
+        final List<String> present = Relocation.memberHosts(old);
+        if (!old.hosts().equals(present)) {
+            throw new IllegalArgumentException(
+                    "the tunnel needs one member on each machine, but the cell has members on " + present
+                            + " and processes on " + old.hosts());
+        }
+        final Map<String, String> moves = present.stream()
+                .collect(Collectors.toMap(host -> host, host -> layout.hosts().get(present.indexOf(host))));
+        final String text = Relocation.of(old, moves, Set.of()).text();
+        tunnel.write(secrets);
+        DeploymentEdit.replace(old.file(), text);
+        print("With the cell stopped, copy " + old.file() + " and " + secrets
+                + " to the other machines. Then run lockstep up on all.");
+    }
+
+    private void grow(Deployment old, Layout layout, Path secrets) throws IOException {
+        final DeployedProcess member = old.all(ProcessKind.MEMBER).getFirst();
         final Path draft =
                 DeploymentEdit.copyWith(old.file(), old.file().getFileName() + ".draft", spread(old, layout));
         try (DataDirectory source = new DataDirectory(old.dataDirOf(member))) {
@@ -75,49 +115,51 @@ public final class GrowMain extends DeploymentCommand {
                 if (process.kind() == ProcessKind.MEMBER && process.id() > 0) {
                     MemberCopy.make(source.path(), next.dataDirOf(process));
                     new LogEndMarkers(next.dataDirOf(process)).copyFrom(source.path());
-                    print(process.host() + " needs " + next.dataDirOf(process));
+                    print(hosts.get(process.id()) + " needs " + next.dataDirOf(process));
                 }
             }
+            tunnel.write(secrets);
             DurableFiles.move(draft, old.file());
         } finally {
             Files.deleteIfExists(draft);
         }
         print("Move each log to its machine, with a copy of the .conf files and " + secrets
                 + ". Then run lockstep up on all.");
-        return 0;
     }
 
     /** Without create-before, a machine that lacks its copy refuses to start. */
     private static String spread(Deployment old, Layout layout) throws IOException {
-        final DeploymentEdit edit = new DeploymentEdit(old.file()).set("deployment.create-before", "\"\"");
+        final DeploymentEdit edit = Relocation.of(
+                        old, Map.of(old.hosts().getFirst(), layout.hosts().getFirst()), Set.of())
+                .set("deployment.create-before", "\"\"");
         final Config present = ConfigFiles.load(Deployment.SECTION, old.file(), List.of());
         layout.withRunners().forEach((setting, value) -> {
             if (!List.of("", Map.of()).contains(present.getAnyRef(setting))) {
                 edit.set("deployment." + setting, value);
             }
         });
-        final Map<ProcessKind, String> others = Map.of(
-                ProcessKind.CONNECT,
-                "connectors",
-                ProcessKind.CALC,
-                "calc",
-                ProcessKind.BACKUP,
-                "backup",
-                ProcessKind.OFFSITE,
-                "offsite",
-                ProcessKind.RISK,
-                "risk");
-        others.forEach((kind, setting) -> {
-            if (!old.all(kind).isEmpty()) {
-                edit.set(
-                        "deployment." + setting,
-                        present.getValue(setting)
-                                .render(ConfigRenderOptions.concise())
-                                .replace(
-                                        '"' + old.hosts().getFirst() + ":",
-                                        '"' + layout.hosts().getFirst() + ":"));
+        for (final DeployedProcess gateway : old.all(ProcessKind.GATEWAY)) {
+            if (gateway.id() != 1) { // after shrink or a lost disk; its send journal stays in use
+                edit.set("deployment.gateways", layout.gateways(gateway.id()));
             }
-        });
+        }
+        final List<DeployedProcess> connectors = old.all(ProcessKind.CONNECT);
+        if (connectors.size() == 1 && onlyNotifies(old)) {
+            edit.set(
+                    "deployment.connectors",
+                    layout.hosts().stream()
+                            .limit(2)
+                            .map(host -> "\"" + host + ":"
+                                    + connectors.getFirst().address().port() + '"')
+                            .toList()
+                            .toString());
+        }
         return edit.text();
+    }
+
+    /** Notifiers coordinate with each other. Other connectors may depend on servers of the first machine. */
+    private static boolean onlyNotifies(Deployment deployment) {
+        return SettingsFile.read(deployment.file()).content().root().get("connect") instanceof Map<?, ?> connect
+                && connect.keySet().equals(Set.of("notify"));
     }
 }

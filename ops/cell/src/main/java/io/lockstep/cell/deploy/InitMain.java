@@ -29,11 +29,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -119,6 +121,9 @@ public final class InitMain implements Callable<Integer> {
             description = "Your ZooKeeper servers, separated by commas (default: none).")
     private String zookeeper = "";
 
+    @Mixin
+    private final TunnelOption tunnel = new TunnelOption();
+
     @ArgGroup(exclusive = false, heading = "A dry run of one strategy:%n")
     private @Nullable StrategyOptions strategy;
 
@@ -132,7 +137,12 @@ public final class InitMain implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            printNextSteps(create(directory.resolve("lockstep.conf"), directory.resolve("secrets")));
+            final Consumer<String> lines = spec.commandLine().getOut()::println;
+            hosts = tunnel.resolve(new Layout(hosts, basePort), Prompt.standard(lines));
+            final Firm firm = create(directory.resolve("lockstep.conf"), directory.resolve("secrets"));
+            tunnel.write(directory.resolve("secrets"));
+            printNextSteps(firm);
+            tunnel.printAdvice(lines);
             return 0;
         } catch (IOException e) {
             spec.commandLine().getErr().println("lockstep init: " + FileErrors.text(e));
@@ -279,6 +289,9 @@ public final class InitMain implements Callable<Integer> {
                 }
 
                 %s
+
+                # Fits a WireGuard tunnel. A log keeps the value that it was created with.
+                node.mtu = 1344
 
                 # Any other setting goes into its process's section: ops/docs/reference/settings.md.
                 node.durability = forced

@@ -83,6 +83,11 @@ public record Layout(List<String> hosts, int basePort) {
         return settings;
     }
 
+    /** Two gateways with consecutive ids. */
+    String gateways(int firstId) {
+        return "{ %s = %s, %s = %s }".formatted(firstId, address(0, GATEWAY), firstId + 1, address(1, GATEWAY));
+    }
+
     private String numbered(int maxCount, int portOffset) {
         return IntStream.range(0, Math.min(maxCount, hosts.size()))
                 .mapToObj(machine -> (machine + 1) + " = " + address(machine, portOffset))

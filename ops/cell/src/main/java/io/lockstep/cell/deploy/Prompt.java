@@ -30,6 +30,10 @@ public final class Prompt {
                 out);
     }
 
+    boolean isTerminal() {
+        return terminal != null;
+    }
+
     /** The answer at a terminal. An empty answer, or a script, gets the default. */
     String orDefault(String question, String byDefault) throws IOException {
         final String answer =

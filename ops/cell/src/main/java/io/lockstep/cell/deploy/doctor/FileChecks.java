@@ -1,5 +1,7 @@
 package io.lockstep.cell.deploy.doctor;
 
+import io.lockstep.cell.deploy.tunnel.PublicHosts;
+import io.lockstep.cell.deploy.tunnel.TunnelFiles;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Principals;
@@ -186,10 +188,31 @@ final class FileChecks {
             });
             checkMajority();
         }
+        checkExposure();
         final List<String> local =
                 deployment.local().stream().map(DeployedProcess::name).toList();
         findings.otherwiseOk(
                 ADDRESSES, "this machine runs " + (local.isEmpty() ? "no process" : String.join(", ", local)));
+    }
+
+    /** The edge has its own authentication and TLS. */
+    private void checkExposure() {
+        final List<String> exposed = PublicHosts.among(deployment.processes().stream()
+                .filter(process -> process.kind() != ProcessKind.EDGE)
+                .map(DeployedProcess::host)
+                .toList());
+        if (!exposed.isEmpty()) {
+            findings.warn(
+                    ADDRESSES,
+                    PublicHosts.danger(exposed),
+                    "use private addresses, or lockstep grow --wireguard: ops/docs/operations/security.md#encrypt-with-wireguard");
+        }
+        if (TunnelFiles.of(deployment).isPresent() && deployment.local().isEmpty()) {
+            findings.warn(
+                    ADDRESSES,
+                    "the cell is in a WireGuard tunnel, and this machine has none of its addresses",
+                    "on a machine of the cell, lockstep up starts the tunnel");
+        }
     }
 
     private void checkMajority() {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a cell can trade. A gateway's own readiness does not show this, because a standby is ready too. */
-final class TradingState {
+public final class TradingState {
     static final String NO_ACCOUNTS = "the cell has no shards yet; lockstep command apply creates them";
     static final String NO_METRICS = "the leader did not return its metrics, so the state of trading is unknown";
 
@@ -64,7 +64,7 @@ final class TradingState {
     private final Map<Integer, Map<String, GatewayStatus.Account>> accounts = new TreeMap<>();
 
     /** @param metrics the leader's; null if it did not return them */
-    TradingState(@Nullable String metrics, List<CellStatus.Row> processes) {
+    public TradingState(@Nullable String metrics, List<CellStatus.Row> processes) {
         this.metrics = metrics;
         hedges = new HedgeMetrics(Objects.toString(metrics, ""));
         samples(ACCOUNT).forEach(sample -> accounts.put(Integer.valueOf(sample.group(1)), new LinkedHashMap<>()));
@@ -213,7 +213,7 @@ final class TradingState {
                 : "";
     }
 
-    List<CellStatus.Position> positions() {
+    public List<CellStatus.Position> positions() {
         final var stops = byOwner(STOP, each -> plain(each.group(3)));
         final var states = byOwner(BACKSTOP, each -> BackstopState.valueOf(each.group(3)));
         final var prices = byOwner(BACKSTOP_PRICE, each -> plain(each.group(3)));

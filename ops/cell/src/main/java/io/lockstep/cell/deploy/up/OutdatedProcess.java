@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  */
 public record OutdatedProcess(long pid, String command) {
     /** The other commands either are in the deployment file, or end by themselves. */
-    private static final Pattern UNLISTED = Pattern.compile("(up|bot run|bot runner|calc|shadow|top|record)( .*)?");
+    private static final Pattern UNLISTED =
+            Pattern.compile("(up|rejoin|bot run|bot runner|calc|shadow|top|record)( .*)?");
 
     /** Those that no other process of Lockstep supervises. */
     public static List<OutdatedProcess> unlisted() {
@@ -80,7 +81,7 @@ public record OutdatedProcess(long pid, String command) {
 
     /** A new supervisor adopts the processes that a killed one has left running. */
     public String remedy() {
-        return command.equals("up")
+        return command.matches("up|rejoin")
                 ? "replace it without stopping the cell: kill -KILL " + pid + ", then lockstep up"
                 : isRestartable()
                         ? "run lockstep upgrade --unlisted as its user and where it runs, or restart it"

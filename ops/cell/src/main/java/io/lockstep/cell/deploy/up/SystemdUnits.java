@@ -2,6 +2,7 @@ package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.Logout;
 import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.tunnel.LocalTunnel;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -111,7 +112,7 @@ public final class SystemdUnits {
         return TEMPLATE.formatted(
                 name(deployment, process),
                 deployment.serviceOf(process),
-                earlier,
+                earlier + LocalTunnel.unitBefore(deployment, process),
                 launcher.of(process).getFirst().replace("%", "%%"),
                 process.kind() == ProcessKind.RUNNER
                         ? new RunnerUnit(deployment, process).directives(Shell.withTimeout(Duration.ofMinutes(1)))

@@ -4,6 +4,7 @@ import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
+import io.lockstep.cell.deploy.tunnel.LocalTunnel;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -59,6 +60,12 @@ public final class UpMain extends DeploymentCommand {
                     "With --systemd, the user of the services, who becomes the owner of the data and the secrets (default: lockstep if it exists, or else the owner of the deployment file).")
     private @Nullable String user;
 
+    @Option(
+            names = "--machine",
+            paramLabel = "N",
+            description = "With WireGuard behind address translation: this machine's place in --hosts, from 1.")
+    private @Nullable Integer machine;
+
     @Mixin
     private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
 
@@ -72,6 +79,7 @@ public final class UpMain extends DeploymentCommand {
             throw new IllegalArgumentException("--user applies only with --systemd");
         }
         final List<Deployment> all = cells();
+        LocalTunnel.start(all.getFirst(), machine, usesSystemd, this::print);
         final List<Deployment> cells =
                 all.stream().filter(cell -> !cell.local().isEmpty()).toList();
         if (cells.isEmpty()) {

@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.cell.deploy.Cli;
+import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.Health;
 import io.lockstep.clusternode.peers.Profile;
@@ -46,6 +47,17 @@ final class DoctorTest {
         final List<String> lines = new ArrayList<>();
         findings.print(Findings.Level.WARN, lines::add);
         return String.join("\n", lines);
+    }
+
+    @Test
+    void shouldReportPublicAddresses(@TempDir Path other) {
+        Cli.run(new InitMain(), other.toString(), "--hosts=10.0.0.1,203.0.113.2,10.0.0.3")
+                .expect(0);
+        final Findings found = new Findings();
+
+        new FileChecks(Deployment.load(other.resolve("lockstep.conf")), found).addresses();
+
+        assertThat(found.all()).singleElement().asString().contains("WARN", "(203.0.113.2)", "--wireguard");
     }
 
     @Test

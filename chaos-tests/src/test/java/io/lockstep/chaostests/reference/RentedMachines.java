@@ -1,0 +1,174 @@
+package io.lockstep.chaostests.reference;
+
+import io.lockstep.cell.deploy.Shell;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Machines as network namespaces without a route to any other host. Two bridges connect them: the outer link, with documentation addresses
+ * that count as public, and a second one to the exchange.
+ */
+final class RentedMachines implements AutoCloseable {
+    static final int EXCHANGE = 4;
+
+    private static final int SWITCH = 0;
+    private static final Shell SHELL = Shell.withTimeout(Duration.ofMinutes(6));
+
+    private final Path directory;
+    private final Map<Integer, String> namespaces = new TreeMap<>();
+    private final Map<Integer, String> addresses = new TreeMap<>();
+    private int created;
+
+    RentedMachines(Path directory) {
+        this.directory = directory;
+    }
+
+    static boolean areAvailable() throws IOException {
+        return SHELL.run(
+                                List.of(
+                                        "sh",
+                                        "-ec",
+                                        "unshare -n true; for t in wg-quick wireguard-go iptables tcpdump curl; do command -v $t; done"))
+                        .exitCode()
+                == 0;
+    }
+
+    /** Also starts the capture of the outer link. */
+    void createNetwork() throws IOException {
+        createNamespace(SWITCH);
+        sh(SWITCH, "ip link add outer up type bridge; ip link add exchange up type bridge");
+        spawn("tcpdump", in(SWITCH, "tcpdump -Z root -U -n -s 96 -i outer -w outer.pcap"));
+    }
+
+    /** With an empty disk, and an address that no machine has had. */
+    void rent(int machine) throws IOException {
+        createNamespace(machine);
+        connect(machine, "exchange", "10.0.0." + (machine == EXCHANGE ? EXCHANGE : 10 + created));
+        if (machine != EXCHANGE) {
+            addresses.put(machine, "198.51.100." + created);
+            connect(machine, "outer", address(machine));
+        }
+    }
+
+    private void createNamespace(int machine) throws IOException {
+        final String name = "lockstep-" + ProcessHandle.current().pid() + "-" + created++;
+        SHELL.require(List.of("ip", "netns", "add", name));
+        namespaces.put(machine, name);
+        Files.createDirectories(folder(machine));
+        sh(machine, "ip link set lo up");
+    }
+
+    private void connect(int machine, String bridge, String address) throws IOException {
+        sh(
+                SWITCH,
+                "ip link add %1$s%2$s up master %1$s type veth peer name %1$s netns %3$s"
+                        .formatted(bridge, created, namespace(machine)));
+        sh(machine, "ip address add %1$s/24 dev %2$s; ip link set %2$s up".formatted(address, bridge));
+    }
+
+    void destroy(int machine) throws IOException {
+        sh(machine, "ip link set outer down; ip link set exchange down");
+        powerOff(machine);
+        SHELL.require(List.of("rm", "-rf", disk(machine).toString()));
+    }
+
+    private void powerOff(int machine) throws IOException {
+        SHELL.require(List.of(
+                "sh",
+                "-c",
+                "while p=$(ip netns pids $0) && [ -n \"$p\" ]; do kill -KILL $p; done; ip netns delete $0",
+                namespace(machine)));
+        namespaces.remove(machine);
+    }
+
+    String address(int machine) {
+        return Objects.requireNonNull(addresses.get(machine));
+    }
+
+    String hosts() {
+        return String.join(",", addresses.values());
+    }
+
+    Path disk(int machine) {
+        return directory.resolve("machine-" + machine);
+    }
+
+    Path folder(int machine) {
+        return disk(machine).resolve("deployment");
+    }
+
+    Installation installation(int machine) {
+        return new Installation(Installation.current().home(), List.of("ip", "netns", "exec", namespace(machine)));
+    }
+
+    String lockstep(int machine, String words) throws IOException {
+        return installation(machine).run(folder(machine), words.split(" "));
+    }
+
+    Shell.Result attempt(int machine, String words) throws IOException {
+        return SHELL.run(installation(machine).command(folder(machine), List.of(words.split(" "))));
+    }
+
+    Process start(int machine, String words) throws IOException {
+        return spawn("machine-" + machine, installation(machine).command(folder(machine), List.of(words.split(" "))));
+    }
+
+    /** Of all that was started on a machine and its predecessors. */
+    String output(int machine) throws IOException {
+        return new String(Files.readAllBytes(directory.resolve("machine-" + machine + ".log")), StandardCharsets.UTF_8);
+    }
+
+    String sh(int machine, String script) throws IOException {
+        return SHELL.require(in(machine, script));
+    }
+
+    /** The first packets on the outer link that match a pcap filter. */
+    List<String> captured(String filter) throws IOException {
+        return sh(
+                        SWITCH,
+                        "tcpdump -d '%1$s' >/dev/null; tcpdump -n -c 1000 -r - '%1$s' <outer.pcap | cat"
+                                .formatted(filter))
+                .lines()
+                .toList();
+    }
+
+    private List<String> in(int machine, String script) {
+        return List.of(
+                "ip",
+                "netns",
+                "exec",
+                namespace(machine),
+                "env",
+                "-C",
+                folder(machine).toString(),
+                "sh",
+                "-ec",
+                script);
+    }
+
+    private Process spawn(String log, List<String> command) throws IOException {
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve(log + ".log").toFile()))
+                .start();
+    }
+
+    private String namespace(int machine) {
+        return Objects.requireNonNull(namespaces.get(machine));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (final int machine : List.copyOf(namespaces.keySet())) {
+            powerOff(machine);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.lockstep.cell.deploy.tunnel;
+
+import io.lockstep.cell.deploy.Shell;
+import io.lockstep.codecs.DurableFiles;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.LocalHost;
+import io.lockstep.process.deployment.ProcessKind;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** This machine's end of the tunnel. */
+public record LocalTunnel(TunnelFiles files, int machine) {
+    private static final Path SYSTEM_DIRECTORY = Path.of("/etc/wireguard");
+
+    /**
+     * Starts the deployment's tunnel, if it has one.
+     *
+     * @param chosen null finds this machine by its addresses
+     */
+    public static void start(
+            Deployment deployment, @Nullable Integer chosen, boolean usesSystemd, Consumer<String> lines)
+            throws IOException {
+        final TunnelFiles files = TunnelFiles.of(deployment).orElse(null);
+        if (files == null && chosen != null) {
+            throw new IllegalArgumentException("--machine applies only to a cell with a WireGuard tunnel");
+        }
+        final OptionalInt running = TunnelFiles.runningMachine();
+        if (files == null || (running.isEmpty() && !deployment.local().isEmpty())) {
+            return; // a further machine, such as the backup's, has its user's own configuration
+        }
+        final int count = deployment.all(ProcessKind.MEMBER).size();
+        if (chosen != null && (chosen < 1 || chosen > count)) {
+            throw new IllegalArgumentException("--machine must be 1 to " + count + ", but is " + chosen);
+        } else if (chosen != null && running.orElse(chosen) != chosen) {
+            throw new IllegalArgumentException(
+                    "--machine is " + chosen + ", but this machine runs the tunnel of machine " + running.getAsInt()
+                            + ". Stop that with wg-quick down first");
+        }
+        final int machine = chosen != null ? chosen : running.isPresent() ? running.getAsInt() : find(files, count);
+        final LocalTunnel tunnel = new LocalTunnel(files, machine);
+        final Shell shell = Shell.withTimeout(Duration.ofMinutes(2));
+        if (usesSystemd && machine <= count) {
+            tunnel.install(SYSTEM_DIRECTORY, running.isPresent(), shell);
+        } else if (running.isEmpty()) {
+            require(shell, "wg-quick", "up", files.file(machine).toString());
+        }
+        lines.accept(
+                "this is machine " + machine + ", at " + TunnelFiles.address(machine) + " in the WireGuard tunnel");
+    }
+
+    /** Makes a tunnel that already runs use corrected addresses. */
+    public static void reconnect(TunnelFiles files) throws IOException {
+        final OptionalInt running = TunnelFiles.runningMachine();
+        if (running.isEmpty()) {
+            return;
+        }
+        final List<String> command =
+                new ArrayList<>("root".equals(System.getProperty("user.name")) ? List.of() : List.of("sudo"));
+        command.addAll(List.of("wg", "set", TunnelFiles.interfaceName(running.getAsInt())));
+        Pattern.compile("PublicKey = (\\S+)[^\\[]*Endpoint = (\\S+)")
+                .matcher(Files.readString(files.file(running.getAsInt())))
+                .results()
+                .forEach(peer -> command.addAll(List.of("peer", peer.group(1), "endpoint", peer.group(2))));
+        require(Shell.withTimeout(Duration.ofMinutes(2)), command.toArray(String[]::new));
+    }
+
+    private static int find(TunnelFiles files, int count) throws IOException {
+        final List<String> endpoints = new ArrayList<>();
+        for (int machine = 1; machine <= count; machine++) {
+            endpoints.add(files.endpoint(machine));
+            if (LocalHost.owns(endpoints.getLast())) {
+                return machine;
+            }
+        }
+        throw new IllegalArgumentException(
+                "the tunnel connects " + endpoints + ", and none of these is an address of this machine."
+                        + " Behind address translation, pass its place in that list, as in --machine 2. For a new address, use lockstep rejoin --hosts");
+    }
+
+    /** The systemd unit that a process needs first, after a space; empty without a tunnel. */
+    public static String unitBefore(Deployment deployment, DeployedProcess process) {
+        final int index =
+                TunnelFiles.addresses(deployment.all(ProcessKind.MEMBER).size()).indexOf(process.host());
+        return index < 0 || TunnelFiles.of(deployment).isEmpty() ? "" : " " + unit(index + 1);
+    }
+
+    private static String unit(int machine) {
+        return "wg-quick@" + TunnelFiles.interfaceName(machine) + ".service";
+    }
+
+    /** The services' user can write the source, so root accepts further commands only if its own copy already has them. */
+    void install(Path directory, boolean isRunning, Shell shell) throws IOException {
+        final Path source = files.file(machine);
+        final Path target = directory.resolve(source.getFileName());
+        if (!Files.isWritable(directory)) {
+            throw new IOException(
+                    "cannot write to " + directory + ": install wireguard-tools, and run this command as root");
+        }
+        final String text = Files.readString(source);
+        final List<String> trusted = new ArrayList<>(TunnelFiles.hooks(machine));
+        trusted.addAll(Files.exists(target) ? Files.readAllLines(target) : List.of());
+        if (!Stream.of(text.split("\n", -1))
+                .allMatch(
+                        line -> trusted.contains(line)
+                                || line.matches(
+                                        "\\s*(#.*|\\[\\w+]|(Address|ListenPort|MTU|\\w+Key|AllowedIPs|Endpoint|PersistentKeepalive) *=.*)?"))) {
+            throw new IOException(
+                    source + " has added lines that could run commands as root. Review it, and copy it to " + target
+                            + " yourself");
+        }
+        DurableFiles.replacePrivate(target, text.getBytes(StandardCharsets.UTF_8));
+        require(shell, "systemctl", "enable", unit(machine));
+        if (!isRunning) {
+            require(shell, "systemctl", "restart", unit(machine));
+        }
+    }
+
+    private static void require(Shell shell, String... command) throws IOException {
+        try {
+            shell.require(List.of(command));
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot start the tunnel, which needs wireguard-tools, iptables and sudo: " + e.getMessage(), e);
+        }
+    }
+}

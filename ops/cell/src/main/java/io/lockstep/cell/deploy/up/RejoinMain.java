@@ -1,0 +1,164 @@
+package io.lockstep.cell.deploy.up;
+
+import io.lockstep.cell.deploy.DeploymentCommand;
+import io.lockstep.cell.deploy.Layout;
+import io.lockstep.cell.deploy.tunnel.LocalTunnel;
+import io.lockstep.cell.deploy.tunnel.TunnelFiles;
+import io.lockstep.clusternode.NodeConfig;
+import io.lockstep.clusternode.backup.MemberReplacement;
+import io.lockstep.clusternode.storage.DataDirectory;
+import io.lockstep.codecs.Release;
+import io.lockstep.gatewayingress.command.Commands;
+import io.lockstep.gatewayingress.command.OperatorConfig;
+import io.lockstep.gatewayingress.command.OperatorDesk;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.engine.Behaviour;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./lockstep rejoin}. */
+@Command(
+        name = "lockstep rejoin",
+        mixinStandardHelpOptions = true,
+        version = Release.NAME,
+        description =
+                "Brings back a lost machine while the cell trades. Run it on the new machine: it starts the tunnel, fetches the log and the dashboard's users from the other members, and continues as lockstep up. It can be repeated after a failure.",
+        footer = {"", "Exit codes: those of lockstep up.", "More: ops/runbooks/lost-machine.md"})
+public final class RejoinMain extends DeploymentCommand {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @Option(
+            names = "--from",
+            paramLabel = "[HOST:]DIR",
+            description =
+                    "First copy the cell's directory, without data, from a surviving machine (through ssh) or a backup into the current directory.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--hosts",
+            split = ",",
+            paramLabel = "HOST",
+            description =
+                    "With WireGuard, if any machine's address has changed: the current addresses of all, in the order of init or grow.")
+    private List<String> hosts = List.of();
+
+    @Option(names = "--machine", paramLabel = "N", description = "As for lockstep up.")
+    private @Nullable Integer machine;
+
+    @Option(names = "--systemd", description = "As for lockstep up.")
+    private boolean usesSystemd;
+
+    @Option(names = "--user", paramLabel = "NAME", description = "As for lockstep up.")
+    private @Nullable String user;
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new RejoinMain()).execute(args));
+    }
+
+    @Override
+    protected int run() throws IOException {
+        if (user != null && !usesSystemd) {
+            throw new IllegalArgumentException("--user applies only with --systemd");
+        } else if (from != null) {
+            DirectoryCopy.fetch(from, Path.of("").toAbsolutePath(), this::print);
+        }
+        final List<Deployment> cells = cells();
+        final Deployment first = cells.getFirst();
+        if (first.hosts().size() == 1) {
+            throw new IllegalArgumentException(
+                    "the cell has only one machine, so there is none to rejoin. Restore a backup: ops/docs/operations/backup.md");
+        } else if (LocalProcess.isUnderUp(first)) {
+            throw new IOException("lockstep up is running: stop it first");
+        } else if (!hosts.isEmpty()) {
+            updateAddresses(first);
+        }
+        LocalTunnel.start(first, machine, usesSystemd, this::print);
+        for (final Deployment cell : cells) {
+            restoreMembers(cell);
+            requireReusableGateways(cell);
+        }
+        final List<String> options = new ArrayList<>(
+                List.of("--config", FirmFile.withoutCell(first.file()).toString()));
+        options.addAll(usesSystemd ? List.of("--systemd") : List.of());
+        options.addAll(user == null ? List.of() : List.of("--user", user));
+        return new CommandLine(new UpMain()).execute(options.toArray(String[]::new));
+    }
+
+    private void updateAddresses(Deployment cell) throws IOException {
+        final TunnelFiles files = TunnelFiles.of(cell)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--hosts applies only to a cell with a WireGuard tunnel. Give this machine the lost one's address or host name,"
+                                + " or see ops/runbooks/lost-machine.md#a-new-address-without-wireguard"));
+        final List<DeployedProcess> members = cell.all(ProcessKind.MEMBER);
+        if (hosts.size() != members.size()) {
+            throw new IllegalArgumentException(
+                    "--hosts must list all " + members.size() + " machines, but is " + hosts);
+        }
+        final List<String> outer =
+                new Layout(hosts, members.getFirst().address().port()).hosts();
+        TunnelFiles.requireOutside(outer);
+        for (int index = 0; index < outer.size(); index++) {
+            final int place = outer.indexOf(files.endpoint(index + 1));
+            if (machine == null && place >= 0 && place != index) {
+                // Under a survivor's key, this machine would take that survivor's traffic.
+                throw new IllegalArgumentException(outer.get(place) + " was machine " + (index + 1) + ", but has place "
+                        + (place + 1) + " in --hosts. Keep the order, or confirm the change with --machine");
+            }
+        }
+        files.setEndpoints(outer);
+        LocalTunnel.reconnect(files);
+    }
+
+    private void restoreMembers(Deployment cell) throws IOException {
+        for (final DeployedProcess member : cell.all(ProcessKind.MEMBER)) {
+            if (member.isLocal()) {
+                final NodeConfig config = NodeConfig.load(cell.file(), List.of("id=" + member.id()));
+                if (hasLog(config.dataDir())) {
+                    print(cell.qualifiedName(member) + " keeps the log in " + config.dataDir());
+                } else {
+                    new MemberReplacement(config, TIMEOUT, this::print).carryOut(null, true);
+                    print(cell.qualifiedName(member) + " has the cell's log again");
+                }
+            }
+        }
+    }
+
+    private static boolean hasLog(Path directory) {
+        try (DataDirectory data = new DataDirectory(directory)) {
+            data.checkWhole();
+            return data.log() != null;
+        } catch (IOException _) {
+            return false; // the replacement repairs or reports it
+        }
+    }
+
+    /** Below that behaviour level, an empty send journal under a used id halts the cell. */
+    private static void requireReusableGateways(Deployment cell) throws IOException {
+        if (cell.all(ProcessKind.GATEWAY).stream()
+                .noneMatch(gateway -> gateway.isLocal() && Files.notExists(cell.dataDirOf(gateway)))) {
+            return;
+        }
+        final OperatorConfig operator = OperatorConfig.load(cell.file(), List.of());
+        try (OperatorDesk desk = new OperatorDesk(operator)) {
+            final int level = new Commands(desk, TIMEOUT.toNanos()).directory().level();
+            if (level < Behaviour.REBUILT_GATEWAYS.level()
+                    || cell.all(ProcessKind.GATEWAY).size() == 1) {
+                throw new IOException(
+                        "this machine's gateway would halt the cell: it keeps its id only beside a second gateway, and from behaviour level "
+                                + Behaviour.REBUILT_GATEWAYS.level() + " (the cell is at " + level
+                                + "). Give it a new id (ops/runbooks/lost-gateway.md), and run lockstep up");
+            }
+        }
+    }
+}
