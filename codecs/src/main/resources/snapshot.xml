@@ -256,6 +256,11 @@
         <field name="marketOrigin" id="1" type="MarketOrigin"/>
     </sbe:message>
 
+    <sbe:message name="WithheldOutboxRow" id="152" sinceVersion="4" description="Of the latest account, until its lease holder renews under a new leader.">
+        <field name="firstSequence" id="1" type="Sequence"/>
+        <field name="contestedSinceNs" id="2" type="TimeNs" description="A standby's first request in this term; 0 is none."/>
+    </sbe:message>
+
     <sbe:message name="EnvironmentRow" id="32" sinceVersion="3" description="Of the latest account, if it is known.">
         <field name="environment" id="1" type="VenueEnvironment"/>
     </sbe:message>

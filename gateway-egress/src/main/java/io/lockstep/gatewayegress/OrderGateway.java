@@ -284,7 +284,9 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
 
     @Override
     public void onNewLeader(int memberId) {
-        writer.onNewLeader(ProcessClock.epochNs());
+        final long nowNs = ProcessClock.epochNs();
+        writer.onNewLeader(nowNs);
+        accounts.forEach(account -> account.outbox().onNewLeader(nowNs));
     }
 
     @Override

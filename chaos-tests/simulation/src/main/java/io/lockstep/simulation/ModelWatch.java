@@ -44,7 +44,8 @@ final class ModelWatch {
     private void follow(LogEntry entry, EngineState behind) {
         final int session = Math.toIntExact(entry.session());
         switch (entry.kind()) {
-            case NEW_TERM, SNAPSHOT -> {} // nothing that an engine is told of
+            case NEW_TERM -> follower.onNewTerm();
+            case SNAPSHOT -> {} // nothing that an engine is told of
             case TIMER -> follower.onEvent(entry.timeNs(), new Event.Tick(), behind);
             case SESSION_OPENED -> {
                 sessions.add(entry.session());

@@ -41,6 +41,12 @@ public final class OutboxReader {
     /** A lease that could not be renewed for so long is not used any more, whatever the engine thinks. */
     private static final long UNRENEWED_NS = TimeUnit.SECONDS.toNanos(4);
 
+    /** A standby's interval after a leader change, with which the holder may have failed. */
+    private static final long QUICK_ASK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** After this long without a renewal, an unknown order at the venue may be a successor's. */
+    private static final long EXCLUSIVE_NS = Leases.MIN_SILENCE_NS - RENEW_NS;
+
     private static final long NONE = 0;
 
     private final PlaceOrderDecoder place = new PlaceOrderDecoder();
@@ -66,6 +72,7 @@ public final class OutboxReader {
     private long taken;
     private long askedNs;
     private long asked;
+    private long quickUntilNs;
     private long renewAskedNs;
     private long renewedNs;
     private long resumeAskedNs;
@@ -108,7 +115,9 @@ public final class OutboxReader {
     /** Asks, renews, gives up, as it is time. */
     public void onTimer(long nowNs) {
         if (held && listener.history().isUnreported()) {
-            loseUnrenewed(nowNs); // after a pause, the finding may be a successor's order
+            if (nowNs - renewedNs > EXCLUSIVE_NS) {
+                listener.history().discardFindings(); // the next lease finds a lost order again
+            }
             end();
         }
         if (!writer.isConnected() || !writer.hasRoom(2)) {
@@ -116,8 +125,9 @@ public final class OutboxReader {
             return;
         }
         if (!held) {
+            final long intervalNs = isHeldByAnother && nowNs < quickUntilNs ? QUICK_ASK_NS : ASK_NS;
             // A question that has not come through is sent again by the writer; each that does is granted anew.
-            if (election.mayAsk() && nowNs - askedNs > ASK_NS && writer.acknowledged() >= asked) {
+            if (election.mayAsk() && nowNs - askedNs > intervalNs && writer.acknowledged() >= asked) {
                 askedNs = nowNs;
                 writer.begin(leaseRequest)
                         .accountId(accountId)
@@ -167,6 +177,12 @@ public final class OutboxReader {
     public void onSessionOpened(long nowNs) {
         lose();
         askedNs = nowNs - ASK_NS - 1;
+    }
+
+    /** The engine withholds new orders until the holder renews, or a standby takes over. */
+    public void onNewLeader(long nowNs) {
+        renewAskedNs = nowNs - RENEW_NS - 1;
+        quickUntilNs = nowNs + Leases.MIN_SILENCE_NS;
     }
 
     /** Gives the lease back, in good order. */

@@ -13,6 +13,7 @@ import io.lockstep.codecs.outbox.PositionSide;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.discovery.Election;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.outbox.Leases;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -104,6 +105,49 @@ final class OutboxReaderTest {
                 .epoch(2)
                 .holderGatewayId(2));
         assertThat(findings.isUnreported()).isFalse();
+    }
+
+    @Test
+    void shouldDiscardAFindingOnceAStandbyMayHaveTakenOver() {
+        findUnderALease();
+        reader.onTimer(nowNs + Leases.MIN_SILENCE_NS);
+
+        assertThat(findings.isUnreported()).isFalse();
+    }
+
+    @Test
+    void shouldRenewAtOnceUnderANewLeader() {
+        findUnderALease();
+        findings.discardFindings();
+        reader.onNewLeader(nowNs);
+        reader.onTimer(nowNs);
+
+        assertThat(writer.lastSequence()).isOne();
+    }
+
+    @Test
+    void shouldRequestMoreOftenForAWhileUnderANewLeader() {
+        writer.onSessionOpened(nowNs);
+        writer.onWelcome(nowNs, 0);
+        hear(new LeaseRefusedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(1)
+                .epoch(2)
+                .holderGatewayId(2));
+        reader.onNewLeader(nowNs);
+
+        assertThat(requestsInTwoSeconds()).isEqualTo(10);
+        assertThat(requestsInTwoSeconds()).isEqualTo(3);
+    }
+
+    private long requestsInTwoSeconds() {
+        final long before = writer.lastSequence();
+        for (int i = 0; i < 10; i++) {
+            reader.onTimer(nowNs);
+            writer.onAck(nowNs, writer.lastSequence());
+            nowNs += TimeUnit.MILLISECONDS.toNanos(200);
+        }
+        return writer.lastSequence() - before;
     }
 
     private void findUnderALease() {

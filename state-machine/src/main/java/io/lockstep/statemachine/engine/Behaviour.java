@@ -315,6 +315,10 @@ public enum Behaviour {
             10,
             "A gateway may return with an empty send journal if it holds no lease, and the cell has another gateway.",
             "Bringing back a lost machine halted the healthy cell."),
+    STANDBY_TAKEOVER(
+            10,
+            "With several gateways, orders wait after a leader change until the lease holder renews. If it stays silent, a standby gets the lease and sends them.",
+            "A stop went to a gateway that had failed together with the leader, and was then in doubt for 13 s."),
     TICK_CALCULATIONS(
             10,
             "A tick strategy can request a calculation from the Python workers.",

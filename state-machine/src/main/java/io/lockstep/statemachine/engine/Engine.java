@@ -274,6 +274,7 @@ public final class Engine implements Inputs {
         }
         levels.heard(leaderMemberId, newestLevel);
         disks.review();
+        leases.onNewTerm(sessions.count(Role.GATEWAY) > 1);
     }
 
     @Override

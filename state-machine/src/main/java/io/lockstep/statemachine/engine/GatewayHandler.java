@@ -62,7 +62,7 @@ final class GatewayHandler implements GatewayInputs {
         final Account account = accounts.find(accountId);
         if (account != null && history.journalSinceNs() > 0 && levels.has(Behaviour.SAFE_RECOVERY)) {
             recovery.review(gatewayId, history);
-            if (!account.isLeased() || account.holderGatewayId() == gatewayId) {
+            if (leases.isAvailable(account, gatewayId)) {
                 recovery.beforeGrant(sessionId, account);
             }
         }

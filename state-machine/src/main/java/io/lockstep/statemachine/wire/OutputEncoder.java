@@ -333,7 +333,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .reduceOnly(entry.isReduceOnly())
                 .offsetExit(entry.isOffsetExit());
         final int length = OwnerTags.append(header, placeOrder, order.attempt().ownerId());
-        say(account.holderSessionId(), LotFractions.append(header, placeOrder, length, lotFraction));
+        say(account.recipientOf(entry), LotFractions.append(header, placeOrder, length, lotFraction));
     }
 
     @Override
@@ -348,7 +348,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .epoch(account.epoch())
                 .orderId(entry.order().orderId());
         say(
-                account.holderSessionId(),
+                account.recipientOf(entry),
                 OwnerTags.append(header, cancelAttempt, entry.order().attempt().ownerId()));
     }
 
@@ -368,7 +368,7 @@ public final class OutputEncoder extends VenueEncoder implements Outputs {
                 .committedTimeNs(entry.committedNs())
                 .deadlineNs(entry.deadlineNs());
         say(
-                account.holderSessionId(),
+                account.recipientOf(entry),
                 OwnerTags.append(header, resolveOrder, entry.order().attempt().ownerId()));
     }
 

@@ -64,6 +64,7 @@ import io.lockstep.codecs.snapshot.TimerRowDecoder;
 import io.lockstep.codecs.snapshot.TradeIdsRowDecoder;
 import io.lockstep.codecs.snapshot.TransactionIdsRowDecoder;
 import io.lockstep.codecs.snapshot.UnownedPositionRowDecoder;
+import io.lockstep.codecs.snapshot.WithheldOutboxRowDecoder;
 import io.lockstep.codecs.snapshot.WritersRowDecoder;
 import io.lockstep.statemachine.engine.Engine;
 import io.lockstep.statemachine.engine.EngineState;
@@ -196,6 +197,7 @@ public final class SnapshotReader {
             case DepthRowDecoder.TEMPLATE_ID -> market.depth(wrap(new DepthRowDecoder(), buffer, at));
             case AccountRowDecoder.TEMPLATE_ID -> account(wrap(new AccountRowDecoder(), buffer, at));
             case MarketOriginRowDecoder.TEMPLATE_ID -> market.origin(wrap(new MarketOriginRowDecoder(), buffer, at));
+            case WithheldOutboxRowDecoder.TEMPLATE_ID -> withheld(wrap(new WithheldOutboxRowDecoder(), buffer, at));
             case EnvironmentRowDecoder.TEMPLATE_ID -> environment(wrap(new EnvironmentRowDecoder(), buffer, at));
             case ShardRowDecoder.TEMPLATE_ID -> shard(wrap(new ShardRowDecoder(), buffer, at));
             case RecentOrderRowDecoder.TEMPLATE_ID -> recentOrder(wrap(new RecentOrderRowDecoder(), buffer, at));
@@ -325,6 +327,11 @@ public final class SnapshotReader {
                 row.epoch(), row.holderSessionId(), row.holderGatewayId(), row.expiresNs(), row.expiryTimerId());
         restored.restoreSequences(row.lastSequence(), row.acknowledgedSequence());
         account = restored;
+        return row.encodedLength();
+    }
+
+    private int withheld(WithheldOutboxRowDecoder row) {
+        latest(account).setWithheld(row.firstSequence(), row.contestedSinceNs());
         return row.encodedLength();
     }
 

@@ -21,6 +21,7 @@ import io.lockstep.codecs.snapshot.TimerKind;
 import io.lockstep.codecs.snapshot.TimerRowEncoder;
 import io.lockstep.codecs.snapshot.TradeIdsRowEncoder;
 import io.lockstep.codecs.snapshot.TransactionIdsRowEncoder;
+import io.lockstep.codecs.snapshot.WithheldOutboxRowEncoder;
 import io.lockstep.codecs.snapshot.WritersRowEncoder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Levels;
@@ -191,6 +192,11 @@ public final class SnapshotWriter {
                         .lastSequence(account.lastSequence())
                         .acknowledgedSequence(account.acknowledgedSequence()));
                 transactionIds(account);
+                if (account.firstWithheldSequence() != 0) {
+                    rows.done(rows.begin(new WithheldOutboxRowEncoder())
+                            .firstSequence(account.firstWithheldSequence())
+                            .contestedSinceNs(account.contestedSinceNs()));
+                }
                 if (account.environment() != VenueEnvironment.UNKNOWN) {
                     rows.done(rows.begin(new EnvironmentRowEncoder())
                             .environment(

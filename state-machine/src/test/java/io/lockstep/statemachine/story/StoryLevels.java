@@ -6,6 +6,7 @@ import io.lockstep.codecs.log.RiskStatusQueryEncoder;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.StrategyAction;
 import io.lockstep.codecs.log.TradingState;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.session.Role;
 
@@ -25,6 +26,7 @@ final class StoryLevels {
     boolean execute(String[] w) {
         switch (w[0]) {
             case "member" -> member(Integer.parseInt(w[1]), Integer.parseInt(w[2]));
+            case "new-leader" -> log.newTerm(Levels.NEWEST);
             case "disk" -> disk(Integer.parseInt(w[1]), DiskSpace.valueOf(w[2]));
             case "log-loss" -> logLoss(w.length > 1 ? Integer.parseInt(w[1]) : MEMBER);
             case "lease-with" -> leaseWithHistory(w);

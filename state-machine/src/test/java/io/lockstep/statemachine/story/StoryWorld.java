@@ -26,6 +26,7 @@ import io.lockstep.statemachine.recorded.InputRecorder;
 import io.lockstep.statemachine.wire.EngineHost;
 import io.lockstep.statemachine.wire.HashGuard;
 import io.lockstep.statemachine.wire.Names;
+import io.lockstep.statemachine.wire.OutputSink;
 import io.lockstep.statemachine.wire.OutputText;
 import io.lockstep.statemachine.wire.SnapshotReader;
 import io.lockstep.statemachine.wire.SnapshotWriter;
@@ -71,11 +72,15 @@ public final class StoryWorld {
         log.newTerm(Levels.NEWEST);
     }
 
+    private void record(long sessionId, String output) {
+        said.add(sessionId == OutputSink.EVENT && output.startsWith("outbox ") ? "withheld: " + output : output);
+    }
+
     private EngineHost newHost() {
         return new EngineHost(
                         strategies,
                         (sessionId, buffer, offset, length) ->
-                                said.add(text.of(buffer, offset).text()),
+                                record(sessionId, text.of(buffer, offset).text()),
                         new HashGuard(-1),
                         (position, timeNs, hash) -> {},
                         exits)

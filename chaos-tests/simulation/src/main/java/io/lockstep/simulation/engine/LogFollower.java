@@ -70,6 +70,10 @@ public final class LogFollower {
         }
     }
 
+    public void onNewTerm() {
+        model.beginTerm();
+    }
+
     /** Anything else that the log holds. */
     public void onEvent(long timeNs, Event event, EngineState behind) {
         if (!differences.isEmpty()) {

@@ -7,8 +7,10 @@ import io.lockstep.statemachine.engine.order.ExecutionKind;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.session.Role;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -85,6 +87,17 @@ public final class Model {
         return reason;
     }
 
+    /** A new leader's first entry, which does not move the time. */
+    public void beginTerm() {
+        final long gateways = sessions.values().stream()
+                .filter(each -> each.role() == Role.GATEWAY)
+                .count();
+        for (ModelAccount account : world.accounts.values()) {
+            account.withheld = gateways > 1 && account.isLeased() ? new HashSet<>() : null;
+            account.contestedNs = 0;
+        }
+    }
+
     private void moveTimeTo(long timeNs) {
         world.nowNs = Math.max(world.nowNs, timeNs);
         while (!world.schedule.isEmpty() && world.schedule.first().atNs() <= world.nowNs) {
@@ -119,7 +132,7 @@ public final class Model {
             case LEASE_ENDS -> {
                 final ModelAccount account = world.accounts.get((int) alarm.subject());
                 if (account != null) {
-                    endLease(account);
+                    endLease(account, Set.of());
                 }
             }
             case ORDER_EXPIRES -> {
@@ -152,7 +165,7 @@ public final class Model {
         });
         for (ModelAccount account : world.accounts.values()) {
             if (account.holder != null && account.holder == session) {
-                endLease(account);
+                endLease(account, Set.of());
             }
         }
         return RejectReason.NONE;
@@ -242,14 +255,16 @@ public final class Model {
                 if (account == null || !account.isHeldBy(session, release.epoch())) {
                     yield RejectReason.NOT_LEASE_HOLDER;
                 }
-                endLease(account);
+                endLease(account, Set.of());
                 yield RejectReason.NONE;
             }
             case Input.Resume resume -> {
                 final ModelAccount account = world.accounts.get(resume.account());
-                yield account != null && account.isHeldBy(session, resume.epoch())
-                        ? RejectReason.NONE
-                        : RejectReason.NOT_LEASE_HOLDER;
+                if (account == null || !account.isHeldBy(session, resume.epoch())) {
+                    yield RejectReason.NOT_LEASE_HOLDER;
+                }
+                account.withheld = null;
+                yield RejectReason.NONE;
             }
             case Input.Report report -> reports.report(session, report);
             case Input.MarginReport report -> ModelMarginInputs.report(world, session, report);
@@ -270,10 +285,11 @@ public final class Model {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         recovery.review(lease.gateway(), lease.sent());
-        if (account.isLeased() && account.gateway != lease.gateway()) {
+        if (account.isLeased() && account.gateway != lease.gateway() && !account.contest(world.nowNs)) {
             return RejectReason.NONE;
         }
-        endLease(account);
+        endLease(account, Objects.requireNonNullElse(account.withheld, Set.of()));
+        account.renewedNs = world.nowNs;
         account.epoch++;
         account.holder = session;
         account.gateway = lease.gateway();
@@ -291,20 +307,24 @@ public final class Model {
             return RejectReason.NOT_LEASE_HOLDER;
         }
         account.report(renew.environment());
+        account.renewedNs = world.nowNs;
+        account.withheld = null;
         world.unschedule(account.expiry);
         account.expiry = world.schedule(world.nowNs + LEASE_NS, Alarm.Kind.LEASE_ENDS, account.id);
         return RejectReason.NONE;
     }
 
     /** What was to be placed, and nobody answered, may have been sent; a cancel that was refused is asked for again. */
-    private void endLease(ModelAccount account) {
+    private void endLease(ModelAccount account, Set<Long> passedOn) {
         if (!account.isLeased()) {
             return;
         }
         world.unschedule(account.expiry);
         account.holder = null;
+        account.withheld = null;
         for (ModelOrder order : List.copyOf(world.open.values())) {
-            if (order.shard.account == account && order.attemptState == OrderState.PENDING) {
+            final boolean isPassedOn = passedOn.contains(order.id) && order.aim != ModelOrder.Aim.END;
+            if (order.shard.account == account && !isPassedOn && order.attemptState == OrderState.PENDING) {
                 worker.enter(order, OrderState.IN_DOUBT, ExecutionKind.IN_DOUBT);
             }
             if (order.shard.account == account) {

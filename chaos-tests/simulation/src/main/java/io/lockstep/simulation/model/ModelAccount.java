@@ -24,6 +24,15 @@ public final class ModelAccount {
     /** How many requests to the venue there ever were. */
     public long requests;
 
+    /** From a leader change until the holder is heard: the orders placed since, which no gateway has. */
+    @Nullable
+    Set<Long> withheld;
+
+    /** A standby's first request in that period; 0 is none. */
+    long contestedNs;
+
+    long renewedNs;
+
     final Set<Long> transactions = new LinkedHashSet<>();
 
     /** By asset: what orders from outside the cell have locked. */
@@ -47,6 +56,12 @@ public final class ModelAccount {
 
     public boolean isLeased() {
         return holder != null;
+    }
+
+    /** Notes a standby's request, and returns whether it takes over. */
+    boolean contest(long nowNs) {
+        contestedNs = contestedNs == 0 ? nowNs : contestedNs;
+        return withheld != null && nowNs >= Math.max(contestedNs + 500_000_000L, renewedNs + 2_000_000_000L);
     }
 
     boolean isHeldBy(int session, long ofEpoch) {

@@ -67,7 +67,10 @@ final class ModelRecovery {
                 .max()
                 .orElseThrow();
         world.lostOrderIds = world.orderIds;
-        world.accounts.values().forEach(account -> account.mayLackFills = true);
+        world.accounts.values().forEach(account -> {
+            account.mayLackFills = true;
+            account.withheld = null;
+        });
         changes.haltForRecovery();
     }
 }

@@ -164,6 +164,9 @@ final class ModelWorker {
         order.started = true;
         order.beginAttempt(prepare(order, lots), world.nowNs);
         order.shard.account.requests++;
+        if (order.shard.account.withheld != null) {
+            order.shard.account.withheld.add(order.id);
+        }
         world.count(RiskLimit.ORDERS_PER_WINDOW, order.shard, order.strategy);
     }
 

@@ -208,7 +208,9 @@ public final class ModelledGateway implements ClusterLink.Listener {
 
     @Override
     public void onNewLeader(int memberId) {
-        writer.onNewLeader(place.clockNs.getAsLong());
+        final long nowNs = place.clockNs.getAsLong();
+        writer.onNewLeader(nowNs);
+        accounts.forEach(account -> account.outbox.onNewLeader(nowNs));
     }
 
     @Override

@@ -252,7 +252,10 @@ public final class Executions implements Leases.Listener {
     @Override
     public void onLeaseEnded(Account account) {
         for (OutboxEntry entry = account.firstUnsettled(); entry != null; entry = entry.next()) {
-            if (entry.kind() == OutboxKind.PLACE && entry.order().attempt.state == OrderState.PENDING) {
+            final boolean isOfNextLease = entry.epoch() > account.epoch();
+            if (entry.kind() == OutboxKind.PLACE
+                    && !isOfNextLease
+                    && entry.order().attempt.state == OrderState.PENDING) {
                 enter(entry.order(), OrderState.IN_DOUBT, ExecutionKind.IN_DOUBT);
             }
         }

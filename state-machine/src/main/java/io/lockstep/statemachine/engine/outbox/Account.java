@@ -35,6 +35,8 @@ public final class Account {
 
     long lastSequence;
     long acknowledgedSequence;
+    long firstWithheldSequence;
+    long contestedSinceNs;
 
     @Nullable
     OutboxEntry first;
@@ -170,8 +172,37 @@ public final class Account {
         acknowledgedSequence = acknowledged;
     }
 
+    /** No gateway has received the entries from here on, because the holder has not renewed under the new leader; otherwise 0. */
+    public long firstWithheldSequence() {
+        return firstWithheldSequence;
+    }
+
+    /** When another gateway first requested the lease while entries were withheld; otherwise 0. */
+    public long contestedSinceNs() {
+        return contestedSinceNs;
+    }
+
+    public void setWithheld(long firstSequence, long contestedNs) {
+        firstWithheldSequence = firstSequence;
+        contestedSinceNs = contestedNs;
+    }
+
+    void stopWithholding() {
+        setWithheld(0, 0);
+    }
+
+    /** A withheld entry is output only for the log's readers, and repeated for a gateway later. */
+    public long recipientOf(OutboxEntry entry) {
+        return withholds(entry) ? NO_SESSION : holderSessionId;
+    }
+
+    boolean withholds(OutboxEntry entry) {
+        return firstWithheldSequence != 0 && entry.sequence >= firstWithheldSequence;
+    }
+
     /** Leaves the proof for all unsettled attempts to the venue. Lost records may have used their ids, unknown to any send journal. */
     public void forgetSenders() {
+        stopWithholding();
         for (OutboxEntry entry = first; entry != null; entry = entry.next) {
             entry.gatewayId = 0;
         }

@@ -20,10 +20,19 @@ import org.jspecify.annotations.Nullable;
  * Who may act for which account: one gateway session at a time, under an epoch that only rises. A lease ends when it
  * expires, when its session closes, when its holder gives it back, or when the same gateway comes back in a new
  * session; what its holder may have sent and nobody answered is then in doubt.
+ *
+ * <p>A holder may have failed together with the leader. So after a leader change, new outbox entries are withheld until it renews. If it
+ * stays silent, a standby gets the lease and those entries, which are not in doubt because no gateway has received them.
  */
 public final class Leases {
     /** How long a lease lasts without being renewed: longer than a failover, during which nobody can renew. */
     public static final long DURATION_NS = 5_000_000_000L;
+
+    /** No standby takes over sooner after a renewal, unless the holder's session closes. */
+    public static final long MIN_SILENCE_NS = 2_000_000_000L;
+
+    /** How much later than a standby the holder may reach a new leader. A slow leader delays both, and so causes no takeover. */
+    private static final long CONTEST_NS = 500_000_000L;
 
     /** Told when a lease ends, before another is granted. */
     public interface Listener {
@@ -75,7 +84,10 @@ public final class Leases {
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        if (account.isLeased() && account.holderGatewayId != gatewayId) {
+        if (!isAvailable(account, gatewayId)) {
+            if (account.firstWithheldSequence != 0 && account.contestedSinceNs == 0) {
+                account.contestedSinceNs = clock.nowNs();
+            }
             out.leaseRefused(sessionId, account);
             return RejectReason.NONE;
         }
@@ -85,6 +97,7 @@ public final class Leases {
         }
 
         // From here on the grant must succeed.
+        moveWithheldToNextLease(account, gatewayId);
         end(account);
         account.epoch++;
         account.holderSessionId = sessionId;
@@ -109,6 +122,46 @@ public final class Leases {
         return RejectReason.NONE;
     }
 
+    /** Whether this gateway's request would be granted now. */
+    public boolean isAvailable(Account account, int gatewayId) {
+        final long renewedNs = account.expiresNs - DURATION_NS;
+        return !account.isLeased()
+                || account.holderGatewayId == gatewayId
+                || (account.contestedSinceNs != 0
+                        && clock.nowNs() - account.contestedSinceNs >= CONTEST_NS
+                        && clock.nowNs() - renewedNs >= MIN_SILENCE_NS);
+    }
+
+    /** An order that has been cancelled meanwhile, as by a kill, stays with the old lease and is never sent. */
+    private static void moveWithheldToNextLease(Account account, int gatewayId) {
+        for (OutboxEntry entry = account.first; entry != null; entry = entry.next) {
+            if (account.withholds(entry)
+                    && entry.epoch == account.epoch
+                    && entry.order().goal() != SyntheticOrder.Goal.CANCEL) {
+                entry.epoch++;
+                entry.gatewayId = gatewayId;
+            }
+        }
+    }
+
+    /** Entries that an earlier term withheld count as delivered, because the log may have lost that term's end. */
+    public void onNewTerm(boolean hasStandby) {
+        for (int id = 0; id < accounts.end() && levels.has(Behaviour.STANDBY_TAKEOVER); id++) {
+            final Account account = accounts.find(id);
+            if (account != null && account.isLeased()) {
+                account.setWithheld(hasStandby ? account.lastSequence + 1 : 0, 0);
+            }
+        }
+    }
+
+    private void deliverWithheld(Account account) {
+        final long firstSequence = account.firstWithheldSequence;
+        if (firstSequence != 0) {
+            account.stopWithholding();
+            outbox.resume(account, firstSequence - 1);
+        }
+    }
+
     public RejectReason renew(
             long sessionId, int accountId, long epoch, long acknowledgedSequence, VenueEnvironment environment) {
         final Account account = accounts.find(accountId);
@@ -129,6 +182,7 @@ public final class Leases {
         account.expiresNs = clock.nowNs() + DURATION_NS;
         acknowledge(account, acknowledgedSequence);
         recordEnvironment(account, environment);
+        deliverWithheld(account);
         out.leaseRenewed(account);
         sendBudget(account);
         return RejectReason.NONE;
@@ -167,6 +221,7 @@ public final class Leases {
         }
         acknowledge(account, acknowledgedSequence);
         tellShards(account);
+        account.stopWithholding();
         outbox.resume(account, acknowledgedSequence);
         return RejectReason.NONE;
     }
@@ -259,6 +314,7 @@ public final class Leases {
         account.holderGatewayId = Account.NO_GATEWAY;
         account.killFiles().clear();
         account.setRefused(false);
+        account.stopWithholding();
         out.leaseChanged(account);
         listener.onLeaseEnded(account);
     }

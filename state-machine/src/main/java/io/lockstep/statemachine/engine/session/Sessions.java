@@ -48,6 +48,15 @@ public final class Sessions {
         return person == null ? "" : person;
     }
 
+    public int count(Role role) {
+        int count = 0;
+        final Long2ObjectHashMap<Role>.ValueIterator open = roles.values().iterator();
+        while (open.hasNext()) {
+            count += open.next() == role ? 1 : 0;
+        }
+        return count;
+    }
+
     /** The open sessions in no meaningful order: whoever shows them sorts them first. */
     public long[] ids() {
         final long[] ids = new long[roles.size()];
