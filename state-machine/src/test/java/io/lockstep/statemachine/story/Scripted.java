@@ -25,8 +25,7 @@ final class Scripted implements PortfolioStrategy {
         SELL,
         CANCEL,
         TIMEOUT,
-        LEVERAGE,
-        COOLDOWN
+        LEVERAGE
     }
 
     private final Portfolio portfolio;
@@ -48,7 +47,7 @@ final class Scripted implements PortfolioStrategy {
     /** Packs {@code stop 0 90} or {@code buy 0 5@90} into decimal digits: call, leg, value in hundredths from -400, price. */
     static int encode(String[] words) {
         final String[] terms = (words.length > 2 ? words[2] : "0").split("@", -1);
-        final int call = Call.valueOf(words[0].toUpperCase(Locale.ROOT)).ordinal() * 8 + Integer.parseInt(words[1]);
+        final int call = Call.valueOf(words[0].toUpperCase(Locale.ROOT)).ordinal() * 10 + Integer.parseInt(words[1]);
         final int value = (int) Math.round(Double.parseDouble(terms[0]) * 100) + 40_000;
         return (call * 100_000 + value) * 200 + (terms.length > 1 ? Integer.parseInt(terms[1]) : 0);
     }
@@ -59,8 +58,8 @@ final class Scripted implements PortfolioStrategy {
             final int code = calls.get(i).getInt();
             final int call = code / 200 / 100_000;
             make(
-                    Call.values()[call / 8],
-                    portfolio.instruments().get(call % 8),
+                    Call.values()[call / 10],
+                    portfolio.instruments().get(call % 10),
                     (code / 200 % 100_000 - 40_000) / 100.0,
                     code % 200);
         }
@@ -79,8 +78,13 @@ final class Scripted implements PortfolioStrategy {
             case BUY -> instrument.buyLimit(value, price);
             case SELL -> instrument.sellLimit(value, price);
             case CANCEL -> instrument.cancelOrders();
-            case COOLDOWN -> portfolio.cooldown(Duration.ofMillis((long) value));
-            case TIMEOUT -> portfolio.profitTarget(Duration.ofMillis((long) value), -1);
+            case TIMEOUT -> { // recorded stories fix the encoding, which has no room for another call
+                if (value < 0) {
+                    portfolio.cooldown(Duration.ofMillis((long) -value));
+                } else {
+                    portfolio.profitTarget(Duration.ofMillis((long) value), -1);
+                }
+            }
         }
     }
 }
