@@ -9,6 +9,7 @@ import io.lockstep.chaostests.history.Check;
 import io.lockstep.chaostests.reference.OwnerLedger.Backstop;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Judges a running {@link ReferenceCell} as its trader would: by {@code status}, and by the venue's ledger. */
 public final class TraderChecks implements AutoCloseable {
@@ -60,8 +62,10 @@ public final class TraderChecks implements AutoCloseable {
     /** Runs all checks on a healed cell. They end its trades. */
     public List<Check> run() throws IOException {
         events.accept("checking processes, entries, stops and backstops");
-        final Check processes =
-                Check.of("processes", "status lists every process as ready", await(this::unreadyProcesses));
+        final Check processes = Check.of(
+                "processes",
+                "status lists every process as ready, and no fault reduces redundancy",
+                await(this::faultyProcesses));
         final List<String> idle = awaitNewEntries(ReferenceCell.strategies(cell));
         final Headline headline = status().headline();
         if (!idle.isEmpty()) {
@@ -107,10 +111,15 @@ public final class TraderChecks implements AutoCloseable {
         }
     }
 
-    private List<String> unreadyProcesses() {
-        return status().processes().stream()
-                .filter(row -> row.state().isFaulty())
-                .map(row -> row.name() + " is " + row.state() + ": " + row.warnings())
+    private List<String> faultyProcesses() {
+        final CellStatus status = status();
+        return Stream.concat(
+                        status.processes().stream()
+                                .filter(row -> row.state().isFaulty())
+                                .map(row -> row.name() + " is " + row.state() + ": " + row.warnings()),
+                        status.redundancy().problems().stream()
+                                .filter(problem -> problem.cause() == Redundancy.Cause.FAULT)
+                                .map(problem -> problem.text() + ". " + problem.remedy()))
                 .toList();
     }
 

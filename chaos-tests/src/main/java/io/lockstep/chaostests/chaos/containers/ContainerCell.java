@@ -364,11 +364,10 @@ public final class ContainerCell implements AutoCloseable {
                 .toList();
     }
 
-    /** How often a process ended by itself; they are dealt with by whoever asks. */
-    public int takeExitsOf(ContainerProcess process) {
-        final int before = exits.size();
-        exits.removeIf(exit -> exit.process().equals(process.name()));
-        return before - exits.size();
+    /** Runs {@code lockstep replace} for a member that is down. */
+    public void replace(int memberId, List<String> options) throws IOException {
+        events.accept(("running lockstep replace --id " + memberId + " " + String.join(" ", options)).strip());
+        ReplaceCommand.run(cell, memberId, options);
     }
 
     /**

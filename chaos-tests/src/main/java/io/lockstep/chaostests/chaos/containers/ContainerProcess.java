@@ -5,6 +5,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import com.github.dockerjava.api.exception.DockerException;
 import io.lockstep.cell.CellProcess;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ public final class ContainerProcess implements CellProcess {
     private final GenericContainer<?> container;
     private boolean isWanted;
     private boolean hasHung;
+    private long logStart;
 
     ContainerProcess(String name, String address, Path log, GenericContainer<?> container) {
         this.name = name;
@@ -72,6 +74,7 @@ public final class ContainerProcess implements CellProcess {
             if (!isCreated()) {
                 container.start();
             } else if (!isAlive()) {
+                logStart = log.toFile().length();
                 docker().startContainerCmd(container.getContainerId()).exec();
             }
         } catch (RuntimeException e) {
@@ -108,6 +111,14 @@ public final class ContainerProcess implements CellProcess {
                 .lines()
                 .filter(line -> !line.startsWith("\t"))
                 .reduce("no output", (before, line) -> line);
+    }
+
+    /** What its latest run has printed. */
+    public String outputSinceStart() throws IOException {
+        try (InputStream in = Files.newInputStream(log)) {
+            in.skipNBytes(logStart);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /** The last few, without the engine's alerts. */

@@ -1,10 +1,8 @@
 package io.lockstep.chaostests.chaos.faults;
 
-import io.lockstep.archivetools.verify.Verification;
 import io.lockstep.chaostests.chaos.containers.ContainerCell;
 import io.lockstep.chaostests.chaos.containers.ContainerProcess;
 import io.lockstep.chaostests.chaos.containers.HostCommands;
-import io.lockstep.chaostests.chaos.containers.ReplaceCommand;
 import io.lockstep.chaostests.chaos.faults.Fault.Struck;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -15,12 +13,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/**
- * Files of one member that are cut off, flipped, older than they were, or gone. The others are whole and run, as the runbook
- * wants it; and what the runbook says is done where a member does not start, or its log is found damaged.
- */
+/** Files of one member that are truncated, flipped, rolled back or gone, while the others are intact. See {@link MemberRecovery}. */
 final class FileFaults {
-    private static final Duration TO_START = Duration.ofSeconds(5);
 
     private static final Duration TO_MOVE_ON = Duration.ofSeconds(4);
     private static final int MAX_CUT = 100_000;
@@ -38,7 +32,7 @@ final class FileFaults {
         return (cell, random) -> {
             final ContainerProcess member = killAny(cell, random);
             final String what = damage.to(cell.cell().directory().resolve(member.name()), random);
-            return new Struck(member.name() + ": " + what, () -> bringBack(cell, member)).mayEnd(member);
+            return new Struck(member.name() + ": " + what, new MemberRecovery(cell, member)::run).mayEnd(member);
         };
     }
 
@@ -80,22 +74,25 @@ final class FileFaults {
         });
     }
 
-    /** The member starts on an empty disk. It must refuse to run, and is then replaced. */
+    /** The member starts on an empty disk. It must refuse to run, and print the command that replaces it. */
     static Struck lost(ContainerCell cell, SplittableRandom random) throws IOException {
         final ContainerProcess member = killAny(cell, random);
         empty(cell.cell().directory().resolve(member.name()));
         return new Struck(member.name() + ": its disk is swapped for an empty one", () -> {
             member.start();
             VolumeFaults.awaitRefusal(cell, member);
-            replace(cell, member);
+            new MemberRecovery(cell, member).run();
         });
     }
 
-    /** All of it, and the runbook is followed. */
+    /** A planned swap of the disk. The operator runs {@code replace} as a part of it, so there is no fault to detect. */
     static Struck replaced(ContainerCell cell, SplittableRandom random) throws IOException {
         final ContainerProcess member = killAny(cell, random);
         empty(cell.cell().directory().resolve(member.name()));
-        return new Struck(member.name() + ": its disk is lost, and it is replaced", () -> replace(cell, member));
+        return new Struck(member.name() + ": an operator swaps its disk, and replaces it", () -> {
+            cell.replace(cell.members().indexOf(member), List.of());
+            cell.awaitWell(); // starts it
+        });
     }
 
     /** The disk is as it was some seconds ago: somebody has restored a copy. */
@@ -111,38 +108,10 @@ final class FileFaults {
         empty(directory);
         HostCommands.run("cp", "-a", "--sparse=always", copy + "/.", directory.toString());
         HostCommands.run("rm", "-rf", copy.toString());
-        return new Struck(member.name() + ": its disk is rolled back to an earlier copy", () -> bringBack(cell, member))
+        return new Struck(
+                        member.name() + ": its disk is rolled back to an earlier copy",
+                        new MemberRecovery(cell, member)::run)
                 .mayEnd(member);
-    }
-
-    /** Starts it; where that is in vain, or its log is damaged, it is replaced. */
-    private static void bringBack(ContainerCell cell, ContainerProcess member) throws IOException {
-        member.start();
-        cell.hold(TO_START);
-        if (cell.takeExitsOf(member) > 0 || isDamaged(cell, member)) {
-            member.kill();
-            replace(cell, member);
-        }
-    }
-
-    /** What the command keeps of the old data goes: the disks are small. */
-    private static void replace(ContainerCell cell, ContainerProcess member) throws IOException {
-        ReplaceCommand.run(cell.cell(), cell.members().indexOf(member), List.of());
-        HostCommands.run(
-                "rm",
-                "-rf",
-                cell.cell()
-                        .directory()
-                        .resolve(member.name())
-                        .resolve("replaced-1")
-                        .toString());
-        cell.awaitWell(); // starts it
-    }
-
-    private static boolean isDamaged(ContainerCell cell, ContainerProcess member) throws IOException {
-        final int id = cell.members().indexOf(member);
-        return Verification.of(cell.cell().directory()).findings().stream()
-                .anyMatch(finding -> finding.memberId() == id);
     }
 
     private static void empty(Path directory) throws IOException {
