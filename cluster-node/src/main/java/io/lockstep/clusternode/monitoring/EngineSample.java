@@ -113,6 +113,7 @@ final class EngineSample {
                         each.subject()));
         new HedgeSample(state, sample::add).take();
         sample.add(PENDING_APPROVALS, state.changes().pending().end());
+        sample.add(TradingGauge.CLOCK_AHEAD_SECONDS, state.clock().aheadNs() / NS_PER_SECOND);
         sample.add(LOG_TIME_SECONDS, state.clock().nowNs() / NS_PER_SECOND);
         return List.copyOf(sample.families.values());
     }

@@ -49,6 +49,7 @@ enum TradingGauge {
     MARKET_DATA_ORIGIN("1 for where an instrument's prices come from, 0 for the others", "instrument", "origin"),
     MARKET_DATA_STATE("1 for the current state of an instrument's book, 0 for the others", "instrument", "state"),
     MARKET_DATA_AGE_SECONDS("Time since a feed last updated or confirmed an instrument's book", "instrument"),
+    CLOCK_AHEAD_SECONDS("How far the engine's time is ahead of the leader's clock; normally 0"),
     LOG_TIME_SECONDS("Log time of the state that the trading gauges describe, since 1970");
 
     private final String help;

@@ -16,6 +16,7 @@ import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.headline.ClockLead;
 import io.lockstep.statemachine.wire.Names;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,15 @@ final class OutageConditions {
         }
         addDisks(alerts);
         addBots(alerts);
+        if (state.clock().aheadNs() > 0) {
+            alerts.add(new Alert(
+                    Topic.CLOCK,
+                    "ahead",
+                    Severity.WARNING,
+                    List.of(),
+                    ClockLead.TITLE,
+                    ClockLead.advice(state.clock().aheadNs())));
+        }
     }
 
     /** A supervised bot that fails at its start has a deployment, but no strategy yet. */

@@ -33,6 +33,7 @@ public enum Topic {
     UNHEDGED_POSITION,
     HEDGE_BLOCKED,
     REDUNDANCY,
+    CLOCK,
     /** Test messages, and problems of the notifier itself. */
     NOTIFIER;
 

@@ -14,6 +14,7 @@ const TOPICS = {
   'unhedged-position': 'Unhedged position',
   'hedge-blocked': 'Paused hedge or blocked exit',
   redundancy: 'Redundancy',
+  clock: 'Wrong clock',
   'bot-down': 'Bot not running',
   'connector-down': 'Failing connector',
   backstop: 'Missing or cancelled backstop',

@@ -26,9 +26,9 @@ function Money({ profits }) {
   );
 }
 
-/** Halts and outages have their own banners on every page. */
+/** Halts, outages and lost redundancy have their own banners on every page. */
 function Alerts() {
-  const titles = (inbox.content?.firing ?? []).filter((each) => each.severity === 'critical' && !['halt', 'cluster-lost'].includes(each.topic)).map((each) => each.title);
+  const titles = (inbox.content?.firing ?? []).filter((each) => each.severity === 'critical' && !['halt', 'cluster-lost', 'redundancy'].includes(each.topic)).map((each) => each.title);
   return titles.length > 0 && html`<div class="banner" role="status"><b>${titles.slice(0, 3).join('. ')}.</b><a href="#inbox">All active alerts</a></div>`;
 }
 

@@ -7,6 +7,7 @@ import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.headline.ClockLead;
 import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.Obstacle;
 import io.lockstep.statemachine.headline.ShardGroup;
@@ -56,6 +57,8 @@ public final class TradingState {
 
     private static final Pattern WARNING =
             Pattern.compile("(?m)^lockstep_shard_warning\\{shard=\"(.*?)\",warning=\"(\\w+)\"");
+
+    private static final Pattern CLOCK_AHEAD = Pattern.compile("(?m)^lockstep_clock_ahead_seconds (\\S+)");
 
     private final @Nullable String metrics;
     private final HedgeMetrics hedges;
@@ -199,12 +202,16 @@ public final class TradingState {
     }
 
     List<String> warnings() {
-        return samples(WARNING)
+        final Stream<String> clock = samples(CLOCK_AHEAD)
+                .map(sample -> new BigDecimal(sample.group(1)).movePointRight(9).longValue())
+                .filter(aheadNs -> aheadNs > 0)
+                .map(aheadNs -> ClockLead.TITLE + ". " + ClockLead.advice(aheadNs));
+        final Stream<String> shards = samples(WARNING)
                 .flatMap(sample -> Stream.of(ShardWarning.values())
                         .filter(each -> each.name().equals(sample.group(2)))
                         .map(each ->
-                                each.title(sample.group(1)) + ". " + figures(each, sample.group(1)) + each.advice()))
-                .toList();
+                                each.title(sample.group(1)) + ". " + figures(each, sample.group(1)) + each.advice()));
+        return Stream.concat(clock, shards).toList();
     }
 
     private String figures(ShardWarning warning, String shard) {

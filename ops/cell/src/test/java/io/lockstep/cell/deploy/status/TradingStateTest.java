@@ -76,6 +76,16 @@ final class TradingStateTest {
     }
 
     @Test
+    void shouldWarnWhileTheEngineIsAhead() {
+        assertThat(new TradingState("lockstep_clock_ahead_seconds 0.0", List.of()).warnings())
+                .isEmpty();
+        assertThat(new TradingState("lockstep_clock_ahead_seconds 28800.0", List.of()).warnings())
+                .singleElement()
+                .asString()
+                .contains("The lead is 28800 s");
+    }
+
+    @Test
     void shouldExplainTheWarningsThatItKnows() {
         final String metrics = METRICS + """
                 lockstep_shard_warning{shard="BTCUSDT.usdm#1",warning="DELISTING",} 1.0
