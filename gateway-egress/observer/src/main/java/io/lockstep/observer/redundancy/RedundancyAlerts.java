@@ -1,4 +1,4 @@
-package io.lockstep.observer;
+package io.lockstep.observer.redundancy;
 
 import io.lockstep.events.alerts.Alert;
 import io.lockstep.events.alerts.Severity;

@@ -1,4 +1,4 @@
-package io.lockstep.observer;
+package io.lockstep.observer.redundancy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
