@@ -33,7 +33,7 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Sections;
-import io.lockstep.observer.redundancy.RedundancyWatch;
+import io.lockstep.gatewayegress.observer.RedundancyWatch;
 import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.secrets.Secret;
 import io.netty.channel.ChannelHandler;

@@ -11,7 +11,7 @@ import io.lockstep.events.alerts.Thresholds;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
-import io.lockstep.observer.redundancy.RedundancyWatch;
+import io.lockstep.gatewayegress.observer.RedundancyWatch;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.nio.file.Path;

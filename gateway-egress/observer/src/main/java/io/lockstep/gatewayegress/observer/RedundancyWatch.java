@@ -1,4 +1,4 @@
-package io.lockstep.observer.redundancy;
+package io.lockstep.gatewayegress.observer;
 
 import io.lockstep.events.alerts.Alert;
 import io.lockstep.process.deployment.Deployment;

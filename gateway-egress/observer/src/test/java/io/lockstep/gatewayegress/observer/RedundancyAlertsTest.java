@@ -1,4 +1,4 @@
-package io.lockstep.observer.redundancy;
+package io.lockstep.gatewayegress.observer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
