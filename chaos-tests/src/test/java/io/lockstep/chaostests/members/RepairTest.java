@@ -192,6 +192,24 @@ final class RepairTest {
     }
 
     @Test
+    void shouldCopyFromAFollowerThatRepairsItselfOrElseFromTheLeader() throws IOException {
+        try (MemberCluster cluster = withClosedSegments("repair.scrub-rate=0", "max-timeout-factor=4")) {
+            final List<MemberUnderTest> followers = cluster.followersOf(cluster.awaitLeader());
+            final MemberUnderTest source = followers.getFirst();
+            followers.getLast().stop();
+            DiskScenarios.flip(segment(source, 1), IN_FIRST_FRAME);
+            assertThat(followers.getLast().replace("--fetch").text()).contains("is replaced");
+            cluster.await("the repair of what the replay has found", () -> isIntact(segment(source, 1)));
+
+            for (int index = 1; index <= 4; index++) { // no frame is left near enough to prove a repair
+                Files.delete(segment(source, index));
+            }
+            assertThat(followers.getLast().replace("--fetch", "--wait=10").text())
+                    .contains("copying from the leader", "is replaced");
+        }
+    }
+
+    @Test
     void shouldServeSegmentsOnlyToMembers() throws IOException {
         try (MemberCluster cluster = new MemberCluster(directory, 1)) {
             final Principals principals = Principals.read(directory.resolve("principals"));

@@ -101,8 +101,6 @@ final class Uploader {
         }
         if (previous != null) {
             requireContinuation(previous, identity, position);
-        }
-        if (previous != null) {
             stored.addAll(previous.chunks());
         }
         final FileUploader uploader = new FileUploader(new Chunks(bucket), stored);
