@@ -218,10 +218,13 @@ final class HedgeChecker {
             sliceUnits = trade.units();
             sliceNs = nowNs;
         }
+        checkBalance(leg, trade, unbalances, nowNs);
+    }
+
+    private void checkBalance(Leg leg, Leg.Trade trade, boolean unbalances, long nowNs) {
         if (isDisturbed) {
             unhedged = null;
         } else if (leg == second) {
-
             require(
                     !unbalances
                             || Long.signum(sliceUnits) == Long.signum(trade.units())

@@ -42,10 +42,8 @@ final class ModelTrades {
         final Holding after = exchange(shard, before, bought, fill.price(), null);
         if (unowned.signum() > 0) {
             final BigInteger ofSale = instrument.value(fill.price(), traded.negate());
-            exchangeCapital(
-                    shard,
-                    unowned.negate(),
-                    instrument.value(fill.price(), bought).subtract(ofSale));
+            final BigInteger ofOwned = instrument.value(fill.price(), bought);
+            exchangeCapital(shard, unowned.negate(), ofOwned.subtract(ofSale));
         }
         world.ledger.move(wallet, new LedgerKey(LedgerKind.CAPITAL, shard.account.id, feeAsset), capitalFee);
         if (isFeeInBase && fee.signum() != 0) {
