@@ -129,8 +129,7 @@ public final class BackstopCommand implements Callable<Integer> {
                 shard -> shard.position().lots() == 0 && shard.backstops().first() == null);
     }
 
-    private static void await(TradingCell trading, int shardId, String what, Predicate<Shard> condition)
-            throws IOException {
+    static void await(TradingCell trading, int shardId, String what, Predicate<Shard> condition) throws IOException {
         trading.await(
                 what,
                 () -> trading.observer().ask(host -> {

@@ -5,6 +5,7 @@ import io.lockstep.benchmarks.cell.FailoverBench.Takeover;
 import io.lockstep.benchmarks.measure.BenchOptions;
 import io.lockstep.benchmarks.measure.Figures;
 import io.lockstep.benchmarks.measure.Machine;
+import io.lockstep.cell.CellReport;
 import io.lockstep.codecs.Release;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -27,8 +28,9 @@ import picocli.CommandLine.Spec;
         name = "failover",
         mixinStandardHelpOptions = true,
         version = Release.NAME,
-        description = "Failover time: kills the leader of a trading cell repeatedly (kill -9), and measures the gap"
-                + " between orders at the venue.",
+        description =
+                "Failover time: kills the leader of a trading cell repeatedly (kill -9), and measures the gap"
+                        + " between orders at the venue. Then measures how long a stop takes after the loss of a whole machine.",
         footer = {
             "",
             "Exit codes: 0 measured, and the final audit passed; 1 an order was lost, duplicated or"
@@ -43,6 +45,13 @@ public final class FailoverCommand implements Callable<Integer> {
 
     @Option(names = "--kills", paramLabel = "N", description = "Number of kills (default: 100; 2 with --quick).")
     private @Nullable Integer kills;
+
+    @Option(
+            names = "--machines",
+            paramLabel = "N",
+            description =
+                    "Number of lost machines (default: 10; 0 with --quick, --kills or --graceful). Without --kills, only these are measured.")
+    private @Nullable Integer machines;
 
     @Option(
             names = "--graceful",
@@ -87,18 +96,27 @@ public final class FailoverCommand implements Callable<Integer> {
         if (count < 1) {
             throw new IOException("--kills must be at least 1, but is " + kills);
         }
+        final int losses = options.orDefault(machines, kills == null && !isGraceful ? 10 : 0, 0);
+        if (losses < 0) {
+            throw new IOException("--machines must not be negative, but is " + losses);
+        }
         final Path directory = directory();
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         figures.say("load", "one-minute average before the run: " + Machine.load());
-        final Outcome outcome = FailoverBench.run(
-                new FailoverBench.Plan(directory, count, isGraceful, speed, seed, settings), System.err::println);
-        figures.say("", "                          after: " + Machine.load());
-        describe(figures, count);
-        add(figures, outcome);
+        final List<CellReport> reports = new ArrayList<>();
+        if (kills != null || machines == null || losses == 0) {
+            reports.add(measureKills(figures, directory, count));
+        }
+        if (losses > 0) {
+            reports.add(measureLosses(figures, directory.toAbsolutePath().resolve("machines"), losses));
+        }
+        figures.say("", "one-minute load average after the run: " + Machine.load());
+        reports.removeIf(CellReport::isGood);
+        figures.add("failover.audit.wrong", reports.size(), "audits");
         figures.print();
-        if (!outcome.report().isGood()) {
-            System.err.println(outcome.report().summary());
+        if (!reports.isEmpty()) {
+            reports.forEach(report -> System.err.println(report.summary()));
             System.err.println("data: " + directory);
             return 1;
         }
@@ -106,6 +124,28 @@ public final class FailoverCommand implements Callable<Integer> {
             IoUtil.delete(directory.toFile(), true); // where something failed it stays, with the processes' logs
         }
         return 0;
+    }
+
+    private CellReport measureKills(Figures figures, Path directory, int count) throws IOException {
+        final Outcome outcome = FailoverBench.run(
+                new FailoverBench.Plan(directory, count, isGraceful, speed, seed, settings), System.err::println);
+        describe(figures, count);
+        add(figures, outcome);
+        return outcome.report();
+    }
+
+    private CellReport measureLosses(Figures figures, Path directory, int losses) throws IOException {
+        final MachineLossBench.Outcome outcome = MachineLossBench.run(directory, losses, settings, System.err::println);
+        figures.say(
+                "losses",
+                "A cell from init on three loopback addresses holds a position, alternately spot and USD-M. The leader, the active gateway"
+                        + " and a feed get SIGSTOP, and the price falls between the stop and its backstop. machineMillis: the median"
+                        + " time until the stop arrives at the venue. leader: until the new leader's first log entry.");
+        figures.add("failover.machineMillis", outcome.stopMillis(), "ms");
+        figures.add("failover.machine.maxMillis", outcome.maxStopMillis(), "ms");
+        figures.add("failover.machine.leaderMillis", outcome.leaderMillis(), "ms");
+        figures.add("failover.machine.losses", losses, "machines");
+        return outcome.report();
     }
 
     private Path directory() throws IOException {
@@ -173,7 +213,6 @@ public final class FailoverCommand implements Callable<Integer> {
                 "failover.extraElections",
                 outcome.report().terms().count() - 1 - outcome.takeovers().size(),
                 "elections");
-        figures.add("failover.audit.wrong", outcome.report().isGood() ? 0 : 1, "audits");
     }
 
     private static void addAll(Figures figures, String name, Outcome outcome, ToLongFunction<Takeover> length) {
