@@ -203,16 +203,7 @@ final class HedgeChecker {
                 isClosing || killed[leg.id].ns - (nowNs - trade.acceptedNs()) <= NOTICE_NS,
                 4,
                 "an order was sent in a kill");
-        final boolean grows = Long.signum(trade.units()) == Long.signum(leg.units());
-        if (grows
-                && trade.acceptedNs() - (leg == first || nowNs - sliceNs < SECOND ? HedgeCell.TICK_NS : 0)
-                        <= noticedNs) {
-            followsUntilNs = 0; // it was sent before the cell could know
-        }
-        require(
-                !grows || nowNs >= followsUntilNs || connected.ns < NOTICE_NS,
-                5,
-                "a leg has grown after a reduction from outside");
+        checkFollowing(leg, trade, nowNs);
         if (leg == first) {
             followsUntilNs = unbalances ? 0 : followsUntilNs; // if its hedge fails, rule 3 buys this slice back
             sliceUnits = trade.units();
@@ -247,6 +238,19 @@ final class HedgeChecker {
                 && !trade.isMaker()) {
             onRestored(trade, unhedged);
         }
+    }
+
+    private void checkFollowing(Leg leg, Leg.Trade trade, long nowNs) {
+        final boolean grows = Long.signum(trade.units()) == Long.signum(leg.units());
+        if (grows
+                && trade.acceptedNs() - (leg == first || nowNs - sliceNs < SECOND ? HedgeCell.TICK_NS : 0)
+                        <= noticedNs) {
+            followsUntilNs = 0; // it was sent before the cell could know
+        }
+        require(
+                !grows || nowNs >= followsUntilNs || connected.ns < NOTICE_NS,
+                5,
+                "a leg has grown after a reduction from outside");
     }
 
     /** The first leg has traded back. The cost is that of the round trip, with both fees. */

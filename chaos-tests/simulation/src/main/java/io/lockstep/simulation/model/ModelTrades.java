@@ -70,11 +70,8 @@ final class ModelTrades {
                     order == null || (!onlyReduces && shard.isLate(fill) && order.id <= shard.lastOrderBeforeSuspense),
                     order == null || onlyReduces);
         } else {
-            book(
-                    Objects.requireNonNull(world.strategies.get(order.strategy)),
-                    side.sign() * fill.lots(),
-                    fill.price(),
-                    feeValue);
+            final ModelProber strategy = Objects.requireNonNull(world.strategies.get(order.strategy));
+            book(strategy, side.sign() * fill.lots(), fill.price(), feeValue);
         }
         shard.isUnowned |= order == null && isOfLostOrder(fill);
         reviewOwner(shard);

@@ -28,6 +28,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -62,6 +63,9 @@ final class EntryWatch {
     /** Where an operator has withdrawn the strategies' requests. The operator's own requests are all higher, and replace none. */
     private final Set<Integer> overriddenInstruments = new HashSet<>();
 
+    /** By shard. Level 9 stores only the latest request, which holds after the raise until a strategy repeats its own. */
+    private final Map<Integer, Integer> inheritedLeverage = new HashMap<>();
+
     private long hookResponses;
     private long firstCheckedOrderId;
 
@@ -92,6 +96,11 @@ final class EntryWatch {
                         .removeIf(id -> retired.scopeKind() == Scope.STRATEGY && retired.scopeId() == id));
         if (!step.isChecked()) {
             firstCheckedOrderId = step.state().orders().nextOrderId();
+            IntStream.range(0, TradedWorld.SHARDS)
+                    .mapToObj(step.state().shards()::find)
+                    .filter(Objects::nonNull)
+                    .forEach(shard -> inheritedLeverage.put(
+                            shard.shardId(), shard.leverageRequest().leverage()));
         } else {
             step.onOutputs(new ProposalRejectedDecoder(), rejection -> checkRejection(rejection, step));
             step.onOutputs(new FillAppliedDecoder(), fill -> checkLeverage(fill, step.state()));
@@ -145,7 +154,12 @@ final class EntryWatch {
         }
         final Long requested = requestedLeverage.get(order.strategyId());
         final int leverage = fills.of(fill).leverage();
-        if (requested != null && requested != leverage && order.side().sign() * pnl.units(Owner.of(order)) > 0) {
+        final boolean isInherited = inheritedLeverage.getOrDefault(fill.shardId(), 0) == leverage
+                && order.shard().owners().get(order.strategyId()).leverage() == 0;
+        if (requested != null
+                && requested != leverage
+                && !isInherited
+                && order.side().sign() * pnl.units(Owner.of(order)) > 0) {
             observer.onViolation(
                     Checker.ENTERED,
                     Owner.of(order) + " has requested leverage " + requested + ", but order " + order.orderId()
