@@ -107,7 +107,10 @@ public final class FrameScan {
             return false;
         }
         header.wrap(bytes, at, HEADER);
-        if (header.frameLength() < HEADER || header.frameLength() > length - end || !continuesTerm()) {
+        if (header.frameLength() < HEADER
+                || header.frameLength() > length - end
+                || !continuesTerm()
+                || !hasConstantFields()) {
             return false;
         }
         final int aligned = BitUtil.align(header.frameLength(), HEADER);
@@ -125,6 +128,13 @@ public final class FrameScan {
         streamId = header.streamId();
         end += aligned;
         return true;
+    }
+
+    /** A replay ignores these bits, but the archive tools reject a frame in which they differ. */
+    private boolean hasConstantFields() {
+        return header.version() == HeaderFlyweight.CURRENT_VERSION
+                && header.reservedValue() == 0
+                && (header.flags() & ~DataHeaderFlyweight.BEGIN_AND_END_FLAGS) == 0;
     }
 
     private boolean continuesTerm() {

@@ -4,7 +4,6 @@ import static io.lockstep.clusternode.aeron.MadeRecording.FRAME;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.aeron.protocol.HeaderFlyweight;
 import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.MadeRecording;
 import java.io.IOException;
@@ -28,17 +27,14 @@ final class HeaderHashesTest {
     }
 
     @Test
-    void shouldFindEveryFlippedBitThatAReplayReads() throws IOException {
+    void shouldFindEveryFlippedBit() throws IOException {
         intact[FRAME] = FRAME - 3;
         verify(intact);
         for (int bit = 0; bit < 2 * FRAME * Byte.SIZE; bit++) {
-            final int field = bit / Byte.SIZE % FRAME;
-            if (field != HeaderFlyweight.VERSION_FIELD_OFFSET
-                    && (field & -Long.BYTES) != DataHeaderFlyweight.RESERVED_VALUE_OFFSET) {
-                final byte[] damaged = intact.clone();
-                damaged[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-                assertThatThrownBy(() -> verify(damaged), "bit %d", bit).hasMessageContaining("0-0.rec is damaged");
-            }
+
+            final byte[] damaged = intact.clone();
+            damaged[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+            assertThatThrownBy(() -> verify(damaged), "bit %d", bit).hasMessageContaining("0-0.rec is damaged");
         }
     }
 
