@@ -57,6 +57,12 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
+    /**
+     * One socket sends the log to all followers. Packets that wait for a dead neighbour's ARP reply can fill a default buffer, and block the
+     * others. This is Linux's default maximum, which it doubles.
+     */
+    private static final int SEND_BUFFER_LENGTH = 212_992;
+
     /** Control messages between a member's own parts. */
     public static final String LOCAL_CONTROL = "aeron:ipc?term-length=64k";
 
@@ -191,6 +197,7 @@ public final class Node implements AutoCloseable {
                 .aeronDirectoryName(aeronDirectory())
                 .nanoClock(logEnd::nanoTime)
                 .sharedIdleStrategy(config.idle().strategy())
+                .socketSndbufLength(SEND_BUFFER_LENGTH)
                 .mtuLength(config.mtu())
                 .ipcMtuLength(config.mtu())
                 .termBufferSparseFile(true)
