@@ -340,7 +340,12 @@ final class Order {
         if (role == Role.STOP && isTriggered) {
             dueWalletLots = owedWalletLots();
             promisedLots = holding.enteringLots(side) > 0 ? promisedLots : holding.shard.inSteps(owedPositionLots());
-        } else if (role == Role.TARGET && isTriggered && triggerTicks > 0 && (holding.enteringLots(side) == 0 || (walletLots > 0 && heldLots() == 0))) { promisedLots = owedPositionLots(); }
+        } else if (role == Role.TARGET
+                && isTriggered
+                && triggerTicks > 0
+                && (holding.enteringLots(side) == 0 || (walletLots > 0 && heldLots() == 0))) {
+            promisedLots = owedPositionLots();
+        }
     }
 
     /** A trailing stop may have begun at the price before its request, so its reported trigger can be nearer than the checker's. */

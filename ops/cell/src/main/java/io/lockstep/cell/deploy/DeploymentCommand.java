@@ -52,6 +52,11 @@ public abstract class DeploymentCommand implements Callable<Integer> {
         return Firm.load(file()).cells();
     }
 
+    /** For a file that has appeared since the launcher looked for one. */
+    protected final void defaultTo(Path created) {
+        file = file == null ? created : file;
+    }
+
     private Path file() {
         final Path found = SettingsFile.orDefault(file);
         if (found == null) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Copies a cell's settings, secrets and strategies with tar, which keeps their permissions. */
 final class DirectoryCopy {
-    private static final String FILE = "lockstep.conf";
+    static final String FILE = "lockstep.conf";
 
     private DirectoryCopy() {}
 

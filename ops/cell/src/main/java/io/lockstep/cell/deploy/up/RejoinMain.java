@@ -72,6 +72,7 @@ public final class RejoinMain extends DeploymentCommand {
             throw new IllegalArgumentException("--user applies only with --systemd");
         } else if (from != null) {
             DirectoryCopy.fetch(from, Path.of("").toAbsolutePath(), this::print);
+            defaultTo(Path.of(DirectoryCopy.FILE));
         }
         final List<Deployment> cells = cells();
         final Deployment first = cells.getFirst();
