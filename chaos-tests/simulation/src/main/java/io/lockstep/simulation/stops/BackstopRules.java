@@ -121,7 +121,8 @@ record BackstopRules(CellRecord cell) {
                         > 0) {
             return;
         }
-        if (shard.hasKillFile) {
+        // An exit that left before the kill file was known may still fill.
+        if (shard.hasKillFile && backstop.liveLots + inFlightLots(holding, backstop.side) <= backstop.heldLots()) {
             cell.verdicts.fail(
                     Checker.BACKSTOPPED, backstop + " is cancelled for an exit that a kill file blocks (rule 9)");
         } else if (!isPassed(stops.getFirst(), ppm)
