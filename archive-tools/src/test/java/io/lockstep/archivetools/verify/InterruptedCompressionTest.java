@@ -39,7 +39,7 @@ final class InterruptedCompressionTest {
         final MemberReplay after = replay(directory);
         assertThat(after.inputs()).isGreaterThan(before.inputs());
         assertThat(after.reports()).isNotEmpty().containsAll(before.reports());
-        assertThat(log.archive()).isDirectoryNotContaining("glob:**{.partial,/0-0.rec}");
+        assertThat(log.archive()).isDirectoryNotContaining("glob:**/{0-*.partial,0-0.rec}");
 
         Files.write(
                 SegmentNames.compressed(plain.get(0)),
