@@ -30,7 +30,13 @@ public enum Harness {
             new Setting("gateway.absence-margin", "1s", "The paper venue needs no more, so a takeover ends sooner.")),
 
     /** The default of a {@link Cell.Plan}. */
-    TWO_OPERATORS(LOCAL, off("cell.single-operator", "A second operator approves, as after init without a strategy.")),
+    TWO_OPERATORS(
+            LOCAL,
+            off("cell.single-operator", "A second operator approves, as after init without a strategy."),
+            new Setting(
+                    "node",
+                    "{ durability = replicated, mtu = 1408 }",
+                    "Three members share one disk, and may continue an earlier demo's log.")),
 
     /**
      * None of {@link SafeDefaults}. Older releases reject those settings, their cells run without them, and benchmark results must be
@@ -227,8 +233,10 @@ public enum Harness {
     }
 
     private Config settings(List<Setting> limits) {
-        return ConfigFactory.parseString(
-                (this == OLD_DEFAULTS ? "" : SafeDefaults.text() + SafeDefaults.text(limits)) + text());
+        return ConfigFactory.parseString((this == OLD_DEFAULTS
+                        ? ""
+                        : SafeDefaults.text() + SafeDefaults.text(SafeDefaults.NEW_LOG) + SafeDefaults.text(limits))
+                + text());
     }
 
     private static List<String> overrides(Config config, String section) {

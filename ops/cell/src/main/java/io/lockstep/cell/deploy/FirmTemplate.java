@@ -59,11 +59,6 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
 
                 %s
 
-                node.durability = forced
-
-                # Fits a WireGuard tunnel. A log keeps the value that it was created with.
-                node.mtu = 1344
-
                 # Coins that the paper accounts begin with would count towards those limits.
                 venue.balances { BTC = "0", ETH = "0" }
 
@@ -77,7 +72,7 @@ public record FirmTemplate(String name, SequencedMap<String, Layout> cells, Stri
                         cells.firstEntry().getValue().firmText().indent(2).stripTrailing(),
                         ConfigUtil.quoteString(zookeeper),
                         VenueRegistry.DEFAULT.name(),
-                        SafeDefaults.text().strip(),
+                        (SafeDefaults.text() + SafeDefaults.text(SafeDefaults.NEW_LOG)).strip(),
                         sections);
     }
 

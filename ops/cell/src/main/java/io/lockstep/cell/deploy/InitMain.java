@@ -290,11 +290,7 @@ public final class InitMain implements Callable<Integer> {
 
                 %s
 
-                # Fits a WireGuard tunnel. A log keeps the value that it was created with.
-                node.mtu = 1344
-
                 # Any other setting goes into its process's section: ops/docs/reference/settings.md.
-                node.durability = forced
                 """.formatted(
                         ConfigUtil.quoteString(name),
                         newIdentity(),
@@ -302,7 +298,7 @@ public final class InitMain implements Callable<Integer> {
                         dataDirValue,
                         processes.indent(2).stripTrailing(),
                         ConfigUtil.quoteString(zookeeper),
-                        SafeDefaults.text().strip());
+                        (SafeDefaults.text() + SafeDefaults.text(SafeDefaults.NEW_LOG)).strip());
     }
 
     private void printNextSteps(Firm firm) {

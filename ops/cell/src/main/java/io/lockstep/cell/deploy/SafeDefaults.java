@@ -44,6 +44,11 @@ public final class SafeDefaults {
                     "{ bybit-late-rejections = true, bybit-last-page-cursor = true }",
                     "It also has Bybit's late rejections and cursors."));
 
+    /** Not part of {@link #ALL}, which an upgrade of the Helm chart also applies to an existing log. */
+    public static final List<Setting> NEW_LOG = List.of(
+            new Setting("node.mtu", "1344", "Fits a WireGuard tunnel. A log keeps the value that it was created with."),
+            new Setting("node.durability", "forced", "A power failure loses no acknowledged input."));
+
     private SafeDefaults() {}
 
     /** The limits of each pair leave room for profits and repeated entries. They stop a fault, not the strategy. */
