@@ -131,7 +131,7 @@ public final class MemberReplacement {
         }
     }
 
-    /** The old data can have a vote in an election that nobody won. */
+    /** The old data can have a vote in an election without a winner. */
     private static long newestVote(DataDirectory old, long leaderTerm) {
         return VoteFile.readAll(old.cluster()).values().stream()
                 .filter(vote -> VoteFile.isPossible(vote, leaderTerm))

@@ -30,7 +30,7 @@ public final class ClockCheck {
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
     /** The network may come up after the member. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -72,7 +72,7 @@ public final class ClockCheck {
     }
 
     private static Duration leastAhead(Route route, List<URI> exchanges) throws IOException {
-        final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        final long deadlineNs = System.nanoTime() + MAX_WAIT.toNanos();
         do {
             final Optional<Duration> least = exchanges.stream()
                     .flatMap(each -> ahead(route, each).stream())

@@ -44,7 +44,7 @@ public final class DataDirectory implements AutoCloseable {
         mustBeFinished(path);
     }
 
-    /** @throws IOException if somebody has deleted the log and left what refers to it, or has replaced only a part */
+    /** @throws IOException if the log was deleted without its metadata, or only a part of the directory was replaced */
     public void checkWhole() throws IOException {
         checkFinished();
         final File state = new File(cluster(), "recording.log");

@@ -51,7 +51,7 @@ public final class RuntimeDirectory implements AutoCloseable {
     /** Of this process: whoever opens and closes a file gives back its own locks on it. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
-    /** What new connections and {@code kill} need. Once created, these stay until the directory is closed. */
+    /** The files that new connections and {@code kill} need. Once created, these stay until the directory is closed. */
     private static final List<String> LASTING =
             List.of(LOCK, GatewayAnnouncement.FILE, "aeron/cnc.dat", "aeron/publications", "aeron/images");
 

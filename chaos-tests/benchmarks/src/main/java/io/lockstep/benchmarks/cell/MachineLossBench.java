@@ -45,7 +45,7 @@ final class MachineLossBench {
     private static final String TIMEOUTS = "timeouts are now ";
     private static final String STOP = "58800";
 
-    /** Of 60,000: halfway between the stop and its backstop. */
+    /** Relative to a price of 60,000: halfway between the stop and its backstop. */
     private static final String CROSSED_LEVEL = "0.975";
 
     /** The median times from a loss to the new leader's first entry and to the stop's arrival at the venue, and the latter's maximum. */

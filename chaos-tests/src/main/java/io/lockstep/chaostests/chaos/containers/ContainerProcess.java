@@ -113,7 +113,7 @@ public final class ContainerProcess implements CellProcess {
                 .reduce("no output", (before, line) -> line);
     }
 
-    /** What its latest run has printed. */
+    /** The output of its latest run. */
     public String outputSinceStart() throws IOException {
         try (InputStream in = Files.newInputStream(log)) {
             in.skipNBytes(logStart);

@@ -15,7 +15,7 @@ final class Replicas {
     final List<ProcessReport> all;
     private final Map<DeployedProcess, Map<String, Boolean>> assignments = new HashMap<>();
 
-    /** What no healthy process serves is an outage of the exchange, which has its own alerts. */
+    /** An assignment that no healthy process serves indicates an outage of the exchange, which has its own alerts. */
     private final Set<String> served = new TreeSet<>();
 
     Replicas(Service service, List<ProcessReport> reports) {
