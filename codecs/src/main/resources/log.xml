@@ -636,6 +636,7 @@
         <field name="comparedNs" id="9" type="TimeNs" sinceVersion="6" description="When the latest reported holdings were read. All earlier fills and bookings precede this message. 0 is unknown."/>
         <field name="hasBookmark" id="10" type="uint8" sinceVersion="6" description="1 if the gateway has this lease's LeaseBookmark. During a recovery it is 0, to learn when that ends."/>
         <field name="isRefused" id="11" type="uint8" sinceVersion="6" description="1 if the venue does not accept the account's requests."/>
+        <field name="notSentCode" id="12" type="uint8" sinceVersion="7" description="Why the gateway could not send an order now, as in a NOT_SENT report; 0 if it could."/>
         <group name="killFiles" id="6" sinceVersion="5" description="The shards whose orders a kill file of the gateway blocks. May be omitted.">
             <field name="shardId" id="7" type="ShardId" description="65535 for the whole account."/>
         </group>

@@ -261,6 +261,10 @@
         <field name="contestedSinceNs" id="2" type="TimeNs" description="A standby's first request in this term; 0 is none."/>
     </sbe:message>
 
+    <sbe:message name="SendObstacleRow" id="153" sinceVersion="4" description="Of the latest account, while its lease holder cannot send orders.">
+        <field name="notSentCode" id="1" type="uint8"/>
+    </sbe:message>
+
     <sbe:message name="EnvironmentRow" id="32" sinceVersion="3" description="Of the latest account, if it is known.">
         <field name="environment" id="1" type="VenueEnvironment"/>
     </sbe:message>

@@ -26,6 +26,7 @@ final class AccountExtras implements LeaseExtras {
     private final LostPositions lostPositions;
     private final UncoveredPositions uncovered;
     private @Nullable AccountWatch watch;
+    private int notSentCode;
 
     /** @param shards a live view */
     AccountExtras(
@@ -68,6 +69,7 @@ final class AccountExtras implements LeaseExtras {
 
     @Override
     public void onLease(Runnable renew) {
+        notSentCode = 0;
         reports.onFirstComparison(() -> {
             if (watch != null && !books.hasMark()) {
                 renew.run();
@@ -76,10 +78,18 @@ final class AccountExtras implements LeaseExtras {
     }
 
     @Override
+    public boolean pollStatus(long nowNs) {
+        final int reportedCode = notSentCode;
+        notSentCode = watch == null ? 0 : watch.notSentCode(nowNs);
+        return notSentCode != reportedCode;
+    }
+
+    @Override
     public void describe(LeaseRenewEncoder renewal) {
         if (watch != null) {
             renewal.comparedNs(reports.comparedNs())
                     .hasBookmark((short) (books.hasMark() && !books.isRecovering() ? 1 : 0))
+                    .notSentCode((short) notSentCode)
                     .isRefused((short) (watch.problem().isEmpty() ? 0 : 1));
         }
     }

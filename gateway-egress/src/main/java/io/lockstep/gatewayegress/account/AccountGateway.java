@@ -19,11 +19,13 @@ import io.lockstep.gatewayegress.venue.VenueTrade;
 import io.lockstep.gatewayegress.venue.VenueTransfer;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -156,6 +158,23 @@ public final class AccountGateway implements OutboxListener, VenueSession.Listen
     @Override
     public LeaseExtras extras() {
         return extras;
+    }
+
+    /** Why an order could not be sent now; null if nothing is known against it. Kill files are reported separately. */
+    @Nullable
+    NotSentCause sendObstacle(long atNs) {
+        if (!session.isReady()) {
+            return NotSentCause.DISCONNECTED;
+        } else if (!isTrading()) {
+            return NotSentCause.NOT_READY;
+        } else if (killSwitch.isStoppingAll()) {
+            return NotSentCause.SHUTDOWN;
+        }
+        return switch (((ProtocolSession) session).previewOrder(atNs)) {
+            case OVER_BUDGET -> NotSentCause.OVER_BUDGET;
+            case TOLD_TO_WAIT -> NotSentCause.THROTTLED;
+            case NOW -> sender.isDiskNearlyFull() ? NotSentCause.DISK_FULL : null;
+        };
     }
 
     boolean hasLease() {

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.account;
 import io.lockstep.gatewayegress.venue.AccountReview;
 import io.lockstep.gatewayegress.venue.VenueAnswer;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -113,6 +114,12 @@ public final class AccountWatch {
             return "the reconciliation has not finished within 15 s";
         }
         return refusals.keyRejection(nowNs);
+    }
+
+    /** The code of {@link AccountGateway#sendObstacle}; 0 is none. */
+    int notSentCode(long atNs) {
+        final NotSentCause cause = gateway.sendObstacle(atNs);
+        return cause == null ? 0 : cause.code();
     }
 
     /** What needs attention, but does not prevent trading. A text stays the same while its cause lasts. */

@@ -91,6 +91,10 @@ final class KillSwitch {
         dueNs = 0;
     }
 
+    boolean isStoppingAll() {
+        return isAllStopped;
+    }
+
     /** Reports the orders that are held back as not sent, without waiting for their deadlines. */
     void dropHeldBack() {
         while (!heldBack.isEmpty()) {

@@ -72,6 +72,10 @@ final class Sender {
         isClosedTold = false;
     }
 
+    boolean isDiskNearlyFull() {
+        return gate.isDiskNearlyFull();
+    }
+
     Refusals refusals() {
         return refusals;
     }

@@ -11,6 +11,11 @@ public interface LeaseExtras {
     /** @param renew writes a renewal at once; the writer must have room for it */
     default void onLease(Runnable renew) {}
 
+    /** Updates the status that {@link #describe} reports, and returns whether the engine needs it at once. */
+    default boolean pollStatus(long nowNs) {
+        return false;
+    }
+
     default void describe(LeaseRenewEncoder renewal) {}
 
     /** Returns whether the message was for this account. */

@@ -143,7 +143,7 @@ public final class OutboxReader {
             release();
             return;
         }
-        if (nowNs - renewAskedNs > RENEW_NS) {
+        if (listener.extras().pollStatus(nowNs) || nowNs - renewAskedNs > RENEW_NS) {
             renewAskedNs = nowNs;
             renew();
         }

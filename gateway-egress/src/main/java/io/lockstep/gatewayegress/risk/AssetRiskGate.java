@@ -97,7 +97,7 @@ public final class AssetRiskGate {
         if (oneUnits(shard) == 0) {
             return new Refusal(NotSentCause.NOT_READY, "the contract size of " + shard.symbol() + " is not known yet");
         }
-        if (disk != null && disk.isNearlyFull() && isNewRisk(request, shard)) {
+        if (isDiskNearlyFull() && isNewRisk(request, shard)) {
             return Refusal.of(NotSentCause.DISK_FULL);
         }
         final String overBudget = isNewRisk(request, shard) ? budget.refusal(nowNs, request, shard) : null;
@@ -301,6 +301,10 @@ public final class AssetRiskGate {
     /** Describes the latest order that lacked funds; null if none did. */
     public @Nullable String lastShortfall() {
         return lastShortfall;
+    }
+
+    public boolean isDiskNearlyFull() {
+        return disk != null && disk.isNearlyFull();
     }
 
     public BudgetGate budget() {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.venue.faults.Fault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +150,44 @@ final class AccountWatchTest {
     void shouldRejectAnInvalidEvent(String query) throws IOException {
         try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_SPOT, 1)) {
             assertThatThrownBy(() -> rig.event(query)).hasMessageContaining("must be");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BINANCE_USDM", "OKX_SWAP", "BYBIT_LINEAR"})
+    void shouldReportAtOnceWhyItCannotSend(Venue market) throws IOException {
+        try (PaperRig rig = new PaperRig(directory, market, 1)) {
+            rig.lease();
+            assertThat(rig.gateway.extras().pollStatus(rig.nowNs)).isFalse();
+            rig.roundTripNs = PaperRig.SECOND_NS / 10;
+            rig.disconnect();
+            assertReports(rig, NotSentCause.DISCONNECTED);
+            rig.await(10, rig.gateway::isConnected);
+            assertReports(rig, NotSentCause.NOT_READY);
+            rig.await(10, rig.gateway::isTrading);
+            assertReports(rig, null);
+
+            new AccountShutdown(rig.gateway).cancelOrders();
+            assertReports(rig, NotSentCause.SHUTDOWN);
+        }
+    }
+
+    private static void assertReports(PaperRig rig, @Nullable NotSentCause cause) {
+        assertThat(rig.gateway.sendObstacle(rig.nowNs)).isEqualTo(cause);
+        assertThat(rig.gateway.extras().pollStatus(rig.nowNs)).isTrue();
+        assertThat(rig.gateway.extras().pollStatus(rig.nowNs)).isFalse();
+    }
+
+    @Test
+    void shouldReportAnExhaustedRateLimit() throws IOException {
+        try (PaperRig rig = new PaperRig(directory, Venue.BINANCE_USDM, 1)) {
+            rig.lease();
+            for (int i = 0; i < 300; i++) {
+                rig.place(0, COIN_LOTS / 100, 0);
+            }
+            assertReports(rig, NotSentCause.OVER_BUDGET);
+            rig.run(11);
+            assertReports(rig, null);
         }
     }
 }

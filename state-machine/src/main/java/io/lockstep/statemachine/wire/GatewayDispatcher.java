@@ -154,6 +154,9 @@ final class GatewayDispatcher {
             venues.onRenewed(
                     message.accountId(), message.comparedNs(), message.hasBookmark() == 1, message.isRefused() == 1);
         }
+        if (reason == RejectReason.NONE && blockLength > LeaseRenewDecoder.notSentCodeEncodingOffset()) {
+            venues.onSendObstacle(message.accountId(), message.notSentCode());
+        }
         return reason;
     }
 

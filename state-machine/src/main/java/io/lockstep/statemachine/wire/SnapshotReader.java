@@ -49,6 +49,7 @@ import io.lockstep.codecs.snapshot.RefusalsRowDecoder;
 import io.lockstep.codecs.snapshot.RetiredShardRowDecoder;
 import io.lockstep.codecs.snapshot.ScopeRowDecoder;
 import io.lockstep.codecs.snapshot.SendJournalRowDecoder;
+import io.lockstep.codecs.snapshot.SendObstacleRowDecoder;
 import io.lockstep.codecs.snapshot.SessionRowDecoder;
 import io.lockstep.codecs.snapshot.ShardBracketsRowDecoder;
 import io.lockstep.codecs.snapshot.ShardRowDecoder;
@@ -197,6 +198,7 @@ public final class SnapshotReader {
             case DepthRowDecoder.TEMPLATE_ID -> market.depth(wrap(new DepthRowDecoder(), buffer, at));
             case AccountRowDecoder.TEMPLATE_ID -> account(wrap(new AccountRowDecoder(), buffer, at));
             case MarketOriginRowDecoder.TEMPLATE_ID -> market.origin(wrap(new MarketOriginRowDecoder(), buffer, at));
+            case SendObstacleRowDecoder.TEMPLATE_ID -> sendObstacle(wrap(new SendObstacleRowDecoder(), buffer, at));
             case WithheldOutboxRowDecoder.TEMPLATE_ID -> withheld(wrap(new WithheldOutboxRowDecoder(), buffer, at));
             case EnvironmentRowDecoder.TEMPLATE_ID -> environment(wrap(new EnvironmentRowDecoder(), buffer, at));
             case ShardRowDecoder.TEMPLATE_ID -> shard(wrap(new ShardRowDecoder(), buffer, at));
@@ -332,6 +334,11 @@ public final class SnapshotReader {
 
     private int withheld(WithheldOutboxRowDecoder row) {
         latest(account).setWithheld(row.firstSequence(), row.contestedSinceNs());
+        return row.encodedLength();
+    }
+
+    private int sendObstacle(SendObstacleRowDecoder row) {
+        latest(account).setNotSentCode(row.notSentCode());
         return row.encodedLength();
     }
 

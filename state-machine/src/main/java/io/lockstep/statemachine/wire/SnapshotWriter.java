@@ -13,6 +13,7 @@ import io.lockstep.codecs.snapshot.PositionSide;
 import io.lockstep.codecs.snapshot.RecentOrderRowEncoder;
 import io.lockstep.codecs.snapshot.RefusalsRowEncoder;
 import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.codecs.snapshot.SendObstacleRowEncoder;
 import io.lockstep.codecs.snapshot.SessionRowEncoder;
 import io.lockstep.codecs.snapshot.ShardRowEncoder;
 import io.lockstep.codecs.snapshot.SnapshotBeginEncoder;
@@ -196,6 +197,9 @@ public final class SnapshotWriter {
                     rows.done(rows.begin(new WithheldOutboxRowEncoder())
                             .firstSequence(account.firstWithheldSequence())
                             .contestedSinceNs(account.contestedSinceNs()));
+                }
+                if (account.notSentCode() != 0) {
+                    rows.done(rows.begin(new SendObstacleRowEncoder()).notSentCode((short) account.notSentCode()));
                 }
                 if (account.environment() != VenueEnvironment.UNKNOWN) {
                     rows.done(rows.begin(new EnvironmentRowEncoder())

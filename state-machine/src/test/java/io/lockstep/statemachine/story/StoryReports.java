@@ -92,6 +92,7 @@ final class StoryReports {
         final LeaseRenewEncoder renewal = log.begin(log.leaseRenew)
                 .comparedNs(option(w, "compared", 0) * Long.MAX_VALUE)
                 .hasBookmark((short) option(w, "bookmark", 0))
+                .notSentCode((short) option(w, "notSent", 0))
                 .isRefused((short) option(w, "refused", 0))
                 .supportsOwnerTags((short) option(w, "tags", 0))
                 .environment(word(w, VenueEnvironment.values(), VenueEnvironment.UNKNOWN))

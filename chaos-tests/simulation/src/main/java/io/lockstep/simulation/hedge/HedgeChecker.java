@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class HedgeChecker {
     /** Covers a few round trips, and {@code chaseNs}. */
     private static final long PROMPT_NS = 3 * SECOND;
+    /** Covers a gateway's report, and the cancellation of a resting slice. */
+    private static final long REPORT_NS = SECOND;
+
     /** Covers a lease, stale prices, and the longest delay of a retry. */
     private static final long NOTICE_NS = 12 * SECOND;
     /** A gateway finds a fill whose event was lost within this time. */
@@ -33,6 +36,9 @@ final class HedgeChecker {
             new Watch(),
             HedgeEvent.FEED_DOWN,
             new Watch());
+
+    /** The second leg's gateway is running, but disconnected or reconciling. */
+    private final Watch secondOffline = new Watch();
 
     private final Watch endangered = new Watch();
     private final Watch[] working = {new Watch(), new Watch()};
@@ -122,6 +128,7 @@ final class HedgeChecker {
         connected.update(first.isConnected() && second.isConnected());
         secondBlocked.forEach((cause, watch) ->
                 watch.update(first.isConnected() && !first.has(HedgeEvent.REJECTIONS) && isVisible(cause)));
+        secondOffline.update(first.isConnected() && !first.has(HedgeEvent.REJECTIONS) && second.gateways.isOffline());
         if (Math.min(bothWorkNs(), cell.time.nowNs() - disturbedNs) > NOTICE_NS && balanced.ns > SECOND) {
             isDisturbed = false;
             isClosing = false;
@@ -224,7 +231,8 @@ final class HedgeChecker {
                     "a fill was hedged twice");
         } else if (unbalances) {
             require(
-                    secondBlocked.values().stream().allMatch(watch -> watch.ns <= NOTICE_NS),
+                    secondOffline.ns <= REPORT_NS
+                            && secondBlocked.values().stream().allMatch(watch -> watch.ns <= NOTICE_NS),
                     2,
                     "a slice has traded although the second leg cannot");
             require(

@@ -163,6 +163,11 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
         return life.isUp();
     }
 
+    /** Whether the rate limits allow an order now. */
+    public final RequestBudget.Verdict previewOrder(long nowNs) {
+        return line.previewOrder(nowNs);
+    }
+
     @Override
     public final boolean isHeldUp() {
         return !line.isEmpty();

@@ -93,6 +93,11 @@ public final class RequestLine {
                         VenueSession.TOLD_TO_WAIT, "the venue requested a back-off: nothing was sent");
     }
 
+    /** Whether an order could be sent now. It spends nothing. */
+    Verdict previewOrder(long nowNs) {
+        return budget.ask(clock.venueNs(nowNs), Use.PLACE, 0);
+    }
+
     /**
      * Asks when there is budget, and at once where there is; what never went was not sent.
      *

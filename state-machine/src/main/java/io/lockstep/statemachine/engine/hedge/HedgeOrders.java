@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.HedgeRole;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.ProposalDesk;
 import io.lockstep.statemachine.engine.order.Side;
@@ -69,6 +70,10 @@ final class HedgeOrders {
     RejectReason checkSlice(HedgedPosition position, HedgeLeg leg, Side side, long lots) {
         final Shard shard = leg.shard();
         final boolean reduces = lots <= leg.freeLots(side);
+        final NotSentCause cause = NotSentCause.of(shard.account().notSentCode());
+        if (cause != NotSentCause.UNKNOWN && !(reduces && cause == NotSentCause.DISK_FULL)) {
+            return cause.reason();
+        }
         final RejectReason reason =
                 shard.inDoubt() > 0 ? RejectReason.SHARD_IN_DOUBT : check(position, leg, HedgeRole.SLICE, side, lots);
         if (reason != RejectReason.NONE

@@ -7,6 +7,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.time.EngineClock;
 import io.lockstep.statemachine.engine.time.Timers;
@@ -118,6 +119,25 @@ public final class Hedges {
             add(position);
         }
         return position;
+    }
+
+    /** Reviews the account's positions when its gateway becomes able or unable to send, so that no slice rests without a hedge. */
+    public void onSendObstacle(Slots<Shard> shards, Account account, int notSentCode) {
+        if (account.notSentCode() == notSentCode || !levels.has(Behaviour.HEDGED_POSITIONS)) {
+            return;
+        }
+        account.setNotSentCode(notSentCode);
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null && shard.account() == account) {
+                for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
+                    final HedgedPosition position = owner.hedge();
+                    if (position != null) {
+                        add(position);
+                    }
+                }
+            }
+        }
     }
 
     public void onOrder(SyntheticOrder order) {

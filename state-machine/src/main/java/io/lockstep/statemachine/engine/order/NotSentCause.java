@@ -57,7 +57,7 @@ public enum NotSentCause {
     }
 
     /** The reason of an order that waits or ends for this cause. */
-    RejectReason reason() {
+    public RejectReason reason() {
         return switch (this) {
             case UNKNOWN -> RejectReason.NONE;
             case OVER_BUDGET, THROTTLED -> RejectReason.VENUE_RATE_LIMIT;

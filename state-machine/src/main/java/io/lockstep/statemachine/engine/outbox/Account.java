@@ -29,6 +29,7 @@ public final class Account {
     private long ownerTagsSinceEpoch;
     private final Bookmark bookmark = new Bookmark();
     private boolean isRefused;
+    private int notSentCode;
     private boolean hasLeverageRequests;
     private final IntArrayList killFiles = new IntArrayList();
     long expiryTimerId = Timers.NONE;
@@ -219,6 +220,15 @@ public final class Account {
 
     public void setRefused(boolean refused) {
         isRefused = refused;
+    }
+
+    /** The code of the cause for which the lease holder could not send an order now; 0 if it could. */
+    public int notSentCode() {
+        return notSentCode;
+    }
+
+    public void setNotSentCode(int code) {
+        notSentCode = code;
     }
 
     public boolean hasLeverageRequests() {

@@ -314,6 +314,7 @@ public final class Leases {
         account.holderGatewayId = Account.NO_GATEWAY;
         account.killFiles().clear();
         account.setRefused(false);
+        account.setNotSentCode(0);
         account.stopWithholding();
         out.leaseChanged(account);
         listener.onLeaseEnded(account);

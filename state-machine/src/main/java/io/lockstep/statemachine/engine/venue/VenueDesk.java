@@ -4,6 +4,7 @@ import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Outputs;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hedge.Hedges;
 import io.lockstep.statemachine.engine.ledger.Corrections;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicies;
@@ -20,6 +21,7 @@ public final class VenueDesk {
     private final Resumptions resumptions;
     private final Adoptions adoptions;
     private final Outputs out;
+    private final Hedges hedges;
 
     public VenueDesk(
             ExitParts parts,
@@ -30,6 +32,7 @@ public final class VenueDesk {
             ExitPolicies policies) {
         state = parts.state();
         out = parts.out();
+        hedges = parts.strategies().hedges();
         leverage = new LeverageDesk(state, leases, parts.desk().worker(), out, changes);
         resumptions = new Resumptions(state, supervision, corrections, changes);
         adoptions = new Adoptions(state, parts.bookkeeper(), resumptions, changes, policies);
@@ -82,5 +85,10 @@ public final class VenueDesk {
             sendBookmark(account);
         }
         leverage.resend(account, false);
+    }
+
+    /** @param notSentCode as {@link Account#notSentCode}, from a renewal that was accepted */
+    public void onSendObstacle(int accountId, int notSentCode) {
+        hedges.onSendObstacle(state.shards(), state.accounts().get(accountId), notSentCode);
     }
 }
