@@ -7,6 +7,7 @@ import io.lockstep.archivetools.log.DelegatingListener;
 import io.lockstep.archivetools.log.LogFrames;
 import io.lockstep.archivetools.log.LogReader;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.codecs.log.LogLossReportDecoder;
 import io.lockstep.codecs.log.MessageHeaderDecoder;
 import io.lockstep.codecs.log.StateReportDecoder;
 import io.lockstep.statemachine.engine.session.Role;
@@ -31,6 +32,7 @@ public final class MemberReplay {
     private final int memberId;
     private final MemberLog log;
     private final Set<Integer> knownMembers = new TreeSet<>();
+    private final Set<Integer> membersOfTerm = new TreeSet<>();
     private final TreeMap<Long, Long> terms = new TreeMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StateReportDecoder report = new StateReportDecoder();
@@ -49,6 +51,7 @@ public final class MemberReplay {
     void replay(long untilPosition) throws IOException {
         checkpoints = new Checkpoints();
         knownMembers.clear();
+        membersOfTerm.clear();
         terms.clear();
         nonsense = null;
         final Replay replay = new Replay(
@@ -89,8 +92,14 @@ public final class MemberReplay {
                         && host.state().sessions().role(sessionId) == Role.MEMBER) {
                     report.wrapAndApplyHeader(buffer, offset, header);
                     knownMembers.add(report.memberId());
+                    membersOfTerm.add(report.memberId());
                     checkpoints.add(new LiveReport(report.memberId(), report.position(), report.hash()));
                 }
+            }
+            if (length >= MessageHeaderDecoder.ENCODED_LENGTH
+                    && header.wrap(buffer, offset).templateId() == LogLossReportDecoder.TEMPLATE_ID
+                    && host.state().sessions().role(sessionId) == Role.MEMBER) {
+                knownMembers.retainAll(membersOfTerm); // a cell that has shrunk starts with this report
             }
             super.onMessage(position, timeNs, sessionId, buffer, offset, length);
         }
@@ -98,6 +107,8 @@ public final class MemberReplay {
         @Override
         public void onNewTerm(long position, long timeNs, long termId, int leaderMemberId, int newestLevel) {
             knownMembers.add(leaderMemberId);
+            membersOfTerm.clear();
+            membersOfTerm.add(leaderMemberId);
             terms.putIfAbsent(termId, host.position());
             super.onNewTerm(position, timeNs, termId, leaderMemberId, newestLevel);
         }
