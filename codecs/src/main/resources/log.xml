@@ -624,6 +624,7 @@
         <field name="lastSentAttempt" id="8" type="Attempt" sinceVersion="3" description="Of the journal's last record."/>
         <field name="unissuedOrderId" id="9" type="OrderId" sinceVersion="3" description="An order id at the venue above the LeaseOrderIds of the previous lease; 0 is none."/>
         <field name="supportsOwnerTags" id="10" type="uint8" sinceVersion="6" description="1 if the gateway puts an attempt's owner in its client order id."/>
+        <field name="notSentCode" id="11" type="uint8" sinceVersion="7" description="As in LeaseRenew, from the grant until the first renewal."/>
     </sbe:message>
 
     <sbe:message name="LeaseRenew" id="41" description="The holder lives. Answer: LeaseRenewed, or LeaseRefused when it is no longer the holder.">

@@ -41,6 +41,7 @@ class HedgeWorldsTest {
     @CsvSource({
         "1, HedgeLeg, inFlightUnits, false",
         "2, HedgeOrders, canHedge, true",
+        "2, Hedges, onSendObstacle, false",
         "3, Balancer, countFailure, false",
         "5, Balancer, isReduced, false",
         "6, HedgedPosition, isOverdue, false"

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.account;
 
 import io.lockstep.codecs.log.LeaseRenewEncoder;
+import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.outbox.LeaseBookmarkDecoder;
 import io.lockstep.codecs.outbox.LeaseLeverageDecoder;
 import io.lockstep.codecs.outbox.MarginMode;
@@ -9,6 +10,7 @@ import io.lockstep.gatewayegress.outbox.LeaseExtras;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.venue.VenueSession;
 import io.lockstep.gatewayegress.venue.protocol.ProtocolSession;
+import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -69,12 +71,18 @@ final class AccountExtras implements LeaseExtras {
 
     @Override
     public void onLease(Runnable renew) {
-        notSentCode = 0;
         reports.onFirstComparison(() -> {
             if (watch != null && !books.hasMark()) {
                 renew.run();
             }
         });
+    }
+
+    /** Every lease begins with a reconciliation. */
+    @Override
+    public void describe(LeaseRequestEncoder request) {
+        notSentCode = watch == null ? 0 : NotSentCause.NOT_READY.code();
+        request.notSentCode((short) notSentCode);
     }
 
     @Override

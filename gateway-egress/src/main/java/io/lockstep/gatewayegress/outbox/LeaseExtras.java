@@ -1,6 +1,7 @@
 package io.lockstep.gatewayegress.outbox;
 
 import io.lockstep.codecs.log.LeaseRenewEncoder;
+import io.lockstep.codecs.log.LeaseRequestEncoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
@@ -15,6 +16,8 @@ public interface LeaseExtras {
     default boolean pollStatus(long nowNs) {
         return false;
     }
+
+    default void describe(LeaseRequestEncoder request) {}
 
     default void describe(LeaseRenewEncoder renewal) {}
 

@@ -135,6 +135,7 @@ public final class OutboxReader {
                         .supportsOwnerTags((short) 1)
                         .environment(environment);
                 listener.history().describe(leaseRequest);
+                listener.extras().describe(leaseRequest);
                 asked = writer.commit(leaseRequest);
             }
             return;

@@ -121,7 +121,7 @@ final class GatewayDispatcher {
         final VenueEnvironment environment = blockLength < LeaseRequestDecoder.journalSinceNsEncodingOffset()
                 ? VenueEnvironment.UNKNOWN
                 : WireEnums.orFirst(ENVIRONMENTS, message.environmentRaw());
-        return inputs.onLeaseRequest(
+        final RejectReason reason = inputs.onLeaseRequest(
                 sessionId,
                 message.accountId(),
                 message.gatewayId(),
@@ -129,6 +129,10 @@ final class GatewayDispatcher {
                 sendHistory,
                 blockLength > LeaseRequestDecoder.supportsOwnerTagsEncodingOffset()
                         && message.supportsOwnerTags() == 1);
+        if (reason == RejectReason.NONE && blockLength > LeaseRequestDecoder.notSentCodeEncodingOffset()) {
+            venues.onSendObstacle(sessionId, message.accountId(), message.notSentCode());
+        }
+        return reason;
     }
 
     private RejectReason onLeaseRenew(long sessionId, LeaseRenewDecoder message, int blockLength, int limit) {
@@ -155,7 +159,7 @@ final class GatewayDispatcher {
                     message.accountId(), message.comparedNs(), message.hasBookmark() == 1, message.isRefused() == 1);
         }
         if (reason == RejectReason.NONE && blockLength > LeaseRenewDecoder.notSentCodeEncodingOffset()) {
-            venues.onSendObstacle(message.accountId(), message.notSentCode());
+            venues.onSendObstacle(sessionId, message.accountId(), message.notSentCode());
         }
         return reason;
     }

@@ -50,6 +50,12 @@ final class HedgeHeadlineTest {
     }
 
     @Test
+    void shouldNameAnImbalanceIfTheBackupIsOlderThanTheStart() {
+        run("member 0 10; log-loss; fill 9/EA-1 10@101 trade=1 owner=1");
+        assertThat(headline().alerts()).singleElement().asString().contains("+10 BTC", "may have lost records");
+    }
+
+    @Test
     void shouldNameAnImbalanceAtOnceAfterARestore() {
         run(FIRST_FILL + "member 0 10; log-loss");
         assertThat(headline().alerts()).singleElement().asString().contains("+10 BTC", "may have lost records");

@@ -11,6 +11,8 @@ import io.lockstep.simulation.month.Operators;
 import io.lockstep.simulation.world.CommandText;
 import io.lockstep.simulation.world.VirtualTime;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.protection.Protection;
+import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.headline.HedgeProblem;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +139,14 @@ final class HedgeCell implements AutoCloseable {
 
     boolean hasUnhedgedAlert() {
         return hasAlert(HedgeProblem.Kind.UNHEDGED);
+    }
+
+    /** A backup from before the hedged position has no record of it. A recovered leg then has the critical alert of a lost stop. */
+    boolean hasRecoveredLegAlert() {
+        return first.shard().owners().hedge(HedgeOwners.OWNER) == null
+                && Stream.of(new Protection(log.state()).monitored())
+                        .anyMatch(
+                                each -> each.strategyId() == HedgeOwners.OWNER && each.state() == StopState.CANCELLED);
     }
 
     boolean hasPauseAlert() {

@@ -149,7 +149,7 @@ final class HedgeChecker {
     }
 
     private void checkAlert(boolean isImbalanced) {
-        final boolean hasAlert = cell.hasUnhedgedAlert();
+        final boolean hasAlert = cell.hasUnhedgedAlert() || (isImbalanced && cell.hasRecoveredLegAlert());
         require(
                 hasAlert || imbalanced.ns <= deadlineNs + SECOND,
                 6,

@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.protection.LostStops;
 import io.lockstep.statemachine.engine.strategy.Strategies;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** Rule 1 after a restore: fills whose attempts the log has lost. Their client order ids name the owners. */
@@ -71,6 +72,8 @@ final class LostFills {
         if (Holdings.lots(shard, ownerId, side.opposite()) > 0
                 && (slot == null || !Strategies.isIncluded(slot.kind()))) {
             shard.lostStops().put(ownerId, side.sign() * LostStops.UNKNOWN_TICKS);
+        } else if (slot != null && slot.strategy() instanceof PairStrategy pair) {
+            pair.onRecoveredFill();
         }
     }
 }

@@ -87,8 +87,11 @@ public final class VenueDesk {
         leverage.resend(account, false);
     }
 
-    /** @param notSentCode as {@link Account#notSentCode}, from a renewal that was accepted */
-    public void onSendObstacle(int accountId, int notSentCode) {
-        hedges.onSendObstacle(state.shards(), state.accounts().get(accountId), notSentCode);
+    /** Records {@link Account#notSentCode} if the session holds the account's lease. */
+    public void onSendObstacle(long sessionId, int accountId, int notSentCode) {
+        final Account account = state.accounts().find(accountId);
+        if (account != null && account.holderSessionId() == sessionId) {
+            hedges.onSendObstacle(state.shards(), account, notSentCode);
+        }
     }
 }

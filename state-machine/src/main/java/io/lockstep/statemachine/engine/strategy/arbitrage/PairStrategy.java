@@ -148,6 +148,13 @@ public final class PairStrategy implements Strategy {
         return position;
     }
 
+    /** The log may have lost the pair's first start, which opens its position. */
+    public void onRecoveredFill() {
+        if (isSupervised()) {
+            position();
+        }
+    }
+
     public boolean isForcedOut() {
         return mode.get() == FORCED;
     }
