@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lockstep.simulation.Mutation.Change;
 import io.lockstep.simulation.hedge.HedgeWorlds;
 import io.lockstep.statemachine.engine.Levels;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HedgeWorldsTest {
     private static final int MAX_SEEDS = 300;
@@ -28,6 +30,14 @@ class HedgeWorldsTest {
         assertThat(out.toString())
                 .contains("\"worlds\":4", "longestUnreportedSeconds", "highestFailedHedgeCostUsdt", "\"failures\":[]");
         assertThat(code).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {54120, 54147, 57639, 57655})
+    void shouldKeepTheRulesInEachWorldThatFoundAFault(long seed) throws IOException {
+        final HedgeWorlds worlds = new HedgeWorlds(Levels.NEWEST);
+        worlds.run(seed, null);
+        assertThat(worlds.failures()).isEmpty();
     }
 
     @Tag("long")

@@ -24,7 +24,10 @@ final class Balancer {
         final long units = Math.abs(position.imbalanceUnits());
         final boolean isImbalanced = units > 0 && units > position.toleratedUnits();
         if (isImbalanced && !position.isImbalanced()) {
-            position.imbalanceNs = clock.nowNs();
+            // The age of a recovered imbalance is unknown, so it alerts at once, also after an early resume.
+            final boolean isRecovered =
+                    orders.awaitsComparison(position.first()) || orders.awaitsComparison(position.second());
+            position.imbalanceNs = clock.nowNs() - (isRecovered ? position.deadlineNs() : 0);
             position.unseenNs = position.fillAgeNs;
             position.first().clearFailures();
             position.second().clearFailures();
@@ -137,7 +140,7 @@ final class Balancer {
                 && orders.take(position, leg, HedgeRole.HEDGE, side, HedgeOrders.partLots(leg, side, lots), isAtMarket);
     }
 
-    /** Once for each imbalance. */
+    /** Once for each imbalance. The cooldown counts from the last order that restores the balance. */
     private void countFailure(HedgedPosition position) {
         if (!position.isFollowing && position.failedNs < position.imbalanceNs) {
             final boolean isRecent =
@@ -145,6 +148,8 @@ final class Balancer {
             position.failures = isRecent || position.isPaused() ? position.failures + 1 : 1;
             position.failedNs = clock.nowNs();
             position.sliceNs = 0;
+        } else if (!position.isFollowing && !position.isNearLiquidation) {
+            position.failedNs = clock.nowNs();
         }
     }
 }

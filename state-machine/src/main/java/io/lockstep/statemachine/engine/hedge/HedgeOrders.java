@@ -124,9 +124,13 @@ final class HedgeOrders {
         return passes(
                 position,
                 leg,
-                state.recovery().awaitsComparison(shard.account().accountId())
+                awaitsComparison(leg)
                         ? RejectReason.SHARD_IN_DOUBT
                         : shard.owners().unowned().exists() ? RejectReason.UNOWNED_POSITION : RejectReason.NONE);
+    }
+
+    boolean awaitsComparison(HedgeLeg leg) {
+        return state.recovery().awaitsComparison(leg.shard().account().accountId());
     }
 
     /** Records an obstacle, and returns whether there is none. */

@@ -211,7 +211,11 @@ public final class HedgedPosition {
 
     /** Whether the imbalance has outlasted its deadline. */
     public boolean isOverdue() {
-        return imbalanceAgeNs() >= get(HedgeSetting.GIVE_UP_NS) + RESTORE_NS;
+        return imbalanceAgeNs() >= deadlineNs();
+    }
+
+    long deadlineNs() {
+        return get(HedgeSetting.GIVE_UP_NS) + RESTORE_NS;
     }
 
     /** Whether failed hedges have stopped its slices until an operator resumes it. */
