@@ -265,7 +265,7 @@ final class HedgeChecker {
     private void onRestored(Leg.Trade trade, Leg.Trade slice) {
         sliceUnits = 0;
         failedCostUnits -= trade.cashUnits()
-                + Math.round((double) slice.cashUnits() * Math.abs(trade.units()) / Math.abs(slice.units()));
+                - Math.round((double) slice.cashUnits() * trade.units() / slice.units());
         if (Math.abs(imbalanceUnits + trade.units()) <= toleratedUnits()) {
             failedHedges++;
             failedNs =
