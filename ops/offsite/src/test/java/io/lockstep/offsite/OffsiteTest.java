@@ -155,6 +155,16 @@ final class OffsiteTest {
         }
     }
 
+    private void refuseADamagedSegment(Uploader uploader) throws IOException {
+        final Path segment = directory.resolve("cold/node-0/0-0.recz");
+        final byte[] intact = Files.readAllBytes(segment);
+        final byte[] damaged = intact.clone();
+        damaged[damaged.length / 2] ^= 1;
+        Files.write(segment, damaged);
+        assertThatThrownBy(uploader::upload).hasMessageContaining("0-0.recz").hasMessageContaining("damaged");
+        Files.write(segment, intact);
+    }
+
     private Manifest uploadRunningCell(OffsiteConfig config, Bucket bucket) throws IOException {
         final Uploader uploader = new Uploader(bucket, config.backupDir());
         try (Member member = new Member(NodeConfig.load(file, List.of()))) {
@@ -162,6 +172,7 @@ final class OffsiteTest {
             uploader.upload();
             CachedLog.fetch(config, directory.resolve("cache"));
             ageLog(member);
+            refuseADamagedSegment(uploader);
             uploader.deleteCold(uploader.upload());
             assertThat(directory.resolve("cold/node-0")).isDirectoryNotContaining("glob:**.rec*");
 

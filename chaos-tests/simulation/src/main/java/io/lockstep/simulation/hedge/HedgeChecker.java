@@ -264,8 +264,7 @@ final class HedgeChecker {
     /** The first leg has traded back. The cost is that of the round trip, with both fees. */
     private void onRestored(Leg.Trade trade, Leg.Trade slice) {
         sliceUnits = 0;
-        failedCostUnits -= trade.cashUnits()
-                - Math.round((double) slice.cashUnits() * trade.units() / slice.units());
+        failedCostUnits -= trade.cashUnits() - Math.round((double) slice.cashUnits() * trade.units() / slice.units());
         if (Math.abs(imbalanceUnits + trade.units()) <= toleratedUnits()) {
             failedHedges++;
             failedNs =
