@@ -217,3 +217,25 @@ test('the ticket and the limits show the coins beside contracts', () => {
   assert.equal(limitUse({ ...limit, shard: 'BTCUSDT.usdm#1', unit: 'BTC' }), '5 of 41 BTC');
   delete cell.figures.summary;
 });
+
+test('shows percentages, seconds and no limit, and sends the unit that it shows', async () => {
+  const { forApi, inPlainUnit, readable, withUnit } = await import(`${WEB}/units.js`);
+  const shown = { '20000 ppm': '2%', '1000000 ppm': '100%', '-5 ppb': '-0.0000005%', '0 ms': '0 s', '200 ms': '0.2 s', '60000 ms': '60 s', '28800000 ms': '8 h', '11529215046068.46976 BTC': 'no limit', '100 USDT': '100 USDT' };
+  Object.entries(shown).forEach(([given, expected]) => assert.equal(withUnit(...given.split(' ')), expected));
+  for (let ppm = 1; ppm < 1e7; ppm = Math.ceil(ppm * 1.01)) {
+    assert.equal(Number(inPlainUnit(String(ppm), 'ppm').value), ppm / 1e4);
+  }
+  assert.deepEqual([['3', '%'], ['.5', 's'], ['10bp', '%'], ['none', '%'], ['3', 'BTC']].map((each) => forApi(...each)), ['3%', '.5s', '10bp', 'none', '3']);
+  assert.equal(readable('MAX_ORDER_LOTS 1 BTC → 11529215046068.46976 BTC, BACKSTOP_PPM → 10000 ppm, SINGLE_OPERATOR → 1'), 'Max order 1 BTC → no limit, Backstop → 1%, Single operator → on');
+  assert.equal(readable('RESUME_NEXT_DAY 1 → 0, 92233720368.54775 BTC'), 'Resume next day on → off, no limit');
+  assert.equal(readable('order 1700000000000000000 BUY'), 'order 1700000000000000000 BUY');
+});
+
+test('measures a position against its tightest real limit', async () => {
+  const { tightestLimit } = await import(`${WEB}/pages/positions.js`);
+  const unlimited = { shard: 's', limit: 'MAX_POSITION_LOTS', used: '1', value: '11529215046068.46976' };
+  const exposure = { shard: 's', limit: 'GROSS_EXPOSURE_UNITS', used: '500', value: '2000' };
+  assert.equal(tightestLimit([unlimited], 's'), undefined);
+  assert.equal(tightestLimit([unlimited, exposure], 's'), exposure);
+  assert.equal(tightestLimit([exposure, { ...unlimited, value: '2' }], 's').limit, 'MAX_POSITION_LOTS');
+});

@@ -11,6 +11,7 @@ import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.bot.BotFault;
 import io.lockstep.statemachine.engine.market.MarketOrigin;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
@@ -246,6 +247,8 @@ public final class AlertLog implements OutputSink {
         final RuntimeException thrown = strategy.lastFault();
         if (thrown == null) {
             return EngineSample.UNKNOWN_CAUSE;
+        } else if (thrown instanceof BotFault) {
+            return String.valueOf(thrown.getMessage());
         }
         final ClassLoader loader = thrown.getClass().getClassLoader();
         if (loader != null && !loader.equals(AlertLog.class.getClassLoader())) {

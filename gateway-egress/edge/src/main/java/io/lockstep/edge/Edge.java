@@ -18,6 +18,7 @@ import io.lockstep.edge.api.StateRoutes;
 import io.lockstep.edge.api.StatementRoutes;
 import io.lockstep.edge.api.WhyRoutes;
 import io.lockstep.edge.bots.BotPackage;
+import io.lockstep.edge.bots.ListedRunners;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Endpoint;
 import io.lockstep.edge.http.Request;
@@ -152,12 +153,16 @@ public final class Edge implements AutoCloseable {
         routes.addAll(new StateRoutes(replica, sections, dataDir).routes());
         routes.addAll(new ChartRoutes(replica, history).routes());
         routes.addAll(new HistoryRoutes(replica, history).routes());
+        final ListedRunners runners =
+                new ListedRunners(cell.config().runners(), cell.config().principals());
+        resources.add(runners);
         final CommandRoutes commands = new CommandRoutes(
                 Conventions.JSON.strict(cell.config().isStrict()),
                 replica,
                 history,
                 cell.desk(),
-                cell.config()::gatewayAddresses);
+                cell.config()::gatewayAddresses,
+                runners);
         final String fileSuffix = isOneOfSeveral ? "-" + name : "";
         routes.addAll(commands.routes());
         routes.addAll(remote.add(

@@ -6,6 +6,9 @@ import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.secrets.PrincipalsSource;
@@ -133,5 +136,9 @@ public record EdgeConfig(
 
     List<HostPort> gatewayAddresses() {
         return gateways.isEmpty() ? GatewayAnnouncement.statusAddresses(cluster.members()) : gateways;
+    }
+
+    List<DeployedProcess> runners() {
+        return deployment == null ? List.of() : Deployment.load(deployment).all(ProcessKind.RUNNER);
     }
 }

@@ -90,7 +90,7 @@ final class HistoryStoreTest {
                 all.put(channel.text(), history.channel(channel).after(Cursor.START, Integer.MAX_VALUE));
             }
             final Sections sections = new Sections(history, null, "PAPER");
-            List.of("trades", "profit", "report")
+            List.of("trades", "profit", "report", "performance")
                     .forEach(name ->
                             all.put(name, sections.byName().get(name).reader().apply(host.state())));
             all.put("order list", history.orders().list(Long.MAX_VALUE, null, _ -> true, Integer.MAX_VALUE));
@@ -103,6 +103,10 @@ final class HistoryStoreTest {
             all.put("prices", history.market().bars(0).latest(MINUTE_NS, 100));
             all.put("volumes", history.market().volumes(0).latest(MINUTE_NS, 100));
             all.put("curve", history.profits().curve("USDT").latest(MINUTE_NS, 100));
+            all.put(
+                    "lifetime",
+                    history.profits().pnlCurves().find("USDT").lifetime().points());
+            all.put("details", history.strategyLogs().of(1));
             all.put("recorded", history.recorded().of(1, 0));
             all.put(
                     "fee",
@@ -233,6 +237,22 @@ final class HistoryStoreTest {
         }
         try (Follower edge = new Follower(log, 190)) {
             edge.assertSameAnswersAtEnd();
+        }
+        assertThat(rebuilds).isEmpty();
+    }
+
+    @Test
+    void shouldCompleteTheStoreOfAnEarlierRelease() throws IOException {
+        runUntil(250);
+        try (HistoryStore store = HistoryStore.open(file())) {
+            List.of("trade-totals", "lifetime-curve-USDT", "strategy-logs").forEach(store::drop);
+            store.commit(Objects.requireNonNull(store.checkpoint()));
+        }
+        try (Follower edge = new Follower(log, 240).readUntil(TICKS)) {
+            final Map<String, String> answers = answersOf(edge.history, edge);
+            assertThat(answers.get("performance")).isEqualTo(log.answers.get("performance"));
+            assertThat(answers.get("lifetime"))
+                    .contains(Instant.parse("2026-03-01T00:00:00Z").toEpochMilli() + "000000");
         }
         assertThat(rebuilds).isEmpty();
     }

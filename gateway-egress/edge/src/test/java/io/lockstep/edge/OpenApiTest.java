@@ -39,6 +39,8 @@ final class OpenApiTest {
             operator GET strategies/1/values/0
             operator GET volumes/0
             operator GET profit/USDT
+            operator GET account-value/USDT?length=all
+            operator GET strategies/1/details
             operator POST keys {'name': 'bot', 'rights': 'read'}
             operator GET keys
             operator DELETE keys/bot

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.CommandRoutes;
+import io.lockstep.edge.bots.ListedRunners;
 import io.lockstep.edge.model.Json;
 import io.lockstep.edge.people.Audit;
 import io.lockstep.edge.people.LinkCodes;
@@ -16,6 +17,7 @@ import io.lockstep.edge.telegram.Conversations;
 import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Sections;
 import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.secrets.PrincipalsSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -188,7 +190,14 @@ final class TelegramTest {
                     "",
                     cell,
                     new Sections(cell.history(), members, "PAPER"),
-                    new CommandRoutes(Conventions.JSON, cell, cell.history(), cell, List::of).desk());
+                    new CommandRoutes(
+                                    Conventions.JSON,
+                                    cell,
+                                    cell.history(),
+                                    cell,
+                                    List::of,
+                                    new ListedRunners(List.of(), PrincipalsSource.inFile(Path.of("none"))))
+                            .desk());
             final Conversations chat =
                     new Conversations(List.of(control), people, new LinkCodes(now::get), new Audit(null), now::get);
             final Function<Map<String, Object>, ChatReply> send =

@@ -9,6 +9,7 @@ import io.lockstep.process.ProcessClock;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -113,6 +114,20 @@ final class TradesApiTest {
                 .hasSizeGreaterThan(2)
                 .satisfies(all -> assertThat(all.stream().map(BigDecimal::new).reduce(BigDecimal.ZERO, BigDecimal::add))
                         .isEqualByComparingTo(number(get("positions"), "/1/profit")));
+        final List<String> results = get("closed-trades?limit=1000").findValuesAsText("pnl");
+        assertThat(get("performance").findValues("trades").stream()
+                        .mapToInt(JsonNode::asInt)
+                        .sum())
+                .isEqualTo(results.size());
+        assertThat(get("performance").findValues("wins").stream()
+                        .mapToLong(JsonNode::asLong)
+                        .sum())
+                .isEqualTo(results.stream()
+                        .filter(pnl -> new BigDecimal(pnl).signum() > 0)
+                        .count());
+        assertThat(get("strategies/taker-btc-usdm/details").findValuesAsText("text"))
+                .contains("the strategy is RUNNING")
+                .endsWith("the strategy is STOPPED");
         assertThat(get("strategies/taker-btc-usdm/values/1").at("/0/points")).hasSizeGreaterThan(5);
     }
 
@@ -124,5 +139,24 @@ final class TradesApiTest {
         }
         cell.tick(ProcessClock.epochNs() + 60_000_000_000L);
         assertThat(user.get("/v1/trades").body()).doesNotContain("stale");
+    }
+
+    @Test
+    void shouldValueTheAccountsAsTheirDepositsPlusThePnl() throws IOException, InterruptedException {
+        stopStrategies();
+        assertThat(get("performance").has("value")).isFalse();
+        cell.atVenue(venue -> {
+            venue.balance("USDT", 10_000_00000000L);
+            venue.balance("BNB", 1_00000000L);
+        });
+        send("POST", "orders", "'shard': 0, 'side': 'BUY', 'quantity': 0.01");
+        send("POST", "orders", "'shard': 1, 'side': 'SELL', 'quantity': 0.01");
+        run(60);
+        assertThat(number(get("performance"), "/value/total").doubleValue())
+                .isCloseTo(10_000 + number(get("summary"), "/profit/0/profit").doubleValue(), within(0.001));
+        assertThat(get("performance").toString().replace('"', '\''))
+                .contains("'unpriced':['BNB']", "'unconfirmed':[1]");
+        assertThat(number(get("account-value/USDT?length=all"), "/2/1").doubleValue())
+                .isCloseTo(10_000, within(5.0));
     }
 }

@@ -85,6 +85,20 @@ public record BotSpec(
             return Unit.of(engineName()).parse(name, asNumber(text), min, max);
         }
 
+        /** The inverse of {@link #parse}. */
+        public String text(long value) {
+            if (value >= 0 && value < choices.size()) {
+                return choices.get((int) value);
+            }
+            return isBoolean()
+                    ? String.valueOf(value == 1)
+                    : Unit.of(engineName()).number(value);
+        }
+
+        private boolean isBoolean() {
+            return !isDecimal && min == 0 && max == 1;
+        }
+
         /** Replaces a choice, and {@code true} and {@code false} if this is a boolean. */
         public String asNumber(String text) {
             if (choices.contains(text)) {
@@ -93,8 +107,7 @@ public record BotSpec(
                 throw new IllegalArgumentException(
                         name + " must be one of " + String.join(", ", choices) + ", but is \"" + text + '"');
             }
-            final boolean isBoolean = !isDecimal && min == 0 && max == 1;
-            return isBoolean && text.matches("(?i)true|false") ? (Boolean.parseBoolean(text) ? "1" : "0") : text;
+            return isBoolean() && text.matches("(?i)true|false") ? (Boolean.parseBoolean(text) ? "1" : "0") : text;
         }
     }
 

@@ -10,4 +10,7 @@ public interface SignalTrace extends StrategyTrace {
      * @param shardId {@code Shard.NONE} if the signal concerns the whole portfolio
      */
     void onSignal(int strategyId, int shardId, String name, double value, Relation relation, double threshold);
+
+    /** The holder of a bot's lease in this epoch reports one of its parameters, as {@code NAME=VALUE}. */
+    default void onBotParameter(int strategyId, long epoch, String assignment) {}
 }

@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.wire;
 
+import io.lockstep.codecs.BotNote;
 import io.lockstep.codecs.ReasonText;
 import io.lockstep.codecs.log.BotDecisionDecoder;
 import io.lockstep.codecs.log.BotDecisionDecoder.IntentsDecoder;
@@ -148,12 +149,44 @@ final class DecisionView implements DecisionPart {
         for (int i = 0; i < reasons.count(); i++) {
             final Signal reason = reason(i);
             final int shardId = shardAt(reasons.offset(i) + ReasonsDecoder.shardIdEncodingOffset());
-            if (reason.relation() == null) {
+            if (BotNote.isMarker(marker(i))) {
+                if (marker(i) == BotNote.PARAMETER.marker() && trace instanceof SignalTrace signals) {
+                    signals.onBotParameter(strategyId(), epoch(), note(i));
+                }
+            } else if (reason.relation() == null) {
                 trace.onLog(strategyId(), shardId, reason.name());
             } else if (trace instanceof SignalTrace signals) {
                 signals.onSignal(strategyId(), shardId, reason.name(), reason.value(), Relation.NONE, 0);
             }
         }
+    }
+
+    @Override
+    public String error() {
+        for (int i = 0; i < reasons.count(); i++) {
+            if (marker(i) == BotNote.ERROR.marker()) {
+                return note(i);
+            }
+        }
+        return "";
+    }
+
+    private int marker(int reason) {
+        return byteAt(reasons.offset(reason) + ReasonsDecoder.labelEncodingOffset());
+    }
+
+    private String note(int first) {
+        final StringBuilder text = new StringBuilder(label(first));
+        for (int i = first + 1; i < reasons.count() && marker(i) == BotNote.CONTINUATION; i++) {
+            text.append(label(i).substring(1));
+        }
+        return ReasonText.oneLine(text.toString().replace("\0", "")).strip();
+    }
+
+    private String label(int reason) {
+        return message.buffer()
+                .getStringWithoutLengthUtf8(
+                        reasons.offset(reason) + ReasonsDecoder.labelEncodingOffset(), ReasonsDecoder.labelLength());
     }
 
     int reasonCount() {
@@ -162,10 +195,8 @@ final class DecisionView implements DecisionPart {
 
     Signal reason(int index) {
         final int at = reasons.offset(index);
-        final String label = message.buffer()
-                .getStringWithoutLengthUtf8(at + ReasonsDecoder.labelEncodingOffset(), ReasonsDecoder.labelLength());
         return new Signal(
-                ReasonText.oneLine(label).strip(),
+                ReasonText.oneLine(label(index)).strip(),
                 Double.longBitsToDouble(longAt(at + ReasonsDecoder.valueEncodingOffset())),
                 byteAt(at + ReasonsDecoder.hasValueEncodingOffset()) == 0 ? null : Relation.NONE,
                 0);

@@ -10,6 +10,7 @@ import io.lockstep.edge.bots.BotInfo;
 import io.lockstep.edge.bots.BotLogLine;
 import io.lockstep.edge.bots.BotPackage;
 import io.lockstep.edge.bots.BotView;
+import io.lockstep.edge.bots.ListedRunners;
 import io.lockstep.edge.bots.RunnerInfo;
 import io.lockstep.edge.bots.Runners;
 import io.lockstep.edge.desk.Desk;
@@ -53,21 +54,21 @@ final class BotRoutes {
     private final Desk desk;
     private final CommandDesk commands;
     private final Runners runners;
+    private final ListedRunners listed;
 
-    BotRoutes(Replica replica, Desk desk, CommandDesk commands, Runners runners) {
+    BotRoutes(Replica replica, Desk desk, CommandDesk commands, Runners runners, ListedRunners listed) {
         this.replica = replica;
         this.desk = desk;
         this.commands = commands;
         this.runners = runners;
+        this.listed = listed;
     }
 
     List<Route> routes() {
         return List.of(
                 Route.get("/v1/bots", "List the supervised bots")
                         .requires(Scope.READ)
-                        .returns(
-                                new TypeReference<Envelope<List<BotInfo>>>() {},
-                                _ -> replica.ask(host -> Envelope.of(host, BotView.bots(host.state(), runners)))),
+                        .returns(new TypeReference<Envelope<List<BotInfo>>>() {}, _ -> bots()),
                 Route.get("/v1/bots/{bot}/logs", "List a bot's latest log lines, oldest first")
                         .requires(Scope.READ)
                         .query(
@@ -100,6 +101,11 @@ final class BotRoutes {
                         this::remove));
     }
 
+    private Envelope<List<BotInfo>> bots() {
+        listed.refresh();
+        return replica.ask(host -> Envelope.of(host, BotView.bots(host.state(), runners, listed)));
+    }
+
     private Route command(Route.Builder route, Scope right, Function<Call, ValidCommand> validation) {
         return route.requires(right).command(call -> commands.execute(call, () -> validation.apply(call)));
     }
@@ -126,7 +132,7 @@ final class BotRoutes {
     }
 
     private BotInfo bot(Call call) {
-        final List<BotInfo> bots = replica.ask(host -> BotView.bots(host.state(), runners));
+        final List<BotInfo> bots = replica.ask(host -> BotView.bots(host.state(), runners, listed));
         return bots.stream()
                 .filter(each -> each.name().equals(call.path("bot")))
                 .findFirst()
@@ -159,8 +165,18 @@ final class BotRoutes {
             throw Problem.invalid(
                     "after", "must be a whole number, but is \"" + after + '"', "Use the timeMicros of a line.");
         }
-        return new Result<>(
-                runners.log(bot(call).name(), Long.parseLong(after), call.limit(USUAL_LINES, BotLogLine.KEPT)));
+        final BotInfo bot = bot(call);
+        final int limit = call.limit(USUAL_LINES, BotLogLine.KEPT);
+        try {
+            return new Result<>(
+                    DeployedBots.ALL_RUNNERS.equals(bot.runner())
+                            ? listed.log(bot.name(), Long.parseLong(after), limit)
+                            : runners.log(bot.name(), Long.parseLong(after), limit));
+        } catch (IOException e) {
+            throw conflict(
+                    String.valueOf(e.getMessage()),
+                    "Copy the bots' secrets to the edge's machine, or read the runner's own log.");
+        }
     }
 
     /** The members store the package before the log refers to it. */

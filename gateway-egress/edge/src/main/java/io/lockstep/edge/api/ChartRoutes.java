@@ -13,9 +13,13 @@ import io.lockstep.edge.model.Envelope;
 import io.lockstep.edge.model.OrderBook;
 import io.lockstep.edge.model.PnlPoint;
 import io.lockstep.edge.model.RecordedSeries;
+import io.lockstep.edge.model.StrategyDetails;
+import io.lockstep.edge.model.ValuePoint;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.edge.view.Bars;
 import io.lockstep.edge.view.CellHistory;
+import io.lockstep.edge.view.Curves;
+import io.lockstep.edge.view.LifetimeCurve;
 import io.lockstep.edge.view.Quotes;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Section;
@@ -31,12 +35,17 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Routes for order books and time series: candles, volumes and cumulative PnL. */
+/** Routes for order books and time series: candles, volumes, cumulative PnL, account value, and what strategies record. */
 public final class ChartRoutes {
     private static final int DEFAULT_BARS = 300;
     private static final int MAX_BARS = 1_000;
     private static final QueryParameter LENGTH =
             new QueryParameter("length", String.class, "Length of an interval, such as 5s, 1m (default) or 1h");
+
+    private static final QueryParameter CURVE_LENGTH = new QueryParameter(
+            LENGTH.name(),
+            String.class,
+            "Length of an interval, such as 5s, 1m (default) or 1h, for the last three days. With all: the cell's whole life in up to 1000 points, whatever the limit");
 
     private final Replica replica;
     private final CellHistory history;
@@ -58,7 +67,14 @@ public final class ChartRoutes {
                         .returns(new TypeReference<Envelope<List<RecordedSeries>>>() {}, this::values),
                 series("/v1/bars/{instrument}", "List candles: start in ms, open, high, low, close")
                         .returns(new TypeReference<Envelope<List<Candle>>>() {}, this::candles),
-                series("/v1/profit/{asset}", "List cumulative PnL in an asset: time in ms, PnL")
+                Route.get(
+                                "/v1/strategies/{strategy}/details",
+                                "Get a strategy's log, and a bot's own parameters and state")
+                        .requires(Scope.READ)
+                        .returns(new TypeReference<Envelope<StrategyDetails>>() {}, this::details),
+                curve("/v1/account-value/{asset}", "List the account value: time in ms, value")
+                        .returns(new TypeReference<Envelope<List<ValuePoint>>>() {}, this::accountValue),
+                curve("/v1/profit/{asset}", "List cumulative PnL in an asset: time in ms, PnL")
                         .returns(new TypeReference<Envelope<List<PnlPoint>>>() {}, this::pnl),
                 series(
                                 "/v1/volumes/{instrument}",
@@ -68,6 +84,17 @@ public final class ChartRoutes {
 
     private static Route.Builder series(String path, String summary) {
         return Route.get(path, summary).requires(Scope.READ).query(LENGTH, QueryParameter.LIMIT);
+    }
+
+    private static Route.Builder curve(String path, String summary) {
+        return Route.get(path, summary).requires(Scope.READ).query(CURVE_LENGTH, QueryParameter.LIMIT);
+    }
+
+    private Envelope<StrategyDetails> details(Call call) {
+        final Directory directory = new EngineQueries(replica::ask).directory();
+        final int strategyId = Problem.unlessInvalid(() -> directory.strategy(call.path("strategy")))
+                .id();
+        return replica.ask(host -> Envelope.of(host, history.strategyLogs().of(strategyId)));
     }
 
     private Envelope<List<RecordedSeries>> values(Call call) {
@@ -114,12 +141,33 @@ public final class ChartRoutes {
     }
 
     private Envelope<List<PnlPoint>> pnl(Call call) {
-        final Bars bars = history.profits().curve(call.path("asset"));
-        if (bars == null) {
+        final Curves.Curve curve = history.profits().pnlCurves().find(call.path("asset"));
+        if (curve == null) {
             throw new Problem(ProblemType.NOT_FOUND, "there is no PnL in " + call.path("asset") + " yet")
                     .withRemedy("GET /v1/profit lists the assets that have PnL.");
         }
-        return series(call, bars::latest, bar -> new PnlPoint(bar.startNs() / 1_000_000, Decimal.money(bar.close())));
+        return points(call, curve, PnlPoint::new);
+    }
+
+    private Envelope<List<ValuePoint>> accountValue(Call call) {
+        final Curves.Curve curve = history.profits().valueCurves().find(call.path("asset"));
+        return curve == null ? replica.ask(host -> Envelope.of(host, List.of())) : points(call, curve, ValuePoint::new);
+    }
+
+    private <T> Envelope<List<T>> points(Call call, Curves.Curve curve, BiFunction<Long, Decimal, T> point) {
+        if (!"all".equalsIgnoreCase(call.parameter(LENGTH.name()))) {
+            return series(
+                    call,
+                    curve.recent()::latest,
+                    bar -> point.apply(bar.startNs() / 1_000_000, Decimal.money(bar.close())));
+        }
+        final Envelope<List<LifetimeCurve.Point>> read =
+                replica.ask(host -> Envelope.of(host, curve.lifetime().points()));
+        return new Envelope<>(
+                read.point(),
+                read.data().stream()
+                        .map(each -> point.apply(each.timeNs() / 1_000_000, Decimal.money(each.units())))
+                        .toList());
     }
 
     /** @param source returns the latest intervals of a length in nanoseconds, up to a number */

@@ -7,6 +7,7 @@ import io.lockstep.commands.json.Endpoint;
 import io.lockstep.commands.json.InPath;
 import io.lockstep.commands.validation.CommandValidator;
 import io.lockstep.commands.validation.Conventions;
+import io.lockstep.edge.bots.ListedRunners;
 import io.lockstep.edge.bots.Runners;
 import io.lockstep.edge.desk.Desk;
 import io.lockstep.edge.http.Problem;
@@ -36,7 +37,8 @@ public final class CommandRoutes {
             Replica replica,
             CellHistory history,
             Desk desk,
-            Supplier<List<HostPort>> gateways) {
+            Supplier<List<HostPort>> gateways,
+            ListedRunners listed) {
         final CommandValidator validator = new CommandValidator(
                 new EngineQueries(replica::ask, desk::readersBelow), conventions, ProcessClock::epochNs);
         this.desk = new CommandDesk(desk, history.outcomes(), validator, replica);
@@ -44,8 +46,8 @@ public final class CommandRoutes {
                 replica, new OrderPreview(replica, history.feeRates()), validator, this.desk, conventions.isStrict());
         halts = new HaltRoutes(replica, validator, this.desk, gateways, conventions.isStrict());
         final Runners connected = new Runners(System::nanoTime);
-        bots = new BotRoutes(replica, desk, this.desk, connected);
-        runners = new RunnerRoutes(replica, desk, connected);
+        bots = new BotRoutes(replica, desk, this.desk, connected, listed);
+        runners = new RunnerRoutes(replica, desk, connected, listed);
     }
 
     public CommandDesk desk() {

@@ -3,6 +3,7 @@ package io.lockstep.edge.api;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.lockstep.edge.bots.Assignments;
 import io.lockstep.edge.bots.BotView;
+import io.lockstep.edge.bots.ListedRunners;
 import io.lockstep.edge.bots.RunnerInfo;
 import io.lockstep.edge.bots.RunnerReport;
 import io.lockstep.edge.bots.Runners;
@@ -29,21 +30,21 @@ final class RunnerRoutes {
     private final Replica replica;
     private final Desk desk;
     private final Runners runners;
+    private final ListedRunners listed;
     private final String instance = UUID.randomUUID().toString();
 
-    RunnerRoutes(Replica replica, Desk desk, Runners runners) {
+    RunnerRoutes(Replica replica, Desk desk, Runners runners, ListedRunners listed) {
         this.replica = replica;
         this.desk = desk;
         this.runners = runners;
+        this.listed = listed;
     }
 
     List<Route> routes() {
         return List.of(
                 Route.get("/v1/runners", "List the connected runners")
                         .requires(Scope.READ)
-                        .returns(
-                                new TypeReference<Result<List<RunnerInfo>>>() {},
-                                _ -> new Result<>(replica.ask(host -> BotView.runners(host.state(), runners)))),
+                        .returns(new TypeReference<Result<List<RunnerInfo>>>() {}, _ -> connected()),
                 Route.post("/v1/runner-reports", "Report a runner's bots, and get its assignments")
                         .requires(Scope.RUN)
                         .body(RunnerReport.class)
@@ -51,6 +52,11 @@ final class RunnerRoutes {
                 Route.get("/v1/bot-packages/{digest}", "Download a bot's package")
                         .requires(Scope.RUN)
                         .build(new Route.Success(List.of(200), Route.Zip.TYPE, String.class), this::download));
+    }
+
+    private Result<List<RunnerInfo>> connected() {
+        listed.refresh();
+        return new Result<>(replica.ask(host -> BotView.allRunners(host.state(), runners, listed)));
     }
 
     private Assignments report(Call call) {
@@ -93,7 +99,7 @@ final class RunnerRoutes {
 
     private Response download(Call call) {
         final String digest = call.path("digest");
-        final boolean isKnown = replica.ask(host -> BotView.bots(host.state(), runners)).stream()
+        final boolean isKnown = replica.ask(host -> BotView.bots(host.state(), runners, listed)).stream()
                 .flatMap(bot -> bot.versions().stream())
                 .anyMatch(version -> version.digest().equals(digest));
         if (!isKnown) {

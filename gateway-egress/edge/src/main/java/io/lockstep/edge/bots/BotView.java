@@ -8,6 +8,7 @@ import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.deployment.Deployment;
 import io.lockstep.statemachine.engine.deployment.DeploymentDesk;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +30,8 @@ public final class BotView {
         return deployments(state).map(Deployment::name).toList();
     }
 
-    public static List<BotInfo> bots(EngineState state, Runners runners) {
-        return deployments(state).map(each -> bot(state, each, runners)).toList();
+    public static List<BotInfo> bots(EngineState state, Runners runners, ListedRunners listed) {
+        return deployments(state).map(each -> bot(state, each, runners, listed)).toList();
     }
 
     public static List<RunnerInfo> runners(EngineState state, Runners runners) {
@@ -40,6 +41,16 @@ public final class BotView {
                         each.getValue(),
                         assignments(state, each.getKey()).size()))
                 .toList();
+    }
+
+    public static List<RunnerInfo> allRunners(EngineState state, Runners named, ListedRunners listed) {
+        final List<RunnerInfo> all = new ArrayList<>(runners(state, named));
+        listed.addresses()
+                .forEach((name, address) -> all.add(new RunnerInfo(
+                        name,
+                        address,
+                        assignments(state, DeployedBots.ALL_RUNNERS).size())));
+        return all;
     }
 
     public static List<Assignments.Bot> assignments(EngineState state, String runner) {
@@ -52,8 +63,10 @@ public final class BotView {
                 .toList();
     }
 
-    private static BotInfo bot(EngineState state, Deployment deployment, Runners runners) {
-        final RunnerReport.Bot reported = runners.status(deployment.runner(), deployment.name());
+    private static BotInfo bot(EngineState state, Deployment deployment, Runners runners, ListedRunners listed) {
+        final RunnerReport.Bot reported = deployment.runner().equals(DeployedBots.ALL_RUNNERS)
+                ? listed.status(deployment.name(), deployment.current())
+                : runners.status(deployment.runner(), deployment.name());
         final StrategySlot slot = DeploymentDesk.strategyOf(state, deployment.name());
         final BotStrategy strategy = slot == null ? null : BotStrategy.of(slot);
         return new BotInfo(
@@ -61,7 +74,7 @@ public final class BotView {
                 deployment.isStarted(),
                 deployment.current(),
                 deployment.runner().isEmpty() ? null : deployment.runner(),
-                state(deployment, reported, strategy != null && strategy.lease().isOnline()),
+                state(deployment, reported, strategy != null && strategy.lease().isOnline(), listed),
                 reported == null ? null : reported.version(),
                 reported == null ? 0 : reported.restarts(),
                 reported == null ? null : reported.failure(),
@@ -75,11 +88,12 @@ public final class BotView {
     }
 
     /** A report can be a second older than the desired state, so it counts only if it is about the current version. */
-    private static State state(Deployment deployment, RunnerReport.@Nullable Bot reported, boolean isOnline) {
+    private static State state(
+            Deployment deployment, RunnerReport.@Nullable Bot reported, boolean isOnline, ListedRunners listed) {
         if (!deployment.isStarted()) {
             return reported == null || reported.version() == null ? State.STOPPED : State.STOPPING;
         } else if (reported == null && deployment.runner().equals(DeployedBots.ALL_RUNNERS)) {
-            return isOnline ? State.RUNNING : State.STARTING;
+            return isOnline ? State.RUNNING : listed.isEmpty() ? State.STARTING : State.NO_RUNNER;
         } else if (reported == null) {
             return State.NO_RUNNER;
         } else if (!Objects.equals(reported.version(), deployment.current())) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lockstep.commands.json.Doc;
 
 @JsonTypeName("Runner")
-@Doc("A runner that has reported to this edge in the last 10 s")
+@Doc("A runner that has reported or responded to this edge in the last 10 s")
 public record RunnerInfo(
         String name,
         String address,

@@ -37,4 +37,6 @@ public record ClosedTrade(
         @Doc("Reason of the last exit") ExitReason exitReason,
 
         @Doc("The last exits, oldest first. GET /v1/orders/{order}/why explains each")
-        List<TradeExit> exits) {}
+        List<TradeExit> exits,
+
+        @Doc("The strategy's tag for the entry") @Nullable String tag) {}

@@ -58,4 +58,6 @@ public record OpenTrade(
         @Doc("Trigger price of the stop that the venue has confirmed") @Nullable
         Decimal backstop,
 
-        @Doc("The latest partial exits") List<TradeExit> exits) {}
+        @Doc("The latest partial exits") List<TradeExit> exits,
+
+        @Doc("The strategy's tag for the entry") @Nullable String tag) {}

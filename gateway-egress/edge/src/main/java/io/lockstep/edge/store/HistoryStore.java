@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVMap;
@@ -96,6 +97,11 @@ public final class HistoryStore implements AutoCloseable {
         return this.<T>table(name, type).get(0);
     }
 
+    /** Reads a table of one row that an earlier release may not have written. */
+    public <T> Optional<T> find(String name, Class<T> type) {
+        return tables(name).contains("") ? Optional.of(read(name, type)) : Optional.empty();
+    }
+
     /** The rest of each table name that has this prefix. */
     public List<String> tables(String prefix) {
         return call(() -> database.getMapNames().stream()
@@ -110,7 +116,7 @@ public final class HistoryStore implements AutoCloseable {
 
     /** Null if the store is empty, or has another format. */
     public @Nullable Checkpoint checkpoint() {
-        return tables(CHECKPOINT).contains("") ? read(CHECKPOINT, Checkpoint.class) : null;
+        return find(CHECKPOINT, Checkpoint.class).orElse(null);
     }
 
     public void commit(Checkpoint checkpoint) {

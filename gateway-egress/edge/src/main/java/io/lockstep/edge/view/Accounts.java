@@ -152,13 +152,13 @@ public final class Accounts {
         return new TrialBalance(rows, sums);
     }
 
-    private static List<LedgerAccount> ledgerAccounts(EngineState state) {
+    static List<LedgerAccount> ledgerAccounts(EngineState state) {
         return IntStream.range(0, state.ledger().size())
                 .mapToObj(state.ledger()::get)
                 .toList();
     }
 
-    private static BigInteger units(LedgerAccount account) {
+    static BigInteger units(LedgerAccount account) {
         return WideUnits.of(account.wraps(), account.lowUnits());
     }
 

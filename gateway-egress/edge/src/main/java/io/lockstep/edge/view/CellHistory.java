@@ -13,10 +13,12 @@ import io.lockstep.events.EventKind;
 import io.lockstep.events.InputResult;
 import io.lockstep.events.MarketTrade;
 import io.lockstep.events.NewTerm;
+import io.lockstep.events.StrategyChanged;
 import io.lockstep.events.pnl.PnlAttribution;
 import io.lockstep.events.stream.EventContext;
 import io.lockstep.events.stream.EventListener;
 import io.lockstep.events.stream.StreamStart;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.session.Sources;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +65,7 @@ public final class CellHistory implements EventListener {
     private final List<Event> entryEvents = new ArrayList<>();
     private @Nullable EventContext context;
     private @Nullable RecordedValues recorded;
+    private @Nullable StrategyLogs strategyLogs;
     private volatile int leader = -1;
     private volatile long historyId;
     private volatile long position;
@@ -97,6 +100,8 @@ public final class CellHistory implements EventListener {
         trades.onStart(started);
         recorded = new RecordedValues(started.state());
         started.addTrace(recorded);
+        strategyLogs = new StrategyLogs(started.state());
+        started.addTrace(strategyLogs);
         position = started.position();
         isInEntry = false;
         if (started.position() == 0) {
@@ -148,6 +153,10 @@ public final class CellHistory implements EventListener {
                 leader = term.leaderMemberId();
                 entryEvents.add(term);
             }
+            case StrategyChanged changed -> {
+                strategyLogs().onLog(changed.strategy().id(), Shard.NONE, "the strategy is " + changed.state());
+                entryEvents.add(changed);
+            }
             default -> entryEvents.add(event);
         }
     }
@@ -167,7 +176,7 @@ public final class CellHistory implements EventListener {
         }
         inbox.onEntryEnd(position, timeNs);
         market.onApplied(current.state());
-        profits.sample(current.state().clock().nowNs());
+        profits.sample(current.state());
     }
 
     /** An error in the view must not stop the observer, which also reports the outcomes of commands. */
@@ -283,6 +292,11 @@ public final class CellHistory implements EventListener {
     /** Exists once the stream has started. */
     public RecordedValues recorded() {
         return Objects.requireNonNull(recorded);
+    }
+
+    /** Exists once the stream has started. */
+    public StrategyLogs strategyLogs() {
+        return Objects.requireNonNull(strategyLogs);
     }
 
     public Market market() {

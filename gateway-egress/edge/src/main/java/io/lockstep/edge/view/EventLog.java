@@ -6,6 +6,7 @@ import io.lockstep.events.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -138,6 +139,15 @@ public final class EventLog<T> {
             chunk = events.size() < max ? chunkBefore(chunk.getFirst().at()) : List.of();
         }
         return events;
+    }
+
+    /** Visits all retained events, newest first. */
+    void forEach(Consumer<T> visitor) {
+        for (List<Event<T>> chunk = chunkBefore(null);
+                !chunk.isEmpty();
+                chunk = chunkBefore(chunk.getFirst().at())) {
+            chunk.reversed().forEach(event -> visitor.accept(event.data()));
+        }
     }
 
     private List<Event<T>> chunkBefore(@Nullable Cursor before) {

@@ -9,36 +9,41 @@ import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.edge.store.Table;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.pnl.PnlAttribution;
+import io.lockstep.statemachine.engine.EngineState;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Presents the shared PnL attribution by day and in total, and samples it once a second for the PnL curves. */
+/** Presents the shared PnL attribution by day and in total, and samples it once a second for the curves of PnL and account value. */
 public final class Profits {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final String CURVE = "curve-";
 
     private final PnlAttribution attribution;
-    private final Map<String, Bars> curves = new ConcurrentHashMap<>();
+    private final Curves curves = new Curves("curve-");
+    private final Curves values = new Curves("value-");
     private long sampledSecondNs;
 
     Profits(PnlAttribution attribution) {
         this.attribution = attribution;
     }
 
-    void sample(long nowNs) {
+    void sample(EngineState state) {
+        final long nowNs = state.clock().nowNs();
         if (nowNs - sampledSecondNs >= SECOND_NS) {
             sampledSecondNs = nowNs - nowNs % SECOND_NS;
-            byAsset()
-                    .forEach((asset, pnl) ->
-                            curves.computeIfAbsent(asset, _ -> new Bars()).onValue(nowNs, pnl.totalUnits()));
+            final Map<String, Pnl> totals = byAsset();
+            totals.forEach((asset, pnl) -> curves.onValue(asset, nowNs, pnl.totalUnits()));
+            // A new cell's balances and prices arrive one by one, which must not look like a gain.
+            AccountValue.of(state)
+                    .filter(value -> value.isComplete() || !totals.isEmpty())
+                    .ifPresent(value -> values.onValue(value.asset(), nowNs, value.units()));
         }
     }
 
@@ -87,7 +92,16 @@ public final class Profits {
 
     /** The cumulative PnL in 10^-8 of an asset; null if it has none. */
     public @Nullable Bars curve(String asset) {
-        return curves.get(asset);
+        final Curves.Curve curve = curves.find(asset);
+        return curve == null ? null : curve.recent();
+    }
+
+    public Curves pnlCurves() {
+        return curves;
+    }
+
+    public Curves valueCurves() {
+        return values;
     }
 
     private long peak(String asset) {
@@ -103,17 +117,34 @@ public final class Profits {
         final Table<List<PnlAttribution.Row>> days = days(store);
         attribution.rowsSince(days.lastKey()).forEach(days::put);
         store.write("pnl", attribution.state());
-        curves.forEach((asset, bars) -> bars.save(store.table(CURVE + asset, long[][].class)));
+        curves.save(store);
+        values.save(store);
     }
 
-    void restore(HistoryStore store) {
+    void restore(HistoryStore store, long nowNs) {
+        sampledSecondNs = nowNs - nowNs % SECOND_NS;
         final Table<List<PnlAttribution.Row>> days = days(store);
         attribution.restore(
                 store.read("pnl", PnlAttribution.State.class),
                 days.keys().stream().collect(Collectors.toMap(day -> day, days::get)));
-        for (final String asset : store.tables(CURVE)) {
-            curves.computeIfAbsent(asset, _ -> new Bars()).restore(store.table(CURVE + asset, long[][].class));
+        curves.restore(store, this::dailyCurve);
+        values.restore(store, _ -> new LifetimeCurve());
+    }
+
+    /** The cumulative PnL at the start of each day. */
+    private LifetimeCurve dailyCurve(String asset) {
+        final Map<LocalDate, Long> days = new TreeMap<>();
+        attribution
+                .totals()
+                .forEach((key, pnl) ->
+                        days.merge(key.day(), key.asset().equals(asset) ? pnl.totalUnits() : 0, Long::sum));
+        final LifetimeCurve curve = new LifetimeCurve();
+        long units = 0;
+        for (final Map.Entry<LocalDate, Long> day : days.entrySet()) {
+            curve.onValue(TimeUnit.DAYS.toNanos(day.getKey().toEpochDay()), units);
+            units += day.getValue();
         }
+        return curve;
     }
 
     private static Table<List<PnlAttribution.Row>> days(HistoryStore store) {

@@ -13,6 +13,7 @@ import io.lockstep.edge.model.LimitUsage;
 import io.lockstep.edge.model.Member;
 import io.lockstep.edge.model.OpenTrade;
 import io.lockstep.edge.model.OpenTrades;
+import io.lockstep.edge.model.Performance;
 import io.lockstep.edge.model.Quote;
 import io.lockstep.edge.model.Report;
 import io.lockstep.edge.model.ScopeState;
@@ -61,6 +62,11 @@ public final class Sections {
         profits = history.profits();
         current("summary", "Get an overview of the cell", new TypeReference<Summary>() {}, this::summary);
         addEngineSections();
+        current(
+                "performance",
+                "Get the account value, and the closed trades' results by strategy and tag",
+                new TypeReference<Performance>() {},
+                this::performance);
         historical(
                 "hedges",
                 "List the hedged positions. Quantities are in coins, and rates and distances are ratios",
@@ -160,6 +166,12 @@ public final class Sections {
 
     private <T> void historical(String name, String summary, TypeReference<T> type, Function<EngineState, T> reader) {
         byName.put(name, new Section<>(name, summary, type, reader, true));
+    }
+
+    private Performance performance(EngineState state) {
+        return new Performance(
+                AccountValue.of(state).map(AccountValue::describe).orElse(null),
+                trades.totals().all());
     }
 
     public Map<String, Section<?>> byName() {

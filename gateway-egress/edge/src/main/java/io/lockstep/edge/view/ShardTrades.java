@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.ledger.Position;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.ExitKind;
+import io.lockstep.statemachine.engine.portfolio.OpenTrade;
 import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.OwnedPosition;
@@ -146,9 +147,17 @@ final class ShardTrades {
                 name,
                 shard.instrument(),
                 ownerId == SyntheticOrder.NO_STRATEGY ? trader : names.strategy(ownerId),
-                entry);
+                entry,
+                tag(ownerId));
         open.put(ownerId, trade);
         return trade;
+    }
+
+    private @Nullable String tag(int ownerId) {
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        return leg == null || leg.trade().tagWord(0) == 0
+                ? null
+                : PackedText.of(OpenTrade.TAG_WORDS * Long.BYTES, leg.trade()::tagWord);
     }
 
     /** The price is the one that the engine has booked, or else the entry price. */

@@ -20,6 +20,7 @@ record StoredHistory(CellHistory history, EventContext context, HistoryStore sto
             history.profits().save(store);
             history.market().save(store);
             history.recorded().save(store);
+            history.strategyLogs().save(store);
             history.statistics().save(store);
             history.feeRates().save(store);
             history.outcomes().save(store);
@@ -38,9 +39,10 @@ record StoredHistory(CellHistory history, EventContext context, HistoryStore sto
             }
             history.orders().restore(store);
             history.trades().restore(store, context.state());
-            history.profits().restore(store);
+            history.profits().restore(store, context.state().clock().nowNs());
             history.market().restore(store);
             history.recorded().restore(store);
+            history.strategyLogs().restore(store);
             history.statistics().restore(store);
             history.feeRates().restore(store);
             history.outcomes().restore(store);

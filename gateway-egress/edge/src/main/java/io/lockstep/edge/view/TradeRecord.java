@@ -33,12 +33,19 @@ public final class TradeRecord {
 
     /** A trade in the history store. */
     record Row(
-            String shard, int instrumentId, String strategy, Execution entry, List<Execution> exits, List<Long> sums) {}
+            String shard,
+            int instrumentId,
+            String strategy,
+            Execution entry,
+            List<Execution> exits,
+            List<Long> sums,
+            @Nullable String tag) {}
 
     private final String shard;
     private final Instrument instrument;
     private final String strategy;
     private final Execution entry;
+    private final @Nullable String tag;
     private final List<Execution> exits = new ArrayList<>(1);
     private long units;
     private long costUnits;
@@ -47,15 +54,16 @@ public final class TradeRecord {
     private long exitValueUnits;
     private long chargesUnits;
 
-    TradeRecord(String shard, Instrument instrument, String strategy, Execution entry) {
+    TradeRecord(String shard, Instrument instrument, String strategy, Execution entry, @Nullable String tag) {
         this.shard = shard;
         this.instrument = instrument;
         this.strategy = strategy;
         this.entry = entry;
+        this.tag = tag;
     }
 
     TradeRecord(Row row, Instrument instrument) {
-        this(row.shard, instrument, row.strategy, row.entry);
+        this(row.shard, instrument, row.strategy, row.entry, row.tag);
         exits.addAll(row.exits);
         units = row.sums.get(0);
         costUnits = row.sums.get(1);
@@ -72,7 +80,8 @@ public final class TradeRecord {
                 strategy,
                 entry,
                 exits,
-                List.of(units, costUnits, enteredUnits, entryValueUnits, exitValueUnits, chargesUnits));
+                List.of(units, costUnits, enteredUnits, entryValueUnits, exitValueUnits, chargesUnits),
+                tag);
     }
 
     /** Quantities have the sign of the position. */
@@ -148,7 +157,16 @@ public final class TradeRecord {
                 .toList();
     }
 
-    private long pnlUnits() {
+    @Nullable
+    String tag() {
+        return tag;
+    }
+
+    String asset() {
+        return instrument.settleAsset();
+    }
+
+    long pnlUnits() {
         return exitValueUnits - entryValueUnits - chargesUnits;
     }
 
@@ -182,6 +200,7 @@ public final class TradeRecord {
                 Decimal.money(pnlUnits),
                 Decimal.percent(pnlUnits, entryValueUnits),
                 exits.getLast().reason,
-                exits());
+                exits(),
+                tag);
     }
 }

@@ -118,6 +118,7 @@ record TradeRisk(Shard shard, OwnedPosition held, TradeRecord trade, List<Synthe
                 Decimal.optionalPrice(instrument, targetTicks()),
                 held.backstop().state(),
                 Decimal.optionalPrice(instrument, held.backstop().ticks()),
-                trade.exits());
+                trade.exits(),
+                trade.tag());
     }
 }

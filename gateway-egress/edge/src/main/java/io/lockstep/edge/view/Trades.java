@@ -38,11 +38,13 @@ public final class Trades {
     /** For stored trades, which are read while the engine runs. */
     private final Map<Integer, Instrument> instruments = new ConcurrentHashMap<>();
 
+    private final TradeTotals totals = new TradeTotals();
     private long position;
     private @Nullable Fill fill;
 
     void onStart(EventContext context) {
         shards.clear();
+        totals.clear();
         closed.reset(context.position());
         Section.all(context.state().shards())
                 .forEach(shard -> of(context.state(), shard.shardId()).carryIn());
@@ -63,12 +65,19 @@ public final class Trades {
         return shards.computeIfAbsent(shardId, id -> {
             final Shard shard = state.shards().get(id);
             instruments.put(shard.instrument().instrumentId(), shard.instrument());
-            return new ShardTrades(state, shard, trade -> closed.append(position, trade));
+            return new ShardTrades(state, shard, trade -> {
+                closed.append(position, trade);
+                totals.add(trade);
+            });
         });
     }
 
     public EventLog<TradeRecord> closed() {
         return closed;
+    }
+
+    TradeTotals totals() {
+        return totals;
     }
 
     /** Ordered by shard and owner. */
@@ -103,6 +112,7 @@ public final class Trades {
                 .forEach((ownerId, trade) -> rows.add(new OpenRow(new Holder(shardId, ownerId), trade.row()))));
         store.write("open-trades", rows);
         store.write("closed-trades-extent", closed.save(closedRows(store)));
+        totals.save(store, closed);
     }
 
     void restore(HistoryStore store, EngineState state) {
@@ -112,6 +122,7 @@ public final class Trades {
             of(state, row.holder.shardId).open().put(row.holder.ownerId, trade(row.trade));
         }
         closed.restore(closedRows(store), store.read("closed-trades-extent", EventLog.Extent.class));
+        totals.restore(store, closed);
     }
 
     private Table<EventLog.Event<TradeRecord>> closedRows(HistoryStore store) {

@@ -4,79 +4,10 @@ import { Confirmation, openModal } from './dialogs.js';
 import { clock, scopeName, span } from './format.js';
 import { html, render } from './lib.js';
 import { call, cell, changed, command, connect, explain, follow, forget, isOld, may, note, onChange, watch } from './live.js';
+import { BY_KEY, findUsedFeatures, Icon, Navigation, present } from './navigation.js';
 import { Bell } from './notifications.js';
 import { Profit, State, today } from './parts.js';
 import { SignIn } from './sign-in.js';
-import * as bots from './pages/bots.js';
-import * as cluster from './pages/cluster.js';
-import * as firm from './pages/firm.js';
-import * as history from './pages/history.js';
-import * as hooks from './pages/hooks.js';
-import * as inbox from './pages/inbox.js';
-import * as keys from './pages/keys.js';
-import * as ledger from './pages/ledger.js';
-import * as market from './pages/market.js';
-import * as orders from './pages/orders.js';
-import * as overview from './pages/overview.js';
-import * as people from './pages/people.js';
-import * as profile from './pages/profile.js';
-import * as report from './pages/report.js';
-import * as risk from './pages/risk.js';
-import * as shadows from './pages/shadows.js';
-import * as strategies from './pages/strategies.js';
-import * as trades from './pages/trades.js';
-import * as why from './pages/why.js';
-
-/** @type {{id: string, name: string, icon: string, page: {Page: unknown, channels: Record<string, number> | (() => Record<string, number>)}}[]} in the order of their keys */
-const PAGES = [
-  { id: 'overview', name: 'Overview', icon: 'M4 13h6V4H4zM14 20h6v-9h-6zM4 20h6v-3H4zM14 7h6V4h-6z', page: overview },
-  { id: 'market', name: 'Market', icon: 'M7 4v3M7 15v4M5 7h4v8H5zM17 5v4M17 16v3M15 9h4v7h-4z', page: market },
-  { id: 'orders', name: 'Orders', icon: 'M5 6h14M5 12h14M5 18h9', page: orders },
-  { id: 'strategies', name: 'Strategies', icon: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM12 12l8-4.5M12 12v9M12 12L4 7.5', page: strategies },
-  { id: 'ledger', name: 'Ledger', icon: 'M12 4v16M5 8h14M5 8l-2 6h5zM19 8l-3 6h5zM8 20h8', page: ledger },
-  { id: 'risk', name: 'Risk', icon: 'M12 3l8 3v6c0 5-3.500 8-8 9-4.500-1-8-4-8-9V6zM9 12l2 2 4-4', page: risk },
-  { id: 'cluster', name: 'Cluster', icon: 'M12 5m-2 0a2 2 0 104 0 2 2 0 10-4 0M5 18m-2 0a2 2 0 104 0 2 2 0 10-4 0M19 18m-2 0a2 2 0 104 0 2 2 0 10-4 0M11 7l-5 9M13 7l5 9M7 18h10', page: cluster },
-  { id: 'report', name: 'Report', icon: 'M6 3h9l4 4v14H6zM14 3v5h5M9 17v-3M12 17v-6M15 17v-4', page: report },
-  { id: 'history', name: 'History', icon: 'M12 21a9 9 0 100-18 9 9 0 000 18zM12 7v5l3 2', page: history },
-];
-
-const TRADES = { id: 'trades', name: 'Trades', icon: 'M3 17l6-6 4 4 8-9M15 6h6v6', page: trades };
-
-/** Each page's index is its key. */
-const BY_KEY = [TRADES, ...PAGES];
-
-const HOOKS = { id: 'hooks', name: 'Webhooks', icon: 'M13 3 5 14h6l-1 7 8-11h-6z', page: hooks };
-
-const BOTS = { id: 'bots', name: 'Bots', icon: 'M5 8h14v11H5zM12 8V4M9 12v2M15 12v2M2 12v3M22 12v3', page: bots };
-
-const SHADOWS = { id: 'shadows', name: 'Shadows', icon: 'M4 4h11v11H4zM19 9h1v3M20 16v4h-4M12 20H9v-1', page: shadows };
-
-/** Only with several cells, or under firm-wide limits. */
-const FIRM = { id: 'firm', name: 'Firm', icon: 'M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z', page: firm };
-
-const KEYS = { id: 'keys', name: 'API keys', icon: 'M8 19a4 4 0 100-8 4 4 0 000 8zM11 12l9-9M17 6l3 3', page: keys };
-
-/** Only for administrators and auditors. */
-const PEOPLE = { id: 'people', name: 'Users', icon: 'M9 11a4 4 0 100-8 4 4 0 000 8zM2 21c0-4 3-6 7-6s7 2 7 6M17 11a3 3 0 100-6M22 20c0-3-2-5-4-5.500', page: people };
-
-/** Opened from the top bar. */
-const PROFILE = { id: 'profile', name: 'Profile', icon: '', page: profile };
-
-/** Opened from an order. */
-const WHY = { id: 'why', name: 'Why', icon: '', page: why };
-
-/** Opened from the bell. */
-const INBOX = { id: 'inbox', name: 'Inbox', icon: '', page: inbox };
-
-const listed = () => [
-  ...PAGES.toSpliced(1, 0, TRADES),
-  ...(cell.name || cell.figures.budget?.data.isRequired ? [FIRM] : []),
-  BOTS,
-  SHADOWS,
-  HOOKS,
-  KEYS,
-  ...(may('people') || may('audit') ? [PEOPLE] : []),
-];
 
 const dialogs = { help: false };
 
@@ -85,8 +16,6 @@ function show(name, isOpen) {
   dialogs[name] = isOpen;
   changed();
 }
-
-const present = () => [...listed(), PROFILE, WHY, INBOX].find((each) => each.id === location.hash.slice(1).split('/')[0]) ?? PAGES[0];
 
 function Lag() {
   const lag = cell.figures.summary?.lagMillis ?? 0;
@@ -109,9 +38,6 @@ function turnTheme() {
   changed();
 }
 
-/** @param {{d: string}} props */
-const Icon = ({ d }) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${d} /></svg>`;
-
 /**
  * What passes: full disks and an expired budget stop new risk, whatever people have allowed.
  * @param {Api<'Summary'>} summary
@@ -128,7 +54,7 @@ function FullDisks() {
 /** @param {{page: string}} props */
 function IncompleteHistory({ page }) {
   const since = cell.figures.summary?.data.historySince;
-  return since && ['overview', 'trades', 'orders', 'ledger', 'report', 'inbox'].includes(page) && html`<div class="banner" role="status"><b>The history before ${since.slice(0, 16).replace('T', ' ')} UTC is incomplete.</b>
+  return since && ['overview', 'trades', 'strategies', 'orders', 'ledger', 'report', 'inbox'].includes(page) && html`<div class="banner" role="status"><b>The history before ${since.slice(0, 16).replace('T', ' ')} UTC is incomplete.</b>
     <span>The edge is still reading it from the log, or the log no longer has it. Positions and open orders are current. Reload the page when this notice disappears.</span></div>`;
 }
 
@@ -241,10 +167,8 @@ function App() {
   const chosen = present();
   follow({ summary: 500, budget: 1000, ...(typeof chosen.page.channels === 'function' ? chosen.page.channels() : chosen.page.channels) });
   const { Page } = chosen.page;
-  return html`<${Top} /><nav class="pages" aria-label="pages">${listed().map(
-    (each) => html`<a key=${each.id} href="#${each.id}" aria-current=${each === chosen ? 'page' : undefined} title=${BY_KEY.includes(each) ? `${each.name} ( ${BY_KEY.indexOf(each)} )` : each.name}><${Icon} d=${each.icon} /><span>${each.name}</span></a>`,
-  )}</nav>
-  <main><${OldData} /><${Election} />${chosen.page !== cluster && html`<${LostRedundancy} />`}<${FullDisks} /><${ExpiredBudget} /><${IncompleteHistory} page=${chosen.id} /><${Halted} />${chosen.page === overview && html`<${Headline} />`}
+  return html`<${Top} /><${Navigation} />
+  <main><${OldData} /><${Election} />${chosen.id !== 'cluster' && html`<${LostRedundancy} />`}<${FullDisks} /><${ExpiredBudget} /><${IncompleteHistory} page=${chosen.id} /><${Halted} />${chosen.id === 'overview' && html`<${Headline} />`}
     <h1 class="hidden">${chosen.name}</h1><${Page} key=${location.hash} about=${location.hash.split('/')[1]} /></main>
   <${Notes} /><${Confirmation} />${dialogs.help && html`<${HelpDialog} />`}`;
 }
@@ -284,6 +208,7 @@ async function enter(me) {
   const wanted = new URLSearchParams(location.search).get('cell');
   cell.name = cell.names.length > 1 ? (cell.names.find((name) => name === wanted) ?? cell.names[0]) : '';
   cell.me = me;
+  findUsedFeatures();
   connect();
   changed();
   const demo = await call('GET', '/v1/demo');
@@ -309,9 +234,11 @@ async function start() {
       return;
     }
     scrollTo(0, 0);
+    findUsedFeatures();
     draw();
   });
   addEventListener('keydown', onKey);
+  setInterval(findUsedFeatures, 30_000);
   setInterval(() => {
     watch();
     changed();

@@ -1,6 +1,7 @@
 // @ts-check
 import { label } from './format.js';
 import { html } from './lib.js';
+import { readable } from './units.js';
 
 /** @type {Record<string, [string, string?]>} each risk check as the condition that passes, and how the value relates to the limit */
 const CHECKS = {
@@ -42,10 +43,13 @@ const CHECKS = {
 
 /** @param {{checks: (Api<'OrderCheckStep'> | Api<'StoryChecked'>)[]}} props */
 export function CheckList({ checks }) {
-  return html`<ul class="checks">${checks.map((each) => {
+  // Several scopes repeat a check, often with the same numbers.
+  const distinct = new Map(checks.map((each) => [`${each.check} ${each.observed} ${each.allowed}`, each]));
+  return html`<ul class="checks">${[...distinct.values()].map((each) => {
     const [name, relation] = CHECKS[each.check] ?? [label(each.check), 'limit'];
+    const allowed = each.allowed === 'any' ? 'no limit' : readable(each.allowed);
     const passed = 'passed' in each ? each.passed : each.isPassed;
     return html`<li class=${passed ? '' : 'down'}><span>${passed ? '✓' : '✗'} ${name}</span>
-      ${relation && each.observed && html`<small>${each.observed}, ${relation} ${each.allowed}</small>`}</li>`;
+      ${relation && each.observed && html`<small>${readable(each.observed)}, ${allowed === 'no limit' ? allowed : `${relation} ${allowed}`}</small>`}</li>`;
   })}</ul>`;
 }

@@ -4,25 +4,31 @@ import { Component, html } from './lib.js';
 import { Choice, Fetched, Panel } from './parts.js';
 
 /** @type {Record<string, string>} the bars that cover each time range */
-const RANGES = { '1h': 'length=5s&limit=720', '6h': 'length=1m&limit=360', '1d': 'length=5m&limit=288', '3d': 'length=5m&limit=864' };
+const RANGES = { '1h': 'length=5s&limit=720', '1d': 'length=5m&limit=288', '3d': 'length=5m&limit=864', '30d': 'length=all', All: 'length=all' };
 
-const AXIS_WIDTH = 72;
+const AXIS_WIDTH = 80;
+const MONTH_MS = 30 * 86_400_000;
 
 /** The chosen range is the same on all pages. */
-const view = { range: '1h' };
+const view = { range: 'All', series: 'Value' };
 
-/** @param {{asset: string}} props cumulative PnL over a chosen time range */
-export function PnlChart({ asset }) {
-  const ranges = html`<${Choice} label="time range" choices=${Object.keys(RANGES)} chosen=${view.range} onChoose=${(/** @type {string} */ to) => (view.range = to)} />`;
-  const show = (/** @type {Api<'PnlPoint'>[] | undefined} */ points, /** @type {Problem | undefined} */ problem) => html`
-    <${Panel} title="Cumulative PnL in ${asset}" value=${points ?? (problem && [])} isEmpty=${!points || points.length < 2}
-        why="There is not enough PnL history for this range yet." class="w8" actions=${ranges}>
-      <${Curve} points=${points} label="cumulative PnL in ${asset}" />
+/** @param {{asset: string, valueAsset?: string}} props cumulative PnL over a chosen time range, or with `valueAsset` also the account value */
+export function PnlChart({ asset, valueAsset }) {
+  const isValue = valueAsset !== undefined && view.series === 'Value';
+  const title = isValue ? `Account value in ${valueAsset}` : `Cumulative PnL in ${asset}`;
+  const choices = html`${valueAsset && html`<${Choice} label="series" choices=${['Value', 'PnL']} chosen=${view.series} onChoose=${(/** @type {string} */ to) => (view.series = to)} />`}
+    <${Choice} label="time range" choices=${Object.keys(RANGES)} chosen=${view.range} onChoose=${(/** @type {string} */ to) => (view.range = to)} />`;
+  const show = (/** @type {Api<'PnlPoint'>[] | undefined} */ all, /** @type {Problem | undefined} */ problem) => {
+    const points = all?.filter(([time]) => view.range !== '30d' || time > Date.now() - MONTH_MS);
+    return html`<${Panel} title=${title} value=${points ?? (problem && [])} isEmpty=${!points || points.length < 2}
+        why="There is not enough history for this range yet." class="w8" actions=${choices}>
+      <${Curve} points=${points} label=${title} isLevel=${isValue} />
     <//>`;
-  return html`<${Fetched} path="/v1/profit/${encodeURIComponent(asset)}?${RANGES[view.range]}" every=${3000} show=${show} />`;
+  };
+  return html`<${Fetched} path="/v1/${isValue ? 'account-value' : 'profit'}/${encodeURIComponent(isValue ? valueAsset : asset)}?${RANGES[view.range]}" every=${3000} show=${show} />`;
 }
 
-/** An area chart with a value axis, which shows the value under the pointer. The points of `reference` are a dashed line. */
+/** An area chart with a value axis, which shows the value under the pointer. The points of `reference` are a dashed line. With `isLevel`, the baseline is the first value. */
 export class Curve extends Component {
   state = { width: 600, at: -1 };
   /** @type {ResizeObserver | null} */
@@ -46,7 +52,8 @@ export class Curve extends Component {
     const height = this.props.height ?? 214;
     const right = width - AXIS_WIDTH;
     const values = points.map(([, value]) => Number(value));
-    const all = [0, ...values, ...reference.map(([, value]) => Number(value))];
+    const base = this.props.isLevel ? values[0] : 0;
+    const all = [base, ...values, ...reference.map(([, value]) => Number(value))];
     const low = Math.min(...all);
     const high = Math.max(...all);
     const [from, to] = [points[0]?.[0] ?? 0, points.at(-1)?.[0] ?? 1];
@@ -60,14 +67,14 @@ export class Curve extends Component {
       const time = from + ((event.clientX - box.left) / (box.width - AXIS_WIDTH)) * (to - from);
       this.setState({ at: points.findIndex(([each]) => each >= time) });
     };
-    return html`<div class="curve ${(values.at(-1) ?? 0) < 0 ? 'down' : 'up'}" ref=${this.watch}>
-      <svg viewBox="0 0 ${width} ${height}" height=${height} role="img" aria-label=${this.props.label}
+    return html`<div class="curve ${(values.at(-1) ?? 0) < base ? 'down' : 'up'}" ref=${this.watch}>
+      <svg viewBox="0 0 ${width} ${height}" style=${{ height: `${height}px` }} role="img" aria-label=${this.props.label}
         onPointerMove=${move} onPointerLeave=${() => this.setState({ at: -1 })}>
         <defs><linearGradient id="under" x1="0" x2="0" y1="0" y2="1">
           <stop offset="0" stop-color="currentColor" stop-opacity=".32" /><stop offset="1" stop-color="currentColor" stop-opacity="0" />
         </linearGradient></defs>
         <path d="${line}L${right} ${y(low)}L0 ${y(low)}Z" fill="url(#under)" />
-        <line class="zero" x1="0" x2=${right} y1=${y(0)} y2=${y(0)} />
+        <line class="zero" x1="0" x2=${right} y1=${y(base)} y2=${y(base)} />
         <path class="line" d=${line} />
         <path class="line cross" d=${path(reference)} />
         ${[...new Set([low, (low + high) / 2, high])].map((tick) => html`<line class="zero" x1="0" x2=${right} y1=${y(tick)} y2=${y(tick)} />
@@ -76,7 +83,7 @@ export class Curve extends Component {
         ${points.length > 0 && html`<circle cx=${x(points[shown][0])} cy=${y(values[shown])} r="4" />`}
         <text x="0" y=${height - 4}>${clock(from)}</text><text x=${right} y=${height - 4} text-anchor="end">${clock(to)}</text>
       </svg>
-      ${points.length > 0 && html`<output>${signed(points[shown][1])} <small>${clock(points[shown][0])}</small></output>`}
+      ${points.length > 0 && html`<output>${(this.props.isLevel ? amount : signed)(points[shown][1])} <small>${clock(points[shown][0])}</small></output>`}
     </div>`;
   }
 }

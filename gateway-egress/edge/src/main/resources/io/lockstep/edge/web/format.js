@@ -105,6 +105,10 @@ export function percent(part, whole) {
 // Creating a format costs far more than using it.
 const TIME = new Intl.DateTimeFormat([], { hour: 'numeric', minute: 'numeric', second: 'numeric', hourCycle: 'h23' });
 const DAY = new Intl.DateTimeFormat([], { day: 'numeric', month: 'short' });
+const DATE = new Intl.DateTimeFormat([], { dateStyle: 'medium' });
+
+/** An older date needs its year. */
+const HALF_YEAR_MS = 183 * 86_400_000;
 
 /**
  * The time here, and the day where that is not today.
@@ -117,7 +121,7 @@ export function clock(moment) {
   const at = new Date(moment);
   const time = TIME.format(at);
   const isToday = at.toDateString() === new Date().toDateString();
-  return isToday ? time : `${DAY.format(at)} ${time}`;
+  return isToday ? time : `${(Date.now() - at.getTime() > HALF_YEAR_MS ? DATE : DAY).format(at)} ${time}`;
 }
 
 /**

@@ -2,6 +2,7 @@
 // The cell's state, kept up to date by the stream, and the functions that send commands.
 import { confirmed } from './dialogs.js';
 import { exact, isNumber, product, scopeName, words } from './format.js';
+import { inPlainUnit, isUnlimited, readable, withUnit } from './units.js';
 
 /**
  * @typedef {{id: number, kind: 'good' | 'bad' | 'waits', text: string, more?: string}} Note
@@ -49,12 +50,12 @@ export function coinEquivalent(typed, name) {
 }
 
 /** Like {@link coinEquivalent}, for a limit's value. @param {Api<'LimitUsage'>} limit */
-export const limitInCoins = ({ limit, shard, value }) => (shard && limit.endsWith('_LOTS') ? coinEquivalent(value, shard) : '');
+export const limitInCoins = ({ limit, shard, value }) => (shard && limit.endsWith('_LOTS') && !isUnlimited(value) ? coinEquivalent(value, shard) : '');
 
 /** @param {Api<'LimitUsage'>} limit @returns {string} such as "0.1 of 0.4 BTC" */
 export function limitUse(limit) {
   const coins = limitInCoins(limit);
-  return coins ? `${inCoins(limit.used, limit.shard ?? '')} of ${coins}` : `${limit.used} of ${limit.value} ${limit.unit}`;
+  return coins ? `${inCoins(limit.used, limit.shard ?? '')} of ${coins}` : `${inPlainUnit(limit.used ?? '', limit.unit).value} of ${withUnit(limit.value, limit.unit)}`;
 }
 
 const HALT_ALL_CELLS = 'POST /v1/kills {}';
@@ -321,7 +322,7 @@ export function note(kind, text, more) {
 /** @param {Note['kind']} kind @param {string} text @param {string} [more] @returns {number} its id */
 function noteUntilDismissed(kind, text, more) {
   const id = ++notes;
-  cell.notes = [...cell.notes.slice(-3), { id, kind, text, more }];
+  cell.notes = [...cell.notes.slice(-3), { id, kind, text: readable(text), more: more && readable(more) }];
   changed();
   return id;
 }
@@ -362,7 +363,7 @@ export async function command(what, method, path, body, success) {
     note('bad', `${what}: ${problem.reason ? 'rejected' : problem.title.toLowerCase()}`, explain(problem));
   } else if (data.outcome === 'waits' && cell.figures.summary?.data.singleOperator) {
     const change = (await call('GET', '/v1/changes')).data?.data.find((each) => each.id === data.change);
-    const isConfirmed = await confirmed(`${what}?`, `${change?.text ?? what}. ${data.warning ?? ''}`, 'Confirm');
+    const isConfirmed = await confirmed(`${what}?`, `${readable(change?.text ?? what)}. ${data.warning ?? ''}`, 'Confirm');
     const outcome = () => `${what}: ${isConfirmed ? 'confirmed' : 'dropped'}`;
     return command(what, 'PUT', `/v1/changes/${data.change}`, { decision: isConfirmed ? 'approve' : 'drop' }, outcome);
   } else if (data.outcome === 'waits') {

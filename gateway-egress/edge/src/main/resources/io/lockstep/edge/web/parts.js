@@ -1,7 +1,9 @@
 // @ts-check
+import { confirmed } from './dialogs.js';
 import { accountOf, clock, exact, marketOf, percent, sign, signed, sourceOf, span, words } from './format.js';
 import { Component, html } from './lib.js';
 import { call, cell, changed, explain, inCoins, isOld } from './live.js';
+import { forApi, inPlainUnit, isUnlimited, readable } from './units.js';
 
 /**
  * A part of a page in one of four states: not there yet, failed, stale, or as it is; and when there is nothing to show, why.
@@ -115,7 +117,7 @@ export class Fetched extends Component {
 export function Happened({ items, most = 12 }) {
   return html`<ol class="happened">
     ${items.slice(0, most).map(
-      (item) => html`<li key=${item.time + item.text}><time>${clock(item.time)}</time><span>${item.text}</span></li>`,
+      (item) => html`<li key=${item.time + item.text}><time>${clock(item.time)}</time><span>${readable(item.text)}</span></li>`,
     )}
   </ol>`;
 }
@@ -175,25 +177,40 @@ const takeBack = (button) => {
 };
 
 /**
- * A value that a user with the right can edit in place. A duration is edited with its unit, so that the unit is sent too.
- * @param {{id: string, label: string, value: string, unit: string, hint?: string, mayEdit: boolean, onSave: (value: string) => Promise<{problem?: Problem}>}} props
+ * A value that a user with the right can edit in place. `text` is shown in place of a value that has a special meaning.
+ * @param {{id: string, label: string, value: string, unit: string, hint?: string, text?: string, mayEdit: boolean, onSave: (value: string) => Promise<{problem?: Problem}>}} props
  */
-export function Editable({ id, label, value, unit, hint, mayEdit, onSave }) {
+export function Editable({ id, label, hint, mayEdit, onSave, ...given }) {
+  const { value, unit } = inPlainUnit(isUnlimited(given.value) ? '' : given.value, given.unit);
+  const text = isUnlimited(given.value) ? 'no limit' : given.text;
   if (editing !== id) {
-    return html`<button class="value" ref=${left === id ? takeBack : undefined} disabled=${!mayEdit} aria-label="${label}: ${exact(value)} ${unit}" onClick=${() => edit(id)}>${exact(value)} <small>${unit}</small></button>`;
+    return html`<button class="value" ref=${left === id ? takeBack : undefined} disabled=${!mayEdit} aria-label="${label}: ${text ?? `${exact(value)} ${unit}`}"
+      onClick=${() => edit(id)}>${text ?? html`${exact(value)} <small>${unit}</small>`}</button>`;
   }
   const save = async (/** @type {FormEvent} */ event) => {
     event.preventDefault();
-    const { problem } = await onSave(event.target.value.value.trim());
+    const { problem } = await onSave(forApi(event.target.value.value.trim(), unit));
     if (!problem) {
       edit('');
     }
   };
   const leave = (/** @type {KeyboardEvent} */ event) => event.key === 'Escape' && edit('');
-  return html`<form class="edit" onSubmit=${save}><input name="value" defaultValue=${unit === 'ms' ? `${value}ms` : value} aria-label=${label} autocomplete="off"
-    onKeyDown=${leave} ref=${takeKeyboard} />${unit !== 'ms' && html`<small>${unit}</small>`}<button class="small primary">Set</button>
+  return html`<form class="edit" onSubmit=${save}><input name="value" defaultValue=${value} aria-label=${label} autocomplete="off"
+    onKeyDown=${leave} ref=${takeKeyboard} /><small>${unit}</small><button class="small primary">Set</button>
     <button type="button" class="small" onClick=${() => edit('')}>Discard</button>${hint && html`<small class="hint">${hint}</small>`}</form>`;
 }
+
+/** A setting that is 1 or 0. @param {{label: string, value: string, hint: string, mayEdit: boolean, onSave: (value: string) => unknown}} props */
+export function Switch({ label, value, hint, mayEdit, onSave }) {
+  const isOn = value === '1';
+  const action = `Turn ${isOn ? 'off' : 'on'}`;
+  const toggle = async () => (await confirmed(`${action}: ${label}?`, hint, action)) && onSave(isOn ? '0' : '1');
+  return html`<button class="switch" role="switch" aria-checked=${String(isOn)} aria-label=${label} disabled=${!mayEdit} onClick=${toggle}>${isOn ? 'On' : 'Off'}</button>`;
+}
+
+/** The list is reversed in CSS, which keeps it scrolled to its newest line. @param {{lines?: (Api<'BotLogLine'> | Api<'StrategyDetailsLine'>)[]}} props */
+export const LogLines = ({ lines }) => html`<div class="log" tabindex="0"><div>${lines?.map(
+  (line) => html`<p><time>${clock('time' in line ? line.time : line.timeMicros / 1000)}</time><span>${line.text}</span></p>`)}</div></div>`;
 
 /**
  * One of a few, chosen by a click.

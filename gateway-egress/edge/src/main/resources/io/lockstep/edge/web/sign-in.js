@@ -33,7 +33,7 @@ export class SignIn extends Component {
     const { provider, needsCode } = this.state;
     return html`<main class="page"><img src="/icon.svg" alt="" width="48" height="48" /><h1>Lockstep</h1>
       ${provider && html`<a class="provider" href=${provider.url}>Sign in with ${provider.label}</a>`}
-      <p>${provider ? 'Or sign' : 'Sign'} in with your password, or open the one-time link that the edge printed. A demo prints a new link after each use.</p>
+      <p>${provider ? 'Or sign' : 'Sign'} in with your password, or run <code>lockstep sign-in</code> in the cell's folder for a one-time link. A demo prints a new link after each use.</p>
       <form class="ticket" onSubmit=${this.submit}>
         <label>Name<input name="person" autocomplete="username" required /></label>
         <label>Password<input name="password" type="password" autocomplete="current-password" required /></label>

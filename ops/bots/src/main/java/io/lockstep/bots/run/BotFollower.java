@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.codecs.BotNote;
 import io.lockstep.codecs.log.DecisionEnd;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.observer.Observer;
@@ -8,6 +9,7 @@ import io.lockstep.python.BotEvents;
 import io.lockstep.python.BotException;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotResponse;
+import io.lockstep.python.BotSpec;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -20,6 +22,7 @@ import io.lockstep.statemachine.engine.portfolio.TradeRules;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.venue.LeverageDesk;
 import io.lockstep.statemachine.wire.EngineHost;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class BotFollower implements Observer.Listener {
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The parameters are repeated for readers that start from a later snapshot. */
+    private static final long PARAMETERS_NS = TimeUnit.HOURS.toNanos(1);
 
     /** The surroundings of a follower. */
     interface Host {
@@ -63,6 +69,7 @@ final class BotFollower implements Observer.Listener {
     private long entryPosition;
     private long entryTimeNs;
     private long heartbeatDueNs;
+    private long parametersDueNs;
     private boolean isCaughtUp;
     private boolean hasResponded;
     private boolean hasReportedNoSelection;
@@ -102,6 +109,7 @@ final class BotFollower implements Observer.Listener {
         collector = new DecisionCollector(definition.shardIds(), host::print);
         processedPosition = grant.position();
         heartbeatDueNs = host.nanoTime();
+        parametersDueNs = heartbeatDueNs;
     }
 
     /** Whether the strategy has never been started. Completes when the replica has reached this process's lease. */
@@ -270,8 +278,21 @@ final class BotFollower implements Observer.Listener {
         processedPosition = Math.max(processedPosition, entryPosition);
         if (collector.intentCount() > 0 || isHeartbeatDue) {
             heartbeatDueNs = host.nanoTime() + HEARTBEAT_NS;
-            host.send(collector.take(processedPosition, entryTimeNs, DecisionEnd.COMMIT));
+            host.send(withParametersIfDue(collector.take(processedPosition, entryTimeNs, DecisionEnd.COMMIT)));
         }
+    }
+
+    /** Never with intents, whose own reasons must be in the decision's last message. */
+    private Decision withParametersIfDue(Decision decision) {
+        if (!decision.intents().isEmpty() || host.nanoTime() - parametersDueNs < 0) {
+            return decision;
+        }
+        parametersDueNs = host.nanoTime() + PARAMETERS_NS;
+        final List<String> assignments = new ArrayList<>();
+        for (final BotSpec.Param param : python.spec().params()) {
+            assignments.add(param.name() + "=" + param.text(params.getOrDefault(assignments.size(), param.initial())));
+        }
+        return decision.with(BotNote.PARAMETER, assignments);
     }
 
     /**
@@ -281,7 +302,8 @@ final class BotFollower implements Observer.Listener {
     private synchronized void onPythonFailed(BotException failure) {
         final boolean isBotsError = failure.getCause() == null;
         if (isBotsError && !hasEnded) {
-            host.send(collector.takeWithoutIntents(entryPosition, entryTimeNs, DecisionEnd.FAULT));
+            host.send(withParametersIfDue(collector.takeWithoutIntents(entryPosition, entryTimeNs, DecisionEnd.FAULT))
+                    .with(BotNote.ERROR, List.of(String.valueOf(failure.getMessage()))));
         }
         hasEnded |= isBotsError || !host.isStopping();
         host.stop(new BotStopped(

@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.codecs.BotNote;
 import io.lockstep.codecs.log.BotDecisionEncoder;
 import io.lockstep.codecs.log.BotRestriction;
 import io.lockstep.codecs.log.DecisionEnd;
@@ -7,6 +8,7 @@ import io.lockstep.codecs.log.GroupSizeEncodingEncoder;
 import io.lockstep.codecs.log.IntentKind;
 import io.lockstep.codecs.log.MessageHeaderEncoder;
 import io.lockstep.process.log.LogWriter;
+import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.bot.BotCheckpoint;
 import io.lockstep.statemachine.engine.bot.DecisionPart;
 import java.nio.ByteBuffer;
@@ -48,6 +50,12 @@ record Decision(
             - BotDecisionEncoder.BLOCK_LENGTH
             - GROUPS * GroupSizeEncodingEncoder.ENCODED_LENGTH;
 
+    Decision with(BotNote note, List<String> texts) {
+        final List<Reason> all = new ArrayList<>(reasons);
+        texts.forEach(text -> note.labels(text).forEach(label -> all.add(new Reason(Shard.NONE, label, null))));
+        return new Decision(position, eventTimeNs, intents, all, checkpoint, end, restriction);
+    }
+
     /** Splits it into messages that each fit a frame of the log, with consecutive sequence numbers. */
     List<DirectBuffer> encode(int strategyId, long epoch, long firstSequence) {
         final Deque<Intent> intentsLeft = new ArrayDeque<>(intents);
@@ -85,8 +93,8 @@ record Decision(
         final int reasonLength = BotDecisionEncoder.ReasonsEncoder.sbeBlockLength();
         final int intentCount = Math.min(intents.size(), ROOM / intentLength);
         final int wordCount = Math.min(words.remaining(), (ROOM - intentCount * intentLength) / Long.BYTES);
-        final int reasonCount =
-                Math.min(reasons.size(), (ROOM - intentCount * intentLength - wordCount * Long.BYTES) / reasonLength);
+        final int reasonCount = fitting(
+                List.copyOf(reasons), (ROOM - intentCount * intentLength - wordCount * Long.BYTES) / reasonLength);
         final BotDecisionEncoder.IntentsEncoder intentGroup = message.intentsCount(intentCount);
         for (int i = 0; i < intentCount; i++) {
             final Intent intent = intents.remove();
@@ -112,6 +120,15 @@ record Decision(
         for (int i = 0; i < wordCount; i++) {
             wordGroup.next().word(words.get());
         }
+    }
+
+    /** The number of reasons for a message. A note is never split. */
+    private static int fitting(List<Reason> reasons, int room) {
+        int count = Math.min(reasons.size(), room);
+        while (count > 0 && count < reasons.size() && reasons.get(count).label().indexOf(BotNote.CONTINUATION) == 0) {
+            count--;
+        }
+        return count;
     }
 
     /** As many whole characters as fit. */

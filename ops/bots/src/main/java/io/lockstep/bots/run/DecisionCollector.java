@@ -1,5 +1,6 @@
 package io.lockstep.bots.run;
 
+import io.lockstep.codecs.BotNote;
 import io.lockstep.codecs.ReasonText;
 import io.lockstep.codecs.log.BotRestriction;
 import io.lockstep.codecs.log.DecisionEnd;
@@ -164,8 +165,14 @@ final class DecisionCollector implements BotIntents {
             reasons.clear();
         }
         if (reasons.size() < MAX_REASONS) {
-            reasons.add(new Decision.Reason(leg == NO_LEG ? Shard.NONE : shardIds.get(leg), label, value));
+            reasons.add(
+                    new Decision.Reason(leg == NO_LEG ? Shard.NONE : shardIds.get(leg), withoutMarker(label), value));
         }
+    }
+
+    /** A bot's own text must not pass for a note of its host. */
+    private static String withoutMarker(String label) {
+        return !label.isEmpty() && BotNote.isMarker(label.charAt(0)) ? ReasonText.oneLine(label) : label;
     }
 
     @Override

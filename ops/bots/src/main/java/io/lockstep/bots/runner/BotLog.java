@@ -51,8 +51,7 @@ final class BotLog {
     }
 
     synchronized void add(String text) {
-        final long lastMicros = latest.isEmpty() ? 0 : latest.getLast().timeMicros();
-        final BotLogLine line = new BotLogLine(Math.max(lastMicros + 1, ProcessClock.epochNs() / 1_000), text);
+        final BotLogLine line = new BotLogLine(Math.max(lastMicros() + 1, ProcessClock.epochNs() / 1_000), text);
         latest.add(line);
         if (latest.size() > BotLogLine.KEPT) {
             latest.removeFirst();
@@ -91,6 +90,11 @@ final class BotLog {
             }
         }
         return lines;
+    }
+
+    /** The time of the last line; 0 if there is none. */
+    synchronized long lastMicros() {
+        return latest.isEmpty() ? 0 : latest.getLast().timeMicros();
     }
 
     /** An upper bound: escaping at most triples a character's UTF-8 bytes. */

@@ -1,5 +1,6 @@
 package io.lockstep.bots.runner;
 
+import io.lockstep.edge.bots.BotLogLine;
 import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ final class ChildProcess implements Child {
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int SIGNAL_BASE = 128;
+    private static final String ERROR_PREFIX = "lockstep bot run: ";
 
     private final Thread thread;
     private volatile @Nullable Process process;
@@ -30,19 +32,32 @@ final class ChildProcess implements Child {
 
     private String run(Callable<ProcessBuilder> preparation, Path pidFile, BotLog log) {
         try {
+            final long startMicros = log.lastMicros();
             final Process started = start(preparation.call(), pidFile);
             final Thread reader =
                     Thread.ofPlatform().daemon().start(() -> log.copy(started.inputReader(StandardCharsets.UTF_8)));
             final int code = started.waitFor();
             reader.join(OUTPUT_TIMEOUT);
             Files.deleteIfExists(pidFile);
-            return code > SIGNAL_BASE ? "ended by signal " + (code - SIGNAL_BASE) : "exit code " + code;
+            return code > SIGNAL_BASE
+                    ? "ended by signal " + (code - SIGNAL_BASE)
+                    : "exit code " + code + lastError(log, startMicros);
         } catch (Exception e) {
             kill();
             return e.getClass() == IOException.class || e.getCause() instanceof IOException
                     ? String.valueOf(e.getMessage())
                     : e.toString();
         }
+    }
+
+    /** A colon and the error with which the bot's host has ended; empty if it printed none. */
+    private static String lastError(BotLog log, long afterMicros) {
+        return log.after(afterMicros, Integer.MAX_VALUE).reversed().stream()
+                .map(BotLogLine::text)
+                .filter(text -> text.startsWith(ERROR_PREFIX))
+                .findFirst()
+                .map(text -> ": " + text.substring(ERROR_PREFIX.length()))
+                .orElse("");
     }
 
     private synchronized Process start(ProcessBuilder builder, Path pidFile) throws IOException {

@@ -2,6 +2,7 @@ package io.lockstep.bots.runner;
 
 import io.lockstep.bots.supervisor.EdgeClient;
 import io.lockstep.edge.bots.BotInfo;
+import io.lockstep.edge.bots.BotLogEndpoint;
 import io.lockstep.edge.bots.RunnerReport;
 import io.lockstep.process.WorkLoop;
 import io.lockstep.process.net.Route;
@@ -70,13 +71,16 @@ final class Runner implements WorkLoop.Worker {
             supervisor = new Supervisor(launcher::launch, launcher::folder);
             final CollectorRegistry metrics = new CollectorRegistry();
             metrics.register(new Metrics());
-            own(new StatusServer(
-                            config.httpHost(),
-                            config.httpPort(),
-                            metrics,
-                            () -> new Status(name, problem, supervisor.states()),
-                            () -> problem.isEmpty()))
-                    .warnOf(this::warnings);
+            final StatusServer server = own(new StatusServer(
+                    config.httpHost(),
+                    config.httpPort(),
+                    metrics,
+                    () -> new Status(name, problem, supervisor.states()),
+                    () -> problem.isEmpty()));
+            server.warnOf(this::warnings);
+            if (config.isListed()) {
+                server.route(BotLogEndpoint.ROUTE, new BotLogEndpoint(config.principals(), supervisor::log));
+            }
         } catch (IOException | RuntimeException e) {
             CloseHelper.quietCloseAll(resources);
             throw e;

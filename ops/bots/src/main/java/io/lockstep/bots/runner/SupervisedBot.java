@@ -90,7 +90,9 @@ final class SupervisedBot implements ProcessSupervisor.Child {
             final String exit = String.valueOf(Objects.requireNonNull(child).exit());
             restarts++;
             failure = exit.substring(0, Math.min(MAX_FAILURE_LENGTH, exit.length()));
-            log.accept("failed: " + exit + "; restarting in " + delay.toSeconds() + " s");
+            // The bot's own error is already in the log.
+            log.accept("failed: " + exit.replaceFirst("^(exit code \\d+): .*", "$1") + "; restarting in "
+                    + delay.toSeconds() + " s");
         }
         child = null;
         isStopping = false;

@@ -84,6 +84,12 @@ final class Supervisor {
         return bots;
     }
 
+    /** A bot's lines after a time, oldest first. */
+    synchronized List<BotLogLine> log(String bot, long afterMicros) {
+        final Entry entry = entries.get(bot);
+        return entry == null ? List.of() : entry.log().after(afterMicros, Integer.MAX_VALUE);
+    }
+
     /** The edge has accepted this report. */
     synchronized void onResponse(List<RunnerReport.Bot> report, Assignments response) {
         if (!response.edgeInstance().equals(edgeInstance)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.Python;
+import io.lockstep.statemachine.engine.bot.BotFault;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ final class BotFollowerTest {
                     if self.state["quotes"] % 3 == 0:
                         lots = self.state["quotes"]
                         self.buy_limit(quote.symbol, Decimal(lots) / 100_000, 99, because={"é" * 40: lots})
-                    assert self.state["quotes"] != self.fail_at
+                    assert self.state["quotes"] != self.fail_at, "é ü " * 30 + "end"
             """;
 
     private final TestLog log = new TestLog();
@@ -152,6 +153,9 @@ final class BotFollowerTest {
         assertThat(first.end.join().exitCode()).isEqualTo(BotStopped.BOT_ERROR);
         assertThat(first.end.join()).hasMessageContaining("counter.py:17: AssertionError");
         assertThat(log.slot().state()).isEqualTo(StrategyState.FAULTED);
+        assertThat(log.slot().lastFault())
+                .isInstanceOf(BotFault.class)
+                .hasMessageEndingWith("counter.py:17: AssertionError: " + "é ü ".repeat(30) + "end");
         assertThat(log.orders).containsExactly(1_000L, 3L);
 
         final BotCopy second = startBot(0);

@@ -68,6 +68,17 @@ final class ChildProcessTest {
     }
 
     @Test
+    void shouldNameOnlyTheErrorOfThisRun() {
+        final Child failed =
+                start("echo 'lockstep bot run: bot.py:3: NameError'; echo '  bot.py:3, in on_bar'; exit 1");
+        await(() -> failed.exit() != null);
+        assertThat(failed.exit()).isEqualTo("exit code 1: bot.py:3: NameError");
+        final Child silent = start("exit 4");
+        await(() -> silent.exit() != null);
+        assertThat(silent.exit()).isEqualTo("exit code 4");
+    }
+
+    @Test
     void shouldReportAFailedPreparation() {
         final Child child = new ChildProcess(
                 () -> {

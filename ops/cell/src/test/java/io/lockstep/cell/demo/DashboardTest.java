@@ -189,7 +189,7 @@ final class DashboardTest {
 
     private static void shouldManageATrade(Dashboard you) throws IOException {
         you.go("overview");
-        you.awaitText("Cumulative PnL");
+        you.awaitText("Account value in USDT");
         you.awaitText("Money at risk");
         you.look("overview");
         final TraderTasks tasks = new TraderTasks(you, 1280, 800);
@@ -200,18 +200,18 @@ final class DashboardTest {
     private static void shouldSetAParameter(Dashboard you) throws IOException {
         you.go("strategies");
         final String spread = "document.querySelector('button[aria-label^=\"halfSpreadPpm: ";
-        you.await(spread + "20 \"]')");
-        you.ask(spread + "20 \"]').click()");
+        you.await(spread + "0.002 %\"]')");
+        you.ask(spread + "0.002 %\"]').click()");
         you.await("document.querySelector('input[name=value]')");
-        you.page().write("value", "25");
+        you.page().write("value", "0.0025");
         // People take their time and look at other things, and the page is drawn anew meanwhile.
         you.ask("document.querySelector('button.halt').focus()");
         you.ask("new MutationObserver(() => window.isRedrawn = true)"
                 + ".observe(document.body, { subtree: true, childList: true, characterData: true }) ?? ''");
-        you.await("window.isRedrawn && document.querySelector('input[name=value]').value === '25'"
+        you.await("window.isRedrawn && document.querySelector('input[name=value]').value === '0.0025'"
                 + " && document.activeElement.className === 'halt'");
         you.click("Set");
-        you.await(spread + "25 \"]')");
+        you.await(spread + "0.0025 %\"]')");
         you.await("document.activeElement.className === 'value'");
         you.look("strategies");
     }

@@ -272,7 +272,7 @@ final class TraderTasks {
         you.fill("amount", "0.002s");
         you.click("Add limit");
         you.await("document.querySelector('button[aria-label=\"Duplicate window of account " + (width > 1000 ? 0 : 1)
-                + ": 2 ms\"]')");
+                + ": 0.002 s\"]')");
         look("risk");
     }
 
@@ -283,15 +283,12 @@ final class TraderTasks {
         dismissNotifications();
         you.page().point(interval + "\"]", 1);
         you.awaitText("Minimum time between two reprices");
-        assertThat(you.ask("document.querySelector('[name=value]').value")).endsWith("ms");
+        assertThat(you.ask("document.querySelector('[name=value] + small').textContent"))
+                .isEqualTo("s");
         look("parameter");
-        you.fill("value", Integer.toString(width));
+        you.fill("value", width > 1000 ? "1.28" : "390ms");
         you.click("Set");
-        you.awaitText("must have a unit, but is " + width);
-        you.fill("value", width + "ms");
-        you.click("Set");
-        you.await(
-                "document.querySelector('" + interval + "\"]')?.textContent.replace(/\\s/g, '') === '" + width + "ms'");
+        you.await("document.querySelector('" + interval + width / 1000.0 + " s\"]')");
     }
 
     void shouldCreateAndRevokeAKey() throws IOException {

@@ -5,6 +5,8 @@ import io.lockstep.events.stream.EventContext;
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.bot.BotFault;
+import io.lockstep.statemachine.engine.bot.BotStrategy;
 import io.lockstep.statemachine.engine.ledger.Assets;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.protection.Backstop;
@@ -215,7 +217,7 @@ final class RiskConditions {
         return limit == RiskLimit.DAILY_LOSS_UNITS ? "daily loss" : "drawdown";
     }
 
-    /** Omits the exception's message, because reading it could run the strategy's own code. */
+    /** Omits a Java exception's message, because reading it could run the strategy's own code. */
     private Alert fault(StrategySlot strategy) {
         final RuntimeException thrown = strategy.lastFault();
         return new Alert(
@@ -224,10 +226,16 @@ final class RiskConditions {
                 Severity.CRITICAL,
                 labels.of(Scope.STRATEGY, strategy.strategyId()),
                 "Strategy " + strategy.name() + " has faulted",
-                (thrown == null
-                                ? "It was"
-                                : "It threw " + thrown.getClass().getName() + strategy.faultLocation() + " and was")
-                        + " stopped. Its positions stay open. The members' logs have the details.");
+                (thrown instanceof BotFault
+                                ? "It failed with " + thrown.getMessage() + ". It was"
+                                : thrown == null
+                                        ? "It was"
+                                        : "It threw " + thrown.getClass().getName() + strategy.faultLocation()
+                                                + " and was")
+                        + " stopped. Its positions stay open. "
+                        + (BotStrategy.of(strategy) == null
+                                ? "The members' logs have the details."
+                                : "Its page on the dashboard has its log."));
     }
 
     private Alert approval(PendingChange change) {

@@ -77,6 +77,15 @@ final class DecisionEvents implements SignalTrace {
     }
 
     @Override
+    public void onBotParameter(int strategyId, long epoch, String assignment) {
+        for (final StrategyTrace next : traces) {
+            if (next instanceof SignalTrace signals) {
+                signals.onBotParameter(strategyId, epoch, assignment);
+            }
+        }
+    }
+
+    @Override
     public void onLog(int strategyId, int shardId, String message) {
         for (final StrategyTrace next : traces) {
             next.onLog(strategyId, shardId, message);

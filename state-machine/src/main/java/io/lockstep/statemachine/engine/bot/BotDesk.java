@@ -100,7 +100,7 @@ public final class BotDesk {
             fault(slot, e);
         }
         if (part.end() == DecisionEnd.FAULT) {
-            fault(slot, new IllegalStateException("the bot's code failed: see the output of its process"));
+            fault(slot, new BotFault(part.error()));
         }
         if (part.end() == DecisionEnd.RELEASE || part.end() == DecisionEnd.FAULT) {
             bot.goOffline();

@@ -44,4 +44,7 @@ public interface DecisionPart {
 
     /** Passes the bot's signals and log lines to the trace of a replay. */
     void explainTo(StrategyTrace trace);
+
+    /** The error behind {@link DecisionEnd#FAULT}, for alerts only; empty if the message has none. */
+    String error();
 }

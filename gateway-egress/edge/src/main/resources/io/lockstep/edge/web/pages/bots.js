@@ -1,9 +1,11 @@
 // @ts-check
 import { confirmed } from '../dialogs.js';
-import { clock, sum, words } from '../format.js';
+import { clock, words } from '../format.js';
 import { html } from '../lib.js';
-import { cell, command, may } from '../live.js';
-import { Fetched, Panel, Profit, State } from '../parts.js';
+import { command, may } from '../live.js';
+import { Fetched, LogLines, Panel, State } from '../parts.js';
+import { StrategyPnl } from './results.js';
+import { Failure } from './strategy.js';
 
 export const channels = { profit: 1000 };
 
@@ -24,33 +26,24 @@ async function select({ name, isStarted }, version) {
   }
 }
 
-/** @param {{name: string}} props */
-function Pnl({ name }) {
-  const rows = (cell.figures.profit?.data ?? []).filter((row) => row.strategy === name);
-  const assets = [...new Set(rows.map((row) => row.asset))];
-  return assets.length === 0 ? '–' : assets.map((asset) => html`<div key=${asset}>
-    <${Profit} value=${sum(rows.filter((row) => row.asset === asset).map((row) => row.profit))} /> <small>${asset}</small></div>`);
-}
-
 /** @param {{bot: Api<'Bot'>, isChosen: boolean}} props */
 function Row({ bot, isChosen }) {
   const isHeld = bot.state === 'RUNNING' && bot.strategyState && bot.strategyState !== 'RUNNING';
   return html`<tr class=${isChosen ? 'chosen' : ''}>
     <td class="wrap"><a href="#bots/${bot.name}">${bot.name}</a></td>
     <td>${isHeld ? html`<${State} state="PAUSED" text="Strategy ${words(bot.strategyState ?? '').toLowerCase()}" />` : html`<${State} state=${bot.state} />`}</td>
-    <td class="num">${bot.version}</td><td class="wide">${bot.runner ?? '–'}</td><td class="num wide">${bot.restarts}</td>
-    <td class="num wide"><${Pnl} name=${bot.name} /></td>
+    <td class="num">${bot.version}</td><td class="wide">${bot.runner === 'all' ? 'every listed' : (bot.runner ?? '–')}</td><td class="num wide">${bot.restarts}</td>
+    <td class="num wide"><${StrategyPnl} strategy=${bot.name} /></td>
     <td class="num">${may('strategies') && (bot.isStarted
       ? html`<button class="small danger" onClick=${() => stop(bot)}>Stop</button>`
       : html`<button class="small primary" onClick=${() => start(bot)}>Start</button>`)}</td></tr>`;
 }
 
-/** The list is reversed in CSS, which keeps it scrolled to its newest line. @param {{bot: Api<'Bot'>}} props */
+/** @param {{bot: Api<'Bot'>}} props */
 function Log({ bot }) {
   const show = (/** @type {Api<'BotLogLine'>[] | undefined} */ lines, /** @type {Problem | undefined} */ problem) => html`
-    <${Panel} title="Log of ${bot.name}" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No runner has reported a line." class="w8">
-      ${bot.state === 'BACKOFF' && html`<p class="verdict bad" role="status">Last failure: ${bot.failure}</p>`}
-      <div class="log" tabindex="0"><div>${lines?.map((line) => html`<p key=${line.timeMicros}><time>${clock(line.timeMicros / 1000)}</time><span>${line.text}</span></p>`)}</div></div>
+    <${Panel} title="Log of ${bot.name}" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No runner has reported a line." class="w8"
+      actions=${html`<a href="#strategies/${bot.name}">Parameters and trades</a>`}><${Failure} bot=${bot} /><${LogLines} lines=${lines} />
     <//>`;
   return html`<${Fetched} path="/v1/bots/${bot.name}/logs?limit=300" every=${1000} show=${show} />`;
 }
@@ -64,7 +57,7 @@ function Versions({ bot }) {
 
 /** @param {Api<'Runner'>[] | undefined} runners @param {Problem | undefined} problem */
 const runnerList = (runners, problem) => html`
-  <${Panel} title="Runners" value=${runners} problem=${problem} isEmpty=${runners?.length === 0} why="No runner is connected. Start one with lockstep bot runner." class="w4">
+  <${Panel} title="Runners" value=${runners} problem=${problem} isEmpty=${runners?.length === 0} why="No runner is connected. Run lockstep up, or start one with lockstep bot runner." class="w4">
     <ul class="lines">${runners?.map((each) => html`<li key=${each.name}><span><b>${each.name}</b> <small>${each.address}</small></span>
       <span class="num">${each.bots} ${each.bots === 1 ? 'bot' : 'bots'}</span></li>`)}</ul><//>`;
 

@@ -13,7 +13,7 @@ const kill = (process) => command(`Kill the ${process}`, 'POST', '/v1/demo/kills
 function Latency({ hops }) {
   return html`<${Panel} title="Latency by hop" value=${hops} isEmpty=${hops?.every((each) => each.count === 0)} why="No orders yet." class="w7">
     <div class="scroll" tabindex="0"><table><thead><tr><th>Last 1 000 orders</th><th class="num">p50</th><th class="num">p99</th><th class="num">Max</th></tr></thead>
-      <tbody>${hops?.map((each) => html`<tr key=${each.hop}><td>${each.hop}</td><td class="num">${micros(each.p50Micros)}</td><td class="num">${micros(each.p99Micros)}</td><td class="num">${micros(each.maxMicros)}</td></tr>`)}</tbody>
+      <tbody>${hops?.filter((each) => each.count > 0).map((each) => html`<tr key=${each.hop}><td class="wrap">${each.hop}</td><td class="num">${micros(each.p50Micros)}</td><td class="num">${micros(each.p99Micros)}</td><td class="num">${micros(each.maxMicros)}</td></tr>`)}</tbody>
     </table></div><p class="dim">For the latency of a single order, click its ID and then Explain this order.</p>
   <//>`;
 }

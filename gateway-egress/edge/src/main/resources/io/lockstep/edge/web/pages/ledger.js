@@ -32,7 +32,7 @@ function grouped(rows, by) {
     open: sum(same.map((row) => row.open)),
     fees: sum(same.map((row) => row.fees)),
     funding: sum(same.map((row) => row.funding)),
-  }));
+  })).filter((row) => [row.closed, row.open, row.fees, row.funding].some((each) => sign(each) !== 0));
 }
 
 /** @param {{title: string, by: 'strategy' | 'shard' | 'day', rows: Api<'DailyPnl'>[] | undefined}} props */
@@ -52,7 +52,7 @@ function Earned({ title, by, rows }) {
 
 export function Page() {
   const rows = cell.figures.profit?.data;
-  const balances = cell.figures.balances?.data;
+  const balances = cell.figures.balances?.data.filter((each) => sign(each.balance) !== 0 || sign(each.difference) !== 0);
   const ledger = cell.figures.ledger?.data;
   const sums = Object.entries(ledger?.sums ?? {});
   const isBalanced = sums.every(([, units]) => sign(units) === 0);

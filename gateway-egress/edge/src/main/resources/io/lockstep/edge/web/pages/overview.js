@@ -9,9 +9,11 @@ import { StrategyState } from '../states.js';
 import { Steady } from '../steady.js';
 import { Hedges, NetPositions } from './hedges.js';
 import { Positions } from './positions.js';
-import { MoneyAtRisk } from './trades.js';
+import { StrategyPnl, WinRate } from './results.js';
+import { StrategyLink } from './strategy.js';
+import { MoneyAtRisk, OpenTrades } from './trades.js';
 
-export const channels = { fills: 0, events: 0, hedges: 1000, limits: 1000, 'net-positions': 1000, strategies: 1000, trades: 1000 };
+export const channels = { fills: 0, events: 0, hedges: 1000, limits: 1000, 'net-positions': 1000, performance: 1000, profit: 2000, strategies: 1000, trades: 1000 };
 
 /** @param {{profits: Api<'TotalPnl'>[]}} props */
 function Money({ profits }) {
@@ -22,41 +24,58 @@ function Money({ profits }) {
     (each) => html`
       <${Figure} label="PnL today" hint="${each.asset}, ${today(each)}" class="main"><${Profit} value=${each.today} /><//>
       <${Figure} label="Total PnL" hint="after fees and funding"><${Profit} value=${each.profit} /><//>
-      <${Figure} label="Drawdown" hint="Peak ${amount(each.peak)}">${amount(sum([each.peak, negated(each.profit)]))}<//>`,
+      <${Figure} label="Drawdown" hint="3-day peak ${amount(each.peak)}">${amount(sum([each.peak, negated(each.profit)]))}<//>`,
   );
 }
 
 /** Halts, outages and lost redundancy have their own banners on every page. */
 function Alerts() {
-  const titles = (inbox.content?.firing ?? []).filter((each) => each.severity === 'critical' && !['halt', 'cluster-lost', 'redundancy'].includes(each.topic)).map((each) => each.title);
-  return titles.length > 0 && html`<div class="banner" role="status"><b>${titles.slice(0, 3).join('. ')}.</b><a href="#inbox">All active alerts</a></div>`;
+  const alerts = (inbox.content?.firing ?? []).filter((each) => each.severity === 'critical' && !['halt', 'cluster-lost', 'redundancy'].includes(each.topic));
+  return alerts.length > 0 && html`<div class="banner" role="status"><b>${alerts.slice(0, 3).map((each) => each.title).join('. ')}.</b>
+    ${alerts.length === 1 && html`<span>${alerts[0].text}</span>`}<a href="#inbox">All active alerts</a></div>`;
 }
 
-const MAX_FLAT_MARKETS = 8;
-
-/** In a long list, markets without a trade would hide the others. @param {Api<'Position'>[]} all */
-const shown = (all) => (all.length > MAX_FLAT_MARKETS ? all.filter((each) => each.owners.length > 0) : all);
+function AccountValue() {
+  const value = cell.figures.performance?.data.value;
+  const missing = [...(value?.unpriced ?? []), ...(value?.unconfirmed ?? []).map((id) => `account ${id}`)];
+  const without = missing.length > 0 ? `, without ${missing.length > 3 ? `${missing.slice(0, 3).join(', ')} and more` : missing.join(', ')}` : '';
+  return html`<${Figure} label="Account value" class="lead" hint=${value ? value.asset + without : 'no balance reported yet'}>${amount(value?.total)}<//>`;
+}
 
 export function Page() {
   const summary = cell.figures.summary?.data;
   const strategies = cell.figures.strategies?.data;
-  const positions = shown(summary?.positions ?? []);
-  const asset = summary?.profit[0]?.asset ?? 'USDT';
+  const positions = summary?.positions.filter((each) => each.owners.length > 0) ?? [];
+  const newBots = summary?.headline.strategies.filter(({ name }) => !strategies?.some((each) => each.name === name)) ?? [];
+  const valueAsset = cell.figures.performance?.data.value?.asset;
+  const asset = summary?.profit[0]?.asset ?? valueAsset ?? 'USDT';
   return html`
     <${Alerts} />
-    <dl class="figures">
+    <dl class="figures daily">
+      <${AccountValue} />
       <${Money} profits=${summary?.profit ?? []} />
+      <${WinRate} />
       <${MoneyAtRisk} />
       <${Figure} label="Open orders" hint="including stops">${summary?.openOrders ?? '–'}<//>
-      <${Figure} label="Orders in doubt" hint="sent, status unknown" class=${summary?.inDoubt ? 'bad' : ''}>${summary?.inDoubt ?? '–'}<//>
+      ${Boolean(summary?.inDoubt) && html`<${Figure} label="Orders in doubt" hint="sent, status unknown" class="bad">${summary?.inDoubt}<//>`}
     </dl>
     <div class="grid">
-      <${Panel} title="Positions" value=${summary} isEmpty=${positions.length === 0} why=${summary?.positions.length ? 'No position is open.' : 'No market is configured. Run lockstep command apply.'}>
-        <${Positions} positions=${positions} limits=${cell.figures.limits?.data ?? []} />
-        <${NetPositions} />
+      <${PnlChart} asset=${asset} valueAsset=${valueAsset} />
+      <${Panel} title="Strategies" value=${strategies} isEmpty=${strategies?.length === 0 && newBots.length === 0} why="No strategy is defined." class="w4 stretch">
+        <ul class="lines short">${strategies?.map((each) => html`<li key=${each.name}>
+          <div><${StrategyLink} name=${each.name} /><br /><${StrategyState} strategy=${each} /></div><div><${StrategyPnl} strategy=${each.name} /></div></li>`)}
+          ${newBots.map(({ name }) => html`<li key=${name}><${StrategyLink} name=${name} /><${State} state="STARTING" text="Has not run yet" /></li>`)}</ul>
       <//>
+      <${OpenTrades} isPreview=${true} />
       <${Hedges} />
-      <${PnlChart} asset=${asset} />
+      ${summary?.positions.length === 0 && html`<${Panel} title="Positions" isEmpty=${true} why="No market is configured. Run lockstep apply." />`}
+      ${positions.length > 0 && html`<${Panel} title="Positions">
+        <${Positions} positions=${positions} limits=${cell.figures.limits?.data ?? []} />
+        ${new Set(positions.map((each) => each.coin)).size < positions.length && html`<${NetPositions} />`}
+      <//>`}
+      ${cell.events.fills.length > 0 && html`<${Panel} title="Latest fills">
+        <${Steady} rows=${cell.events.fills.slice(0, 6)} show=${(/** @type {Api<'Fill'>[]} */ fills) => html`<${Fills} fills=${fills} />`} />
+      <//>`}
       <${Panel} title="Cluster" value=${summary} class="w4">
         <ul class="lines">
           ${summary?.members.map((member) => html`<li key=${member.id}><b>Member ${member.id}</b><${State} state=${member.role} /></li>`)}
@@ -64,14 +83,8 @@ export function Page() {
             <${State} state=${each.gateway === undefined ? 'SILENT' : 'ACTIVE'} text=${each.gateway === undefined ? 'no gateway' : `gateway ${each.gateway}`} /></li>`)}
         </ul>
       <//>
-      <${Panel} title="Latest fills" value=${cell.told.has('fills') || undefined} isEmpty=${cell.events.fills.length === 0} why="No fills yet.">
-        <${Steady} rows=${cell.events.fills.slice(0, 10)} show=${(/** @type {Api<'Fill'>[]} */ fills) => html`<${Fills} fills=${fills} />`} />
-      <//>
-      <${Panel} title="Strategies" value=${strategies} isEmpty=${strategies?.length === 0} why="No strategy is defined." class="w4">
-        <ul class="lines">${strategies?.map((each) => html`<li key=${each.name}><b>${each.name}</b><${StrategyState} strategy=${each} /></li>`)}</ul>
-      <//>
       <${Panel} title="Events" value=${cell.told.has('events') || undefined} isEmpty=${cell.events.events.length === 0} why="No events yet." class="w8">
-        <${Happened} items=${cell.events.events} most=${9} />
+        <${Happened} items=${cell.events.events} most=${6} />
       <//>
     </div>`;
 }

@@ -4,13 +4,14 @@ import { confirmed } from '../dialogs.js';
 import { label, scopeName } from '../format.js';
 import { html } from '../lib.js';
 import { call, cell, changed, command, limitInCoins, limitUse, may } from '../live.js';
-import { Editable, Fetched, Panel, Select, Use } from '../parts.js';
+import { Editable, Fetched, Panel, Select, Switch, Use } from '../parts.js';
 import { ScopeState } from '../states.js';
+import { forApi, inPlainUnit, isUnlimited, readable, SWITCH_LIMITS } from '../units.js';
 
 export const channels = { limits: 500, 'trading-states': 500, changes: 500 };
 
-/** A demo's sign-in link for a second user, and the choices for a new limit. */
-const view = { link: '', scope: 'everything', limit: /** @type {Api<'RiskLimit'>} */ ('DAILY_LOSS_UNITS') };
+/** A demo's sign-in link for a second user, the shard whose limits are shown, and the choices for a new limit. */
+const view = { link: '', shard: '', scope: 'everything', limit: /** @type {Api<'RiskLimit'>} */ ('DAILY_LOSS_UNITS') };
 
 /** @param {{shard?: string, account?: string, strategy?: string}} row the scope that a row is about, as commands name it */
 export const scope = ({ shard, account, strategy }) => ({ shard, account, strategy });
@@ -28,11 +29,10 @@ function Changes() {
   const changes = cell.figures.changes?.data;
   const decide = (/** @type {Api<'Change'>} */ change, /** @type {'approve' | 'drop'} */ decision) =>
     command(`${decision === 'approve' ? 'Approve' : 'Reject'} change ${change.id}`, 'PUT', `/v1/changes/${change.id}`, { decision });
-  return html`<${Panel} title="Pending approval" value=${changes} isEmpty=${changes?.length === 0} class="w12"
-      why="No change is pending. One user can halt trading or tighten a limit; resuming or loosening needs ${cell.figures.summary?.data.singleOperator ? 'a confirmation' : 'four-eyes approval'}.">
+  return Boolean(changes?.length) && html`<${Panel} title="Pending approval" class="w12">
     <ul class="changes">${changes?.map(
       (change) => html`<li key=${change.id}>
-        <span><b>${change.text}</b><small>requested by ${change.askedBy}</small></span>
+        <span><b>${readable(change.text)}</b><small>requested by ${change.askedBy}</small></span>
         ${may('risk') && html`<button class="primary" disabled=${needsOther(change)}
             title=${needsOther(change) ? 'Another user must approve your own request' : ''}
             onClick=${() => decide(change, 'approve')}>Approve</button>
@@ -47,41 +47,57 @@ function Changes() {
   <//>`;
 }
 
+/** @param {string} meaning */
+const inWords = (meaning) => meaning.replace('1: ', 'when on, ').replace('; 0: ', '; when off, ').replace(/^./, (first) => first.toUpperCase());
+
 /** @param {{limit: Api<'LimitUsage'>}} props */
 function Limit({ limit }) {
   const what = `${label(limit.limit)} of ${scopeName(limit.scope)}`;
+  const isSwitch = SWITCH_LIMITS.has(limit.limit);
+  const removal = limit.limit.endsWith('_LOTS') ? { value: 'unlimited' } : { remove: true };
   const save = (/** @type {string} */ value) =>
-    command(what, 'PUT', '/v1/limits', { ...scope(limit), limit: limit.limit, ...(value === 'none' ? { remove: true } : { value }) });
-  return html`<li><span title=${limit.meaning}>${label(limit.limit)}</span>
-    ${limit.used !== undefined && html`<${Use} used=${limit.used} of=${limit.value} text="${limitUse(limit)} used" />`}
-    <${Editable} id="${limit.scope}/${limit.limit}" label=${what} value=${limit.value} unit=${limit.unit} mayEdit=${may('risk')} onSave=${save}
-      hint="${limit.limit}: ${limit.meaning}. Enter none to remove an optional limit." />
+    command(what, 'PUT', '/v1/limits', { ...scope(limit), limit: limit.limit, ...(/^(none|no limit)$/i.test(value) ? removal : { value }) },
+      isSwitch ? () => `${what}: ${value === '1' ? 'on' : 'off'}` : undefined);
+  return html`<li><span title="${limit.limit}. ${inWords(limit.meaning)}">${label(limit.limit)}</span>
+    ${limit.used !== undefined && !isUnlimited(limit.value) && html`<${Use} used=${limit.used} of=${limit.value} text="${limitUse(limit)} used" />`}
+    <${isSwitch ? Switch : Editable} id="${limit.scope}/${limit.limit}" label=${what} value=${limit.value} unit=${limit.unit} mayEdit=${may('risk')} onSave=${save}
+      hint="${inWords(limit.meaning)}.${isSwitch ? '' : ' Enter none to remove an optional limit.'}" />
     ${limitInCoins(limit) && html`<small>= ${limitInCoins(limit)}</small>`}</li>`;
 }
 
+/** With more shards, the user selects one. */
+const MAX_SHOWN_SHARDS = 2;
+
 /** @param {{limits: Api<'LimitUsage'>[]}} props a panel for each scope that has limits */
 function Limits({ limits }) {
-  return [...new Set(limits.map((each) => each.scope))].map((name) => html`<${Panel} key=${name} title="Limits of ${scopeName(name)}" class="w4 card">
-    <ul class="lines limits">${limits.filter((each) => each.scope === name).map((each) => html`<${Limit} key=${each.limit} limit=${each} />`)}</ul>
-  <//>`);
+  const shards = [...new Set(limits.flatMap((each) => each.shard ?? []))];
+  const chosen = shards.length > MAX_SHOWN_SHARDS && (shards.find((each) => each === view.shard) ?? shards[0]);
+  const choice = html`<${Select} label="Market" name="shard" value=${chosen} options=${shards.map((each) => [each, scopeName(each)])} onChoose=${(/** @type {string} */ to) => (view.shard = to)} />`;
+  return [...new Set(limits.filter((each) => !chosen || !each.shard || each.shard === chosen).map((each) => each.scope))].map(
+    (name) => html`<${Panel} key=${name === chosen ? 'chosen' : name} title=${name === chosen ? 'Limits' : `Limits of ${scopeName(name)}`} class="${chosen ? 'w6' : 'w4'} card" actions=${name === chosen && choice}>
+      <ul class="lines limits">${limits.filter((each) => each.scope === name).map((each) => html`<${Limit} key=${each.limit} limit=${each} />`)}</ul>
+    <//>`);
 }
 
 /** @param {{scopes: Api<'ScopeState'>[], types: Api<'LimitType'>[]}} props */
 function NewLimit({ scopes, types }) {
   const type = types.find((each) => each.limit === view.limit);
+  const { unit } = inPlainUnit('', type?.unit ?? '');
+  const isSwitch = SWITCH_LIMITS.has(view.limit);
   const add = async (/** @type {FormEvent} */ event) => {
     event.preventDefault();
     const field = event.target.amount;
     const target = scope(scopes.find((each) => each.scope === view.scope) ?? scopes[0]);
-    const { data } = await command(`${label(view.limit)} of ${scopeName(view.scope)}`, 'PUT', '/v1/limits', { ...target, limit: view.limit, value: field.value.trim() });
-    field.value = data ? '' : field.value;
+    const { data } = await command(`${label(view.limit)} of ${scopeName(view.scope)}`, 'PUT', '/v1/limits', { ...target, limit: view.limit, value: forApi(field.value.trim(), unit) });
+    field.value = data && !isSwitch ? '' : field.value;
   };
   return html`<${Panel} title="Add a limit"><form class="ticket filters" onSubmit=${add}>
       <${Select} label="Scope" name="scope" value=${view.scope} options=${scopes.map((each) => [each.scope, scopeName(each.scope)])} onChoose=${(/** @type {string} */ to) => (view.scope = to)} />
       <${Select} label="Limit" name="limit" value=${view.limit} options=${types.map((each) => [each.limit, label(each.limit)])} onChoose=${(/** @type {Api<'RiskLimit'>} */ to) => (view.limit = to)} />
-      <label>Value<span><input name="amount" required autocomplete="off" /><small>${type?.unit}</small></span></label>
+      <label>Value${isSwitch ? html`<select name="amount"><option value="1">On</option><option value="0">Off</option></select>`
+        : html`<span><input name="amount" required autocomplete="off" /><small>${unit}</small></span>`}</label>
       <button class="primary">Add limit</button>
-    </form><small>${view.limit}: ${type?.meaning}. Enter ${type?.accepts}.</small><//>`;
+    </form><small>${inWords(type?.meaning ?? '')}.${!isSwitch && ` Enter ${unit === '%' ? 'a percentage' : type?.accepts}.`}</small><//>`;
 }
 
 /** @param {Api<'ScopeState'>} row */
@@ -102,25 +118,33 @@ async function kill(row) {
   }
 }
 
-export function Page() {
-  const states = cell.figures['trading-states']?.data;
-  const limits = cell.figures.limits?.data;
+/** @param {{rows: Api<'ScopeState'>[]}} props */
+function States({ rows }) {
   const resume = (/** @type {Api<'ScopeState'>} */ row) => command(`Resume ${scopeName(row.scope)}`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'ACTIVE' });
   const reduce = (/** @type {Api<'ScopeState'>} */ row) =>
     command(`Make ${scopeName(row.scope)} reduce-only`, 'PUT', '/v1/trading-states', { ...scope(row), state: 'REDUCING' });
+  return html`<ul class="lines columns">${rows.map(
+    (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
+      ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
+      ${row.state === 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => reduce(row)}>Reduce-only</button>`}
+      ${row.state !== 'HALTED' && may('halt') && html`<button class="small" onClick=${() => halt(row)}>Halt</button>`}
+      ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => kill(row)}>Kill</button>`}</span></li>`,
+  )}</ul>`;
+}
+
+export function Page() {
+  const states = cell.figures['trading-states']?.data;
+  const limits = cell.figures.limits?.data;
+  const quiet = states?.filter((row) => (row.shard || row.account) && row.state === 'ACTIVE') ?? [];
   return html`<div class="grid">
     <${Changes} />
     <${Panel} title="Trading states" value=${states} class="w12">
-      <ul class="lines columns">${states?.map(
-        (row) => html`<li key=${row.scope}><b>${scopeName(row.scope)}</b><span class="row"><${ScopeState} row=${row} />
-          ${row.state !== 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => resume(row)}>Resume</button>`}
-          ${row.state === 'ACTIVE' && may('risk') && html`<button class="small" onClick=${() => reduce(row)}>Reduce-only</button>`}
-          ${row.state !== 'HALTED' && may('halt') && html`<button class="small" onClick=${() => halt(row)}>Halt</button>`}
-          ${row.state !== 'HALTED' && may('halt') && html`<button class="small danger" onClick=${() => kill(row)}>Kill</button>`}</span></li>`,
-      )}</ul>
+      <${States} rows=${states?.filter((row) => !quiet.includes(row))} />
+      ${quiet.length > 0 && html`<details><summary class="dim">${quiet.length} accounts and markets</summary><${States} rows=${quiet} /></details>`}
+      <small>One user can halt trading or tighten a limit; resuming or loosening needs ${cell.figures.summary?.data.singleOperator ? 'a confirmation' : 'four-eyes approval'}.</small>
     <//>
+    ${limits?.length ? html`<${Limits} limits=${limits} />` : html`<${Panel} title="Limits" value=${limits} isEmpty=${true} why="No limits are set, so all orders are rejected." />`}
     ${may('risk') && html`<${Fetched} path="/v1/limit-types" isLast=${Boolean} show=${(/** @type {Api<'LimitType'>[] | undefined} */ types) =>
       types && states && html`<${NewLimit} scopes=${states} types=${types} />`} />`}
-    ${limits?.length ? html`<${Limits} limits=${limits} />` : html`<${Panel} title="Limits" value=${limits} isEmpty=${true} why="No limits are set, so all orders are rejected." />`}
   </div>`;
 }

@@ -1,68 +1,45 @@
 // @ts-check
-import { label, scopeName, sum, words } from '../format.js';
 import { html } from '../lib.js';
-import { cell, command, may } from '../live.js';
-import { Editable, Panel, Profit } from '../parts.js';
+import { cell } from '../live.js';
+import { Fetched, Panel, State } from '../parts.js';
 import { StrategyState } from '../states.js';
+import { StrategyPnl } from './results.js';
+import { Controls, Failure, isBot, Markets, Parameters, pathOf, StrategyLink, StrategyPage } from './strategy.js';
 
-export const channels = { strategies: 500, profit: 1000 };
+export const channels = { strategies: 500, performance: 2000, profit: 1000, trades: 1000 };
 
-/** @type {Record<Api<'StrategyState'>, Api<'ControlStrategy'>['action'][]>} the actions that each state permits */
-const ACTIONS = {
-  STOPPED: ['START'],
-  FAULTED: ['START'],
-  RUNNING: ['PAUSE', 'GRACEFUL_EXIT', 'STOP'],
-  PAUSED: ['RESUME', 'STOP'],
-  EXITING: ['FORCE_EXIT', 'STOP'],
-};
-
-const MAX_NAMED_SHARDS = 2;
-
-/** @type {Record<string, string>} */
-const NAMES = { GRACEFUL_EXIT: 'Close and stop', FORCE_EXIT: 'Close at market' };
-
-/** @param {{strategy: Api<'Strategy'>, parameter: Api<'StrategyParameter'>}} props */
-function Parameter({ strategy, parameter }) {
-  const { name, value, unit, usual, min, max, accepts, description } = parameter;
-  const range = max === undefined ? `at least ${min}` : `${min} to ${max}`;
-  const inBp = unit === 'ppm' ? `${value} ppm is ${Number(value) / 100} bp. ` : '';
-  const hint = `${description} ${inBp}Enter ${accepts}. Range: ${`${range} ${unit}`.trim()}. Default: ${`${usual} ${unit}`.trim()}.`;
-  const save = (/** @type {string} */ to) =>
-    command(`${name} of ${strategy.name}`, 'PUT', `/v1/strategies/${encodeURIComponent(strategy.name)}/parameters/${name}`, { value: to });
-  return html`<li key=${name}><span title="${name}. ${description}">${label(name)}</span>
-    <${Editable} id="${strategy.name}/${name}" label=${name} value=${value} unit=${unit} hint=${`${name}: ${hint}`} mayEdit=${may('strategies')} onSave=${save} /></li>`;
-}
-
-/** @param {{strategy: Api<'Strategy'>, rows: Api<'DailyPnl'>[]}} props */
-function Card({ strategy, rows }) {
-  const mine = rows.filter((row) => row.strategy === strategy.name);
-  const earned = [...new Set(mine.map((row) => row.asset))].map((asset) => ({
-    asset,
-    profit: sum(mine.filter((row) => row.asset === asset).map((row) => row.profit)),
-  }));
-  return html`<section class="panel w4 card">
-    <header><h2>${strategy.name}</h2><${StrategyState} strategy=${strategy} /></header>
-    ${(earned.length > 0 ? earned : [{ asset: 'no trades yet', profit: '0' }]).map(
-      ({ asset, profit }) => html`<p class="big" key=${asset}><${Profit} value=${profit} /> <small>${asset}</small></p>`,
-    )}
-    ${strategy.shards.length > MAX_NAMED_SHARDS
-      ? html`<details class="dim"><summary>${strategy.kind} on ${strategy.shards.length} shards</summary>${strategy.shards.map((each) => scopeName(each)).join('; ')}</details>`
-      : html`<p class="dim">${strategy.kind} on ${strategy.shards.map((each) => scopeName(each)).join(' and ')}</p>`}
-    <ul class="lines">${strategy.parameters.map((each) => html`<${Parameter} strategy=${strategy} parameter=${each} />`)}</ul>
-    ${may('strategies') && html`<footer>${(ACTIONS[strategy.state] ?? []).map(
-      (action) => html`<button class="small ${action === 'START' || action === 'RESUME' ? 'primary' : ''}" onClick=${() =>
-        command(`${NAMES[action] ?? words(action)} ${strategy.name}`, 'POST', `/v1/strategies/${encodeURIComponent(strategy.name)}/commands`, { action })}>
-        ${NAMES[action] ?? words(action)}</button>`,
-    )}</footer>`}
+/** @param {{strategy: Api<'Strategy'>, bot?: Api<'Bot'>}} props */
+function Card({ strategy, bot }) {
+  const show = (/** @type {Api<'StrategyDetails'> | undefined} */ details) => html`<section class="panel w4 card">
+    <header><h2><${StrategyLink} name=${strategy.name} /></h2><${StrategyState} strategy=${strategy} /></header>
+    <${Failure} details=${details} bot=${bot} />
+    <div class="big"><${StrategyPnl} strategy=${strategy.name} /></div>
+    <${Markets} strategy=${strategy} />
+    <${Parameters} strategy=${strategy} details=${details} />
+    <footer><${Controls} strategy=${strategy} /></footer>
   </section>`;
+  return isBot(strategy) || strategy.state === 'FAULTED' ? html`<${Fetched} path="${pathOf(strategy.name)}/details" show=${show} />` : show(undefined);
 }
 
-export function Page() {
-  const strategies = cell.figures.strategies?.data;
-  const rows = cell.figures.profit?.data ?? [];
-  if (!strategies?.length) {
-    return html`<${Panel} title="Strategies" value=${strategies} isEmpty=${true}
-      why="No strategy is defined. Define one in cell.conf, or create your own with lockstep strategy new." />`;
-  }
-  return html`<div class="grid">${strategies.map((each) => html`<${Card} key=${each.name} strategy=${each} rows=${rows} />`)}</div>`;
+/** A bot becomes a strategy when its process first registers. @param {Api<'Bot'>} bot */
+const newBotCard = (bot) => html`<section key=${bot.name} class="panel w4 card">
+  <header><h2><${StrategyLink} name=${bot.name} /></h2><${State} state=${bot.state} /></header><${Failure} bot=${bot} /><p class="dim">This Python bot has not run yet.</p></section>`;
+
+/** @param {{about?: string}} props the name of one strategy, as in a URL */
+export function Page({ about }) {
+  const show = (/** @type {Api<'Bot'>[] | undefined} */ bots) => {
+    const strategies = cell.figures.strategies?.data;
+    const botOf = (/** @type {string} */ name) => bots?.find((each) => each.name === name);
+    const all = [...(strategies ?? []), ...(bots ?? [])];
+    const name = all.find((each) => encodeURIComponent(each.name) === about)?.name;
+    if (!strategies || all.length === 0 || (about && !name)) {
+      return html`<${Panel} title="Strategies" value=${strategies} isEmpty=${true}
+        why=${about ? `There is no strategy named ${about}.` : 'No strategy is defined. Add one to lockstep.conf, and run lockstep apply.'} />`;
+    }
+    const shown = name ?? (all.every((each) => each.name === all[0].name) && all[0].name);
+    return shown ? html`<${StrategyPage} name=${shown} strategy=${strategies.find((each) => each.name === shown)} bot=${botOf(shown)} />`
+      : html`<div class="grid">${strategies.map((each) => html`<${Card} key=${each.name} strategy=${each} bot=${botOf(each.name)} />`)}
+        ${bots?.filter((each) => !each.strategyState).map(newBotCard)}</div>`;
+  };
+  return html`<${Fetched} path="/v1/bots" every=${2000} show=${show} />`;
 }

@@ -5,11 +5,13 @@ import { Component, html } from '../lib.js';
 import { cell, changed, isOld, may } from '../live.js';
 import { Fetched, Figure, Panel, Profit, Select, Since, State } from '../parts.js';
 import { Steady } from '../steady.js';
+import { closedCount, WinRate } from './results.js';
 import { TradeChart } from './trade-chart.js';
 
-export const channels = { trades: 1000 };
+export const channels = { performance: 2000, trades: 1000 };
 
 const PAGE_ROWS = 25;
+const PREVIEW_ROWS = 10;
 
 /** @type {{chart?: Api<'OpenTrade'> | Api<'ClosedTrade'>, cursors: string[], filter: Record<string, string>}} the cursors lead to the shown page of closed trades */
 const view = { cursors: [], filter: { shard: '', strategy: '' } };
@@ -42,9 +44,10 @@ export function MoneyAtRisk() {
 function Identity({ trade }) {
   const showChart = () => {
     show({ chart: trade });
+    location.hash = 'trades';
     scrollTo(0, 0);
   };
-  return html`<td class="name"><button class="link" title="Show the chart" onClick=${showChart}>${marketOf(trade.shard)}</button>
+  return html`<td class="name"><button class="link" title="Show the chart" onClick=${showChart}>${marketOf(trade.shard)}</button> ${trade.tag && html`<span class="tag" title="Entry tag">${trade.tag}</span>`}
       <small>${'isUnowned' in trade && trade.isUnowned ? html`<b class="down" title="Recovered from the exchange: assign or close it">Owner unknown</b>` : sourceOf(trade.strategy)}, account ${accountOf(trade.shard)}</small></td>
     <td data-label=${sign(trade.quantity) > 0 ? 'Long' : 'Short'}><span class="wide ${sign(trade.quantity) > 0 ? 'up' : 'down'}">${sign(trade.quantity) > 0 ? 'Long ' : 'Short '}</span>${exact(trade.coins.replace('-', ''))}
       <small>${trade.coin}${trade.opened && html`, ${'closed' in trade ? span(Date.parse(trade.closed) - Date.parse(trade.opened)) : html`<${Since} since=${trade.opened} />`}`}</small></td>`;
@@ -118,9 +121,30 @@ function closedTrades(rows, problem) {
     <button class="small" disabled=${view.cursors.length === 0} onClick=${() => show({ cursors: view.cursors.slice(0, -1) })}>Newer</button>
     <button class="small" disabled=${!last} onClick=${() => last && show({ cursors: [...view.cursors, last.at] })}>Older</button>`;
   return html`<${Panel} title="Closed trades" class="closed" value=${rows} problem=${problem} isEmpty=${rows?.length === 0} why=${isOld() ? 'No current data.' : 'No closed trades.'} actions=${actions}>
-    <${Steady} rows=${rows} show=${(/** @type {Api<'ClosedTradeEntry'>[]} */ held) => html`<div class="scroll" tabindex="0"><table class="trades">
-      <thead><tr><th>Market, owner</th><th>Size, duration</th>${['Entry', 'Exit', 'Net return', 'Exit reason'].map((name) => html`<th class="num">${name}</th>`)}<td></td></tr></thead>
-      <tbody>${held.map(closedRow)}</tbody></table></div>`} /><//>`;
+    <${Steady} rows=${rows} show=${closedTable} /><//>`;
+}
+
+/** @param {Api<'ClosedTradeEntry'>[]} rows */
+const closedTable = (rows) => html`<div class="scroll" tabindex="0"><table class="trades">
+  <thead><tr><th>Market, owner</th><th>Size, duration</th>${['Entry', 'Exit', 'Net return', 'Exit reason'].map((name) => html`<th class="num">${name}</th>`)}<td></td></tr></thead>
+  <tbody>${rows.map(closedRow)}</tbody></table></div>`;
+
+/** @param {{strategy: string}} props */
+export function LatestClosedTrades({ strategy }) {
+  const all = html`<a href="#trades" onClick=${() => show({ chart: undefined, cursors: [], filter: { shard: '', strategy } })}>All its closed trades</a>`;
+  const latest = (/** @type {Api<'ClosedTradeEntry'>[] | undefined} */ rows, /** @type {Problem | undefined} */ problem) => html`
+    <${Panel} title="Closed trades" value=${rows} problem=${problem} actions=${all}><${Steady} rows=${rows} show=${closedTable} /><//>`;
+  // The edge searches until it has found as many as are requested, which could be its whole history.
+  const count = Math.min(PREVIEW_ROWS, closedCount(strategy));
+  return count > 0 && html`<${Fetched} path="/v1/closed-trades?limit=${count}&strategy=${encodeURIComponent(strategy)}" show=${latest} />`;
+}
+
+/** @param {{strategy?: string, isPreview?: boolean}} props */
+export function OpenTrades({ strategy, isPreview = false }) {
+  const open = cell.figures.trades?.data.open.filter((each) => !strategy || each.strategy === strategy);
+  const isCut = isPreview && open !== undefined && open.length > PREVIEW_ROWS;
+  return html`<${Panel} title="Open trades" value=${open} isEmpty=${open?.length === 0} why=${isOld() ? 'No current data.' : 'No open trades.'}
+    actions=${isCut && html`<a href="#trades">All ${open.length} open trades</a>`}><${Steady} rows=${isCut ? open.slice(0, PREVIEW_ROWS) : open} current=${current} show=${openTable} /><//>`;
 }
 
 export function Page() {
@@ -128,10 +152,10 @@ export function Page() {
   const charted = view.chart && ('closed' in view.chart ? view.chart : (current(view.chart) ?? { ...view.chart, stop: undefined, target: undefined, backstop: undefined }));
   const query = new URLSearchParams(Object.entries({ ...view.filter, limit: String(PAGE_ROWS), before: view.cursors.at(-1) ?? '' }).filter(([, value]) => value));
   const unprotected = open?.filter((each) => !each.lossIfStopped).length;
-  return html`${!charted && html`<dl class="figures"><${Figure} label="Open trades" hint=${open && !isOld() && `${unprotected} unprotected`}>${open && !isOld() ? open.length : 'Unknown'}<//><${MoneyAtRisk} /></dl>`}
+  return html`${!charted && html`<dl class="figures"><${Figure} label="Open trades" hint=${open && !isOld() && `${unprotected} unprotected`}>${open && !isOld() ? open.length : 'Unknown'}<//><${MoneyAtRisk} /><${WinRate} /></dl>`}
     <div class="grid">
       ${charted && html`<${TradeChart} key=${keyOf(charted)} trade=${charted} onHide=${() => show({ chart: undefined })} />`}
-      <${Panel} title="Open trades" value=${open} isEmpty=${open?.length === 0} why=${isOld() ? 'No current data.' : 'No open trades.'}><${Steady} rows=${open} current=${current} show=${openTable} /><//>
+      <${OpenTrades} />
       <${Fetched} path="/v1/closed-trades?${query}" every=${2000} show=${closedTrades} />
     </div>`;
 }

@@ -4,6 +4,8 @@ import { clock, exact, label, micros } from '../format.js';
 import { html } from '../lib.js';
 import { inCoins } from '../live.js';
 import { Fetched, Panel, State } from '../parts.js';
+import { readable } from '../units.js';
+import { isBot, StrategyLink } from './strategy.js';
 
 export const channels = {};
 
@@ -16,9 +18,6 @@ const moment = (ns) => `${clock(ns / 1e6)}.${String(Math.floor(ns / 1e6) % 1000)
  * @param {number} value
  */
 const remembered = (name, value) => (name.endsWith('Ns') && value > 1e18 ? moment(value) : String(value));
-
-/** Ratios are shown in ppm too, as on the Strategies page. @param {string} text */
-const withPpm = (text) => text.replace(/^(-?[\d.]+) bp$/, (all, bp) => `${Number((Number(bp) * 100).toFixed(3))} ppm (${all})`);
 
 /** @param {{text: string}} props a step of the timeline, with a message to or from the exchange folded away */
 function Step({ text }) {
@@ -46,19 +45,19 @@ function Decider({ story }) {
   }
   const changed = strategy.variables.filter((each) => each.before !== each.after);
   return html`<${Panel} title="2 · Strategy decision" class="w4">
-    <p><b>${strategy.name}</b> <span class="dim">${strategy.kind}</span></p>
+    <p><${StrategyLink} name=${strategy.name} /> <span class="dim">${isBot(strategy) ? 'Python bot' : strategy.kind}</span></p>
     <ul class="lines">
-      ${strategy.because.map((each) => html`<li><span title=${each.name}>${label(each.name)}</span><span class=${each.isReached ? 'up' : 'dim'}>${withPpm(each.value)} <small>threshold ${withPpm(each.threshold)}</small></span></li>`)}
+      ${strategy.because.map((each) => html`<li><span title=${each.name}>${each.value ? label(each.name) : each.name}</span><span class=${each.isReached ? 'up' : 'dim'}>${readable(each.value)} ${each.threshold && html`<small>threshold ${readable(each.threshold)}</small>`}</span></li>`)}
       ${changed.slice(0, 8).map((each) => html`<li><span>${each.name}</span><span class="num">${remembered(each.name, each.before)} → ${remembered(each.name, each.after)}</span></li>`)}
     </ul>
-    <details><summary>Parameters</summary><ul class="lines">${Object.entries(strategy.parameters).map(([name, value]) => html`<li><span>${name}</span><span class="num">${withPpm(String(value))}</span></li>`)}</ul></details>
+    <details><summary>Parameters</summary><ul class="lines">${Object.entries(strategy.parameters).map(([name, value]) => html`<li><span>${label(name)}</span><span class="num">${readable(String(value))}</span></li>`)}</ul></details>
   <//>`;
 }
 
 /** @param {{story: Api<'Story'>}} props */
 function Checks({ story }) {
   const review = story.checks.at(-1);
-  return html`<${Panel} title="3 · Risk checks (${review?.checks.length ?? 0})" isEmpty=${!review} why="No risk checks have run yet." class="w4">
+  return html`<${Panel} title="3 · Risk checks" isEmpty=${!review} why="No risk checks have run yet." class="w4">
     <${CheckList} checks=${review?.checks} />
   <//>`;
 }
