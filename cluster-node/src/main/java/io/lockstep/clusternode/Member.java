@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.process.status.AnnouncedRestarts;
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
@@ -131,7 +132,8 @@ public final class Member implements AutoCloseable {
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
         statusServer.show(DeployedBots.ROUTE, _ -> StatusJson.write(state.deployedBots()));
-        statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader())));
+        statusServer.show(AnnouncedRestarts.ROUTE, _ -> StatusJson.write(AnnouncedRestarts.read(node.data().path())));
+statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader())));
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));

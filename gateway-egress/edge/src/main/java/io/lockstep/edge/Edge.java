@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.gatewayegress.observer.RestartWatch;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
@@ -116,7 +117,9 @@ public final class Edge implements AutoCloseable {
                     new Members(cell.config().cluster(), cell.config().gateways());
             final RedundancyWatch redundancy = new RedundancyWatch(cell.config().deployment());
             cell.history().inbox().watchRedundancy(redundancy::conditions);
-            resources.addAll(List.of(cell.desk(), members, redundancy));
+            final RestartWatch restarts = new RestartWatch(cell.config().cluster());
+cell.history().inbox().watchRestarts(restarts);
+resources.addAll(List.of(cell.desk(), members, redundancy, restarts));
             final Sections own =
                     new Sections(cell.history(), members, cell.config().mode(), redundancy::latest);
             sections.put(cell, own);

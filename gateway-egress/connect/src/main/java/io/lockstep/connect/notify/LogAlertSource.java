@@ -1,5 +1,6 @@
 package io.lockstep.connect.notify;
 
+import io.lockstep.gatewayegress.observer.RestartWatch;
 import io.lockstep.connect.runtime.CellLog;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.alerts.Alert;
@@ -46,6 +47,7 @@ final class LogAlertSource implements AlertSource {
     private final StatusPoller<ConnectorWatch.Peer> instances;
     private final ConnectorWatch connectors;
     private final RedundancyWatch redundancy;
+private final RestartWatch restarts;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("notify-source").daemon().factory());
     private volatile Set<Integer> disconnectedAccounts = Set.of();
@@ -61,6 +63,7 @@ final class LogAlertSource implements AlertSource {
     LogAlertSource(
             CellLog log, NotifySettings settings, Outbox outbox, ConnectorWatch connectors, @Nullable Path deployment) {
         redundancy = new RedundancyWatch(deployment);
+restarts = new RestartWatch(log.cluster());
         this.connectors = connectors;
         this.log = log;
         this.outbox = outbox;
@@ -149,6 +152,7 @@ final class LogAlertSource implements AlertSource {
                 });
         monitor.setExternal(accounts.addTo(disks.addTo(failingConnectors(now))));
         monitor.setRedundancy(redundancy::conditions);
+monitor.setPlanned(restarts);
         current = monitor;
         try {
             final LiveEventStream opened = log.openLive(start.streamStart(), NotifyConnector.NAME);
@@ -165,7 +169,7 @@ final class LogAlertSource implements AlertSource {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(stream, gateways, instances, redundancy);
+        CloseHelper.quietCloseAll(stream, gateways, instances, redundancy, restarts);
         threads.shutdownNow();
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.edge.inbox;
 
+import io.lockstep.events.alerts.PlannedOutages;
 import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.Event;
@@ -49,6 +50,7 @@ public final class Inbox implements EventListener {
     private record Row(MonitorState monitor, List<Entry> latest, List<Entry> firing) {}
 
     private UnaryOperator<List<Alert>> redundancy = UnaryOperator.identity();
+private PlannedOutages planned = PlannedOutages.NONE;
     private volatile AlertMonitor monitor = monitor(MonitorState.startingAt(Instant.EPOCH));
     private final Set<EventKind> kinds = monitor.kinds();
     private final ClusterWatch cluster = new ClusterWatch(Thresholds.DEFAULT.clusterTimeout(), null);
@@ -108,7 +110,10 @@ public final class Inbox implements EventListener {
         monitor.setRedundancy(source);
     }
 
-    public synchronized void checkCluster(Instant now) {
+    /** See {@link AlertMonitor#setPlanned}. */
+public synchronized void watchRestarts(PlannedOutages source) { planned = source; monitor.setPlanned(source); }
+
+public synchronized void checkCluster(Instant now) {
         final long timeNs = logTimeNs;
         cluster.setPositions(monitor.openPositions());
         add(cluster.check(now, timeNs, EpochNanos.toInstant(timeNs)));
@@ -152,6 +157,7 @@ public final class Inbox implements EventListener {
         final Row row = store.read("inbox", Row.class);
         final AlertMonitor restored = monitor(row.monitor);
         restored.setRedundancy(redundancy);
+restored.setPlanned(planned);
         restored.onStart(context);
         monitor = restored;
         logTimeNs = EpochNanos.of(row.monitor.time());

@@ -238,7 +238,10 @@ public final class AlertMonitor implements EventListener {
         redundancy = source;
     }
 
-    /** The latest positions, for {@link ClusterWatch#setPositions}. Any thread may call it. */
+    /** Makes the outage of a planned restart a warning at first. Any thread may call it. */
+public void setPlanned(PlannedOutages source) { tracker.setPlanned(source); }
+
+/** The latest positions, for {@link ClusterWatch#setPositions}. Any thread may call it. */
     public String openPositions() {
         return openPositions;
     }

@@ -20,9 +20,16 @@ final class AlertTracker {
     /** Allows for a backstop's replacement, also during a failover. */
     private static final Duration BACKSTOP_DELAY = Duration.ofSeconds(30);
 
-    private final Duration delay;
+    /** A planned restart explains an outage for this long. */
+private static final Duration RESTART_GRACE = Duration.ofMinutes(2);
+
+/** An outage that begins later after a restart has another cause. */
+private static final Duration RESTART_ONSET = Duration.ofMinutes(1);
+
+private final Duration delay;
     private final Map<String, MonitorState.Condition> conditions = new TreeMap<>();
     private final Map<String, Instant> recentEvents;
+private volatile PlannedOutages planned = PlannedOutages.NONE;
 
     AlertTracker(Duration delay, MonitorState restored) {
         this.delay = delay;
@@ -30,7 +37,9 @@ final class AlertTracker {
         recentEvents = new TreeMap<>(restored.recentEvents());
     }
 
-    boolean isFiring(String key) {
+    void setPlanned(PlannedOutages source) { planned = source; }
+
+boolean isFiring(String key) {
         final MonitorState.Condition condition = conditions.get(key);
         return condition != null && condition.fired();
     }
@@ -53,10 +62,14 @@ final class AlertTracker {
         final MonitorState.Condition known = conditions.get(seen.key());
         final Instant since = known == null ? now : known.since();
         final boolean hasFired = known != null && known.fired();
-        final Alert alert = known != null && known.alert().severity().isAtLeast(seen.severity())
-                ? seen.withSeverity(known.alert().severity())
-                : seen;
-        final boolean isSameTitle = known != null && known.alert().title().equals(seen.title());
+        final boolean wasCritical = known != null && hasFired && known.alert().severity() == Severity.CRITICAL;
+final Alert alert;
+if (seen.severity() == Severity.CRITICAL && !wasCritical && isPlanned(seen.topic(), since, now)) {
+alert = asPlanned(seen);
+} else {
+alert = known != null && known.alert().severity().isAtLeast(seen.severity()) ? seen.withSeverity(known.alert().severity()) : seen;
+}
+        final boolean isSameTitle = known != null && known.alert().title().equals(alert.title());
         final boolean fires = hasFired ? !isSameTitle : hasLasted(alert, since, now);
         if (fires) {
             out.add(alert.toNotification(Notification.Status.FIRING, now));
@@ -64,7 +77,18 @@ final class AlertTracker {
         conditions.put(alert.key(), new MonitorState.Condition(alert, since, hasFired || fires, null));
     }
 
-    private void onAbsent(Instant now, String key, String outcome, List<Notification> out) {
+    /** The grace counts from the start of the outage, so repeated restarts do not extend it. */
+private boolean isPlanned(Topic topic, Instant since, Instant now) {
+return now.isBefore(since.plus(RESTART_GRACE)) && planned.startsOf(topic).stream().anyMatch(start -> !now.isBefore(start) && since.isBefore(start.plus(RESTART_ONSET)));
+}
+
+/** Its title differs, so the original fires if the outage lasts. */
+private static Alert asPlanned(Alert alert) {
+return new Alert(alert.topic(), alert.subject(), Severity.WARNING, alert.scopes(), alert.title() + " during a planned restart",
+alert.text() + " This becomes critical if it lasts for " + RESTART_GRACE.toMinutes() + " minutes.");
+}
+
+private void onAbsent(Instant now, String key, String outcome, List<Notification> out) {
         final MonitorState.Condition known = Objects.requireNonNull(conditions.remove(key));
         if (!known.fired()) {
             return;

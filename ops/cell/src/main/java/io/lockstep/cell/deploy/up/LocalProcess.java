@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.up;
 
+import io.lockstep.process.status.AnnouncedRestarts;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.PlannedRestart;
@@ -74,12 +75,31 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
         }
     }
 
-    /** Makes a gateway keep its open orders at its next shutdown. */
-    public void announceRestart() throws IOException {
-        if (process.kind() != ProcessKind.GATEWAY || Files.notExists(deployment.dataDirOf(process))) {
-            return;
-        }
-        final Path marker = new PlannedRestart(deployment.dataDirOf(process)).marker();
+    /** Makes a gateway of this machine keep its open orders at its next shutdown, and marks the outage as planned. */
+public void announceRestart() throws IOException {
+if (process.isLocal() && process.kind() == ProcessKind.GATEWAY && !Files.notExists(deployment.dataDirOf(process))) {
+renew(new PlannedRestart(deployment.dataDirOf(process)).marker());
+}
+try {
+for (final DeployedProcess member : deployment.all(ProcessKind.MEMBER)) {
+if (member.isLocal() && !Files.notExists(deployment.dataDirOf(member))) {
+announceTo(deployment.dataDirOf(member));
+}
+}
+} catch (IOException _) {
+// Its alerts are then critical, which must not prevent the restart.
+}
+}
+
+private void announceTo(Path memberDir) throws IOException {
+for (final DeployedProcess each : deployment.processes()) {
+if (each.kind() != ProcessKind.MEMBER && each.host().equals(process.host()) && deployment.serviceOf(each).equals(deployment.serviceOf(process))) {
+renew(AnnouncedRestarts.marker(memberDir, each.kind()));
+}
+}
+}
+
+private void renew(Path marker) throws IOException {
         try {
             Files.deleteIfExists(marker);
             Files.createDirectory(marker);

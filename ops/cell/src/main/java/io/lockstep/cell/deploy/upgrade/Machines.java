@@ -34,7 +34,10 @@ final class Machines implements Platform {
     private static final Set<String> PRIVATE_SECTIONS =
             Set.of("node", "feed", "gateway", "edge", "risk", "connect", "calc", "offsite", "operator");
 
-    private final Deployment deployment;
+    /** These follow the notifiers, because a notifier of an older release takes a planned restart for a failure. */
+private static final Set<ProcessKind> LAST = Set.of(ProcessKind.VENUE, ProcessKind.RUNNER);
+
+private final Deployment deployment;
     private final ProcessProbe client;
     private final Shell shell;
     private final @Nullable String restartCommand;
@@ -61,7 +64,7 @@ final class Machines implements Platform {
                 .collect(Collectors.toCollection(HashSet::new));
         // A shared JVM restarts once, with the precautions of its most important process.
         deployment.processes().stream()
-                .sorted(Comparator.comparing(process -> Group.of(process.kind())))
+                .sorted(Comparator.comparing((DeployedProcess process) -> Group.of(process.kind())).thenComparing(process -> LAST.contains(process.kind())))
                 .forEachOrdered(process -> processes.put(
                         new Unit(process.name(), Group.of(process.kind()), outdated.remove(jvmOf(process))), process));
     }
@@ -145,9 +148,7 @@ final class Machines implements Platform {
         previousInstances.put(unit, client.info(process).map(ProcessInfo::instance));
         final LocalProcess local = new LocalProcess(deployment, process, shell);
         if (restartCommand != null) {
-            if (process.isLocal()) {
-                local.announceRestart();
-            }
+            local.announceRestart();
             shell.require(
                     List.of("env", "HOST=" + process.host(), "NAME=" + process.name(), "sh", "-c", restartCommand));
             return;
@@ -156,7 +157,8 @@ final class Machines implements Platform {
             if (process.isLocal()) {
                 local.restart(client);
             } else {
-                shell.require(ssh(process.host(), new Launcher(deployment).restart(process)));
+                local.announceRestart();
+shell.require(ssh(process.host(), new Launcher(deployment).restart(process)));
             }
         } catch (IOException e) {
             throw new IOException(

@@ -1,0 +1,66 @@
+package io.lockstep.gatewayegress.observer;
+
+import io.lockstep.events.alerts.PlannedOutages;
+import io.lockstep.events.alerts.Topic;
+import io.lockstep.process.HostPort;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.log.ClusterAddress;
+import io.lockstep.process.status.AnnouncedRestarts;
+import io.lockstep.process.status.StatusClient;
+import io.lockstep.process.status.StatusJson;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads the members' {@link AnnouncedRestarts} at the start, and then only during an outage. The alert's delay leaves time for the
+ * response; without one, the alert is critical. Thread-safe.
+ */
+public final class RestartWatch implements PlannedOutages, AutoCloseable {
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final Map<Topic, List<ProcessKind>> CAUSES = Map.of(
+        Topic.VENUE_DOWN, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY),
+        Topic.ORDER_IN_DOUBT, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY),
+        Topic.UNPROTECTED_POSITION, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY, ProcessKind.FEED),
+        Topic.BOT_DOWN, List.of(ProcessKind.RUNNER));
+
+    private final ClusterAddress cluster;
+    private final StatusClient http = new StatusClient(Duration.ofSeconds(3));
+    private final Map<HostPort, AnnouncedRestarts> byMember = new ConcurrentHashMap<>();
+    private volatile long requestedNs;
+
+    public RestartWatch(ClusterAddress cluster) {
+        this.cluster = cluster;
+        request();
+    }
+
+    private void request() {
+        requestedNs = System.nanoTime();
+        for (int id = 0; id < cluster.members().size(); id++) {
+            final HostPort member = HostPort.parse("members", cluster.status(id));
+            Thread.startVirtualThread(() -> http.page(member, AnnouncedRestarts.ROUTE)
+                .flatMap(json -> StatusJson.read(json, AnnouncedRestarts.class))
+                .ifPresent(restarts -> byMember.put(member, restarts)));
+        }
+    }
+
+    @Override
+    public List<Instant> startsOf(Topic topic) {
+        final List<ProcessKind> kinds = CAUSES.getOrDefault(topic, List.of());
+        if (!kinds.isEmpty() && System.nanoTime() - requestedNs > INTERVAL_NS) {
+            request();
+        }
+        return byMember.values().stream()
+            .flatMap(restarts -> kinds.stream().map(kind -> restarts.epochMs().get(kind.label())))
+            .filter(Objects::nonNull).map(Instant::ofEpochMilli).toList();
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}
