@@ -1,6 +1,5 @@
 package io.lockstep.clusternode;
 
-import io.lockstep.process.status.AnnouncedRestarts;
 import io.aeron.AeronCounters;
 import io.lockstep.clusternode.access.Attachments;
 import io.lockstep.clusternode.access.CodeStore;
@@ -26,16 +25,19 @@ import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.DurableLog;
 import io.lockstep.process.log.LogReaders;
 import io.lockstep.process.log.MemberFiles;
+import io.lockstep.process.status.AnnouncedRestarts;
 import io.lockstep.process.status.MemberStatus;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusServer;
 import io.lockstep.statemachine.engine.strategy.Quarantine;
+import io.lockstep.statemachine.headline.TradingStatus;
 import io.lockstep.strategies.KeptStrategies;
 import io.lockstep.strategies.StrategyFolder;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -132,8 +134,14 @@ public final class Member implements AutoCloseable {
                 .forEach(statusServer::route);
         statusServer.show(DurableLog.ROUTE, _ -> Long.toString(node.logSync().durablePosition()));
         statusServer.show(DeployedBots.ROUTE, _ -> StatusJson.write(state.deployedBots()));
-        statusServer.show(AnnouncedRestarts.ROUTE, _ -> StatusJson.write(AnnouncedRestarts.read(node.data().path())));
-statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader())));
+        statusServer.show(
+                AnnouncedRestarts.ROUTE,
+                _ -> StatusJson.write(AnnouncedRestarts.read(node.data().path())));
+        statusServer.route(TradingStatus.ROUTE, exchange -> {
+            final Optional<String> json = state.tradingMetrics().status().map(StatusJson::write);
+            StatusServer.answer(exchange, json.isPresent() ? 200 : 503, "application/json", json.orElse("{}"));
+        });
+        statusServer.show(LogReaders.ROUTE, _ -> StatusJson.write(LogReaders.of(counters.reader())));
         statusServer.show("/snapshots", _ -> Snapshots.list(node.clusterDirectory()));
         statusServer.livesWhile(health::isAlive);
         statusServer.show(LogFingerprint.ROUTE, position -> LogFingerprint.answer(position, node.data()));

@@ -13,6 +13,7 @@ import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -146,7 +147,7 @@ public final class TraderChecks implements AutoCloseable {
         return unprotected(ledger(), status().positions());
     }
 
-    static List<String> unprotected(OwnerLedger ledger, List<CellStatus.Position> listed) {
+    static List<String> unprotected(OwnerLedger ledger, List<TradingStatus.Position> listed) {
         final List<String> findings = new ArrayList<>(orphans(ledger));
         for (final String owner : List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO, ReferenceCell.MANUAL)) {
             if (ledger.trades().keySet().stream().noneMatch(key -> key.owner().equals(owner))) {
@@ -159,7 +160,7 @@ public final class TraderChecks implements AutoCloseable {
                             && each.stopState() == StopState.ARMED)
                     .filter(each -> ledger.isDust(key, quantity - Double.parseDouble(each.quantity())))
                     .findFirst()
-                    .map(CellStatus.Position::stop)
+                    .map(TradingStatus.Position::stop)
                     .map(Double::valueOf);
             final List<Backstop> backstops = ledger.backstops().getOrDefault(key, List.of());
             if (stop.isEmpty()) {

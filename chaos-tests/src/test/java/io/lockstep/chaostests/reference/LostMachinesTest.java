@@ -12,12 +12,13 @@ import io.lockstep.cell.Harness;
 import io.lockstep.cell.Place;
 import io.lockstep.cell.audit.ConditionalLines;
 import io.lockstep.cell.audit.VenueLedgerFile;
-import io.lockstep.cell.deploy.status.TradingState;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.log.UsersCopy;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.services.Await;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,9 +180,12 @@ final class LostMachinesTest {
         awaitEntries(List.of(ReferenceCell.BOT, ReferenceCell.PORTFOLIO, ReferenceCell.MAKER, ReferenceCell.HEDGED));
         Await.until("each position's stop and backstop, and a balanced hedge", INTERVAL, () -> {
             // Positions change faster than the command status starts.
-            final String metrics = machines.sh(machine, "curl -s -m 10 " + member.status() + "/metrics || true");
-            final List<String> findings = new ArrayList<>(
-                    TraderChecks.unprotected(ledger(), new TradingState(metrics, List.of()).positions()));
+            final String json = machines.sh(machine, "curl -sf -m 10 " + member.status() + "/trading || true");
+            final List<String> findings = new ArrayList<>(TraderChecks.unprotected(
+                    ledger(),
+                    StatusJson.read(json, TradingStatus.class)
+                            .map(TradingStatus::positions)
+                            .orElse(List.of())));
             findings.addAll(new HedgeLedger(venueLines()).findings());
             System.out.println("findings on machine " + machine + ": " + findings);
             return findings.isEmpty();

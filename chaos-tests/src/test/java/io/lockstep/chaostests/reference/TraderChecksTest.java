@@ -3,10 +3,10 @@ package io.lockstep.chaostests.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.cell.audit.VenueLedgerFile;
-import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -52,9 +52,9 @@ final class TraderChecksTest {
                 .toList();
     }
 
-    private static CellStatus.Position position(
+    private static TradingStatus.Position position(
             String shard, String owner, String quantity, String stop, StopState state) {
-        return new CellStatus.Position(
+        return new TradingStatus.Position(
                 shard, owner, quantity, stop, state, BackstopState.CONFIRMED, null, null, "BTC", quantity, "BTC");
     }
 
@@ -136,8 +136,8 @@ final class TraderChecksTest {
                 Headline.Verdict.PARTLY,
                 "PAPER",
                 List.of(
-                        new Headline.Line("maker", Headline.Verdict.YES, false, "maker can trade"),
-                        new Headline.Line("rotation", Headline.Verdict.NO, false, "the bot is OFFLINE")));
+                        new Headline.Line("maker", Headline.Verdict.YES, false, "maker can trade", false),
+                        new Headline.Line("rotation", Headline.Verdict.NO, false, "the bot is OFFLINE", true)));
 
         assertThat(TraderChecks.unexplained(List.of("maker", "rotation", "leveraged"), headline))
                 .map(finding -> finding.substring(0, finding.indexOf(' ')))

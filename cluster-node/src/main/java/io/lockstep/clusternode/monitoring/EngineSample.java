@@ -18,7 +18,6 @@ import static io.lockstep.clusternode.monitoring.TradingGauge.TRADING_RESTRICTIO
 import static io.lockstep.clusternode.monitoring.TradingGauge.TRADING_STATE;
 
 import io.lockstep.statemachine.engine.EngineState;
-import io.lockstep.statemachine.engine.IdleShards;
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -41,17 +40,19 @@ import io.lockstep.statemachine.engine.risk.Valuation;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.headline.Obstacles;
 import io.lockstep.statemachine.headline.ShardWarning;
+import io.lockstep.statemachine.headline.StatusReader;
+import io.lockstep.statemachine.headline.TradingStatus;
 import io.lockstep.statemachine.wire.Names;
 import io.lockstep.statemachine.wire.OwnedPositions;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -68,6 +69,7 @@ final class EngineSample {
     private final EngineState state;
     private final Names names;
     private final LimitUse use;
+    private final StatusReader status;
     private final ShardWarning.Finder warnings;
     private final Map<TradingGauge, GaugeMetricFamily> families = new EnumMap<>(TradingGauge.class);
     private final Set<List<Object>> series = new HashSet<>();
@@ -76,6 +78,7 @@ final class EngineSample {
         this.state = state;
         names = new Names(state);
         use = new LimitUse(state);
+        status = new StatusReader(state);
         warnings = new ShardWarning.Finder(state);
         List.of(
                         TradingGauge.SHARD_WARNING,
@@ -95,11 +98,7 @@ final class EngineSample {
         forEach(state.shards(), sample::shard);
         forEach(state.accounts(), sample::account);
         forEach(state.strategies().end(), state.strategies()::find, sample::strategy);
-        final BitSet retired = retiredInstruments(state);
-        forEach(
-                state.books().end(),
-                id -> retired.get(id) ? null : state.books().find(id),
-                sample::book);
+        sample.status.books().forEach(sample::book);
         final Protection protection = new Protection(state);
         List.of(protection.positions()).forEach(sample::position);
         List.of(protection.monitored()).forEach(sample::unprotected);
@@ -124,12 +123,13 @@ final class EngineSample {
 
     private void scope(RiskScope scope) {
         final String name = names.scope(scope.kind().name(), scope.id());
-        final String imposed = scope.state() == TradingState.ACTIVE ? imposedRestriction(scope) : null;
-        final TradingState current = imposed == null ? scope.state() : TradingState.REDUCING;
-        addStates(TRADING_STATE, name, current);
-        if (current != TradingState.ACTIVE) {
-            add(TRADING_RESTRICTION, 1, name, current.name(), imposed == null ? cause(scope) : imposed);
-        }
+        final Optional<TradingStatus.Restriction> restriction = status.restriction(scope);
+        addStates(
+                TRADING_STATE,
+                name,
+                restriction.map(TradingStatus.Restriction::state).orElse(TradingState.ACTIVE));
+        restriction.ifPresent(
+                each -> add(TRADING_RESTRICTION, 1, name, each.state().name(), each.cause()));
         final boolean isOperators = scope.kind() == Scope.STRATEGY && scope.id() == SyntheticOrder.NO_STRATEGY;
         if (!isOperators) { // that scope covers all shards, so its PnL would repeat the total
             addKnown(PNL, use.profitUnits(scope), Instrument.UNIT_EXPONENT, name);
@@ -141,15 +141,6 @@ final class EngineSample {
                 addKnown(LIMIT_USED, use.of(scope, limit), exponent, name, limit.name());
             }
         }
-    }
-
-    /** Why a scope only reduces although its own state is ACTIVE; null if it is not restricted. */
-    private @Nullable String imposedRestriction(RiskScope scope) {
-        return switch (scope.kind()) {
-            case TOTAL -> state.scopes().atMost() == TradingState.ACTIVE ? null : "LOW_DISK_SPACE";
-            case SHARD -> state.shards().get(scope.id()).lacksLivePrices() ? "PRICES_NOT_LIVE" : null;
-            case ACCOUNT, STRATEGY -> null;
-        };
     }
 
     /** Prometheus uses base units: seconds, ratios and whole assets. */
@@ -248,18 +239,6 @@ final class EngineSample {
 
     private void strategy(StrategySlot strategy) {
         addStates(STRATEGY_STATE, strategy.name(), strategy.state());
-    }
-
-    /** Those with only retired shards. No feed serves them any more, so their state would raise alerts. */
-    private static BitSet retiredInstruments(EngineState state) {
-        final BitSet retired = new BitSet();
-        final BitSet traded = new BitSet();
-        forEach(
-                state.shards(),
-                shard -> (IdleShards.isDormant(shard) ? retired : traded)
-                        .set(shard.instrument().instrumentId()));
-        retired.andNot(traded);
-        return retired;
     }
 
     private void book(Book book) {

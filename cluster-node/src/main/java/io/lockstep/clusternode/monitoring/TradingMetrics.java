@@ -1,26 +1,20 @@
 package io.lockstep.clusternode.monitoring;
 
 import io.lockstep.statemachine.engine.EngineState;
+import io.lockstep.statemachine.headline.TradingStatus;
 import io.prometheus.client.Collector;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 
-/**
- * Hands {@link EngineSample}s from the engine's thread to a scrape. Only the engine's thread may read the engine's state, so a scrape
- * requests a sample and waits for it. Without a scrape the engine pays one volatile read per duty cycle.
- */
+/** The engine's state for the status port, as metrics and as a {@link TradingStatus}. */
 public final class TradingMetrics extends Collector {
-    private static final Logger LOG = LoggerFactory.getLogger(TradingMetrics.class);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Duration timeout;
-    private volatile @Nullable CountDownLatch request;
-    private volatile List<MetricFamilySamples> latest = List.of();
+    private final EngineQuery<List<MetricFamilySamples>> metrics = new EngineQuery<>(EngineSample::of);
+    private final EngineQuery<TradingStatus> status = new EngineQuery<>(TradingStatus::of);
 
     public TradingMetrics() {
         this(TIMEOUT);
@@ -30,32 +24,21 @@ public final class TradingMetrics extends Collector {
         this.timeout = timeout;
     }
 
-    /** On the engine's thread, between two inputs. A failure costs one sample and must not stop the member. */
+    /** On the engine's thread, between two inputs. */
     public void serve(EngineState state) {
-        final CountDownLatch waiting = request;
-        if (waiting != null) {
-            request = null;
-            try {
-                latest = EngineSample.of(state);
-            } catch (RuntimeException e) {
-                LOG.error("cannot sample the trading metrics", e);
-            }
-            waiting.countDown();
-        }
+        metrics.serve(state);
+        status.serve(state);
+    }
+
+    /** Empty if the engine is busy: the previous status can be of any age. */
+    public Optional<TradingStatus> status() {
+        return status.refresh(timeout.multipliedBy(2)) ? status.latest() : Optional.empty();
     }
 
     /** After a timeout it returns the previous sample, whose age shows in {@code lockstep_log_time_seconds}. */
     @Override
     public List<MetricFamilySamples> collect() {
-        final CountDownLatch sampled = new CountDownLatch(1);
-        request = sampled;
-        try {
-            if (!sampled.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                LOG.debug("the engine is busy: serving the previous trading metrics");
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return latest;
+        metrics.refresh(timeout);
+        return metrics.latest().orElse(List.of());
     }
 }

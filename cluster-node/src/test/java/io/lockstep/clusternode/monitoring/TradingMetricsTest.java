@@ -8,6 +8,8 @@ import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.RiskLimit;
 import io.lockstep.codecs.log.Scope;
 import io.lockstep.codecs.log.TradingState;
+import io.lockstep.process.status.StatusJson;
+import io.lockstep.statemachine.headline.TradingStatus;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.time.Duration;
 import java.util.List;
@@ -175,5 +177,29 @@ final class TradingMetricsTest {
         assertThat(lines(EngineSample.of(perpetual.state())))
                 .noneMatch(line -> line.startsWith("lockstep_margin_needed"))
                 .doesNotContain(unknown);
+    }
+
+    @Test
+    void shouldCarryTheStatusThroughJson() {
+        engine.advance(TestEngine.SECOND_NS);
+        engine.buy();
+        engine.fill(1, TestEngine.UNIT / 2, "USDT");
+        engine.trading(Scope.TOTAL, TradingState.HALTED);
+        final TradingStatus status = TradingStatus.of(engine.state());
+
+        assertThat(status.positions()).hasSize(1);
+        assertThat(status.restrictions())
+                .map(TradingStatus.Restriction::text)
+                .containsExactly("everything is HALTED (COMMAND)");
+        assertThat(StatusJson.read(StatusJson.write(status), TradingStatus.class))
+                .contains(status);
+    }
+
+    @Test
+    void shouldServeNoOldStatusWhileTheEngineIsBusy() {
+        final TradingMetrics metrics = new TradingMetrics(Duration.ZERO);
+        assertThat(metrics.status()).isEmpty();
+        metrics.serve(engine.state());
+        assertThat(metrics.status()).isEmpty();
     }
 }

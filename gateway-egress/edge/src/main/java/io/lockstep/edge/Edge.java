@@ -1,6 +1,5 @@
 package io.lockstep.edge;
 
-import io.lockstep.gatewayegress.observer.RestartWatch;
 import io.lockstep.commands.validation.Conventions;
 import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.Api;
@@ -36,6 +35,7 @@ import io.lockstep.edge.view.Members;
 import io.lockstep.edge.view.Replica;
 import io.lockstep.edge.view.Sections;
 import io.lockstep.gatewayegress.observer.RedundancyWatch;
+import io.lockstep.gatewayegress.observer.RestartWatch;
 import io.lockstep.process.deployment.FirmDirectory;
 import io.lockstep.process.secrets.Secret;
 import io.netty.channel.ChannelHandler;
@@ -60,6 +60,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The edge of one or several cells: its API, its live stream and its dashboard, at one address. */
 public final class Edge implements AutoCloseable {
+    /** 503 while the edge has the current state of no cell. Unlike {@code /health}, it waits for the replica. */
+    public static final String CURRENT_ROUTE = "/health/current";
+
     private static final String WELCOME = "#welcome=";
 
     private final EdgeConfig config;
@@ -118,8 +121,8 @@ public final class Edge implements AutoCloseable {
             final RedundancyWatch redundancy = new RedundancyWatch(cell.config().deployment());
             cell.history().inbox().watchRedundancy(redundancy::conditions);
             final RestartWatch restarts = new RestartWatch(cell.config().cluster());
-cell.history().inbox().watchRestarts(restarts);
-resources.addAll(List.of(cell.desk(), members, redundancy, restarts));
+            cell.history().inbox().watchRestarts(restarts);
+            resources.addAll(List.of(cell.desk(), members, redundancy, restarts));
             final Sections own =
                     new Sections(cell.history(), members, cell.config().mode(), redundancy::latest);
             sections.put(cell, own);
@@ -221,6 +224,14 @@ resources.addAll(List.of(cell.desk(), members, redundancy, restarts));
         public Response answer(Request request) {
             if (request.path().equals("/health")) {
                 return health();
+            } else if (request.path().equals(CURRENT_ROUTE)) {
+                final boolean isBehind =
+                        cells.stream().allMatch(cell -> cell.replica().isBehind());
+                return new Response(
+                        isBehind ? 503 : 200,
+                        "text/plain",
+                        (isBehind ? "behind\n" : "ok\n").getBytes(StandardCharsets.UTF_8),
+                        Map.of());
             }
             return request.path().startsWith("/v1") ? router.answer(request) : identity.answer(request);
         }
@@ -231,6 +242,7 @@ resources.addAll(List.of(cell.desk(), members, redundancy, restarts));
                     cells.stream().anyMatch(cell -> cell.replica().hasFailed());
             final String text =
                     hasFailed ? "not ready\nit has stopped reading the cell's log: see its own log\n" : "ok\n";
+
             return new Response(hasFailed ? 503 : 200, "text/plain", text.getBytes(StandardCharsets.UTF_8), Map.of());
         }
 

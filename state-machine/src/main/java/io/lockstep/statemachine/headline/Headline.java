@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param canTrade for all strategies that are not stopped
  * @param text begins with the environment
- * @param alerts a sentence for each hedged position that is unhedged or cannot be closed
+ * @param alerts a sentence for each hedged position that is unhedged or cannot be closed, and for entries that keep being rejected
  */
 public record Headline(Verdict canTrade, String text, List<Line> strategies, List<String> alerts) {
     public Headline(Verdict canTrade, String text, List<Line> strategies) {
@@ -31,8 +31,11 @@ public record Headline(Verdict canTrade, String text, List<Line> strategies, Lis
         NO
     }
 
-    /** @param text a sentence, with each reason and its remedy */
-    public record Line(String name, Verdict canTrade, boolean isStopped, String text) {}
+    /**
+     * @param text a sentence, with each reason and its remedy
+     * @param awaitsBot whether its bot is offline, starting or behind the market
+     */
+    public record Line(String name, Verdict canTrade, boolean isStopped, String text, boolean awaitsBot) {}
 
     /** @param blockedAccounts those whose gateway reports that it sends no orders, which the log does not record */
     public static Headline of(VenueEnvironment environment, List<ShardGroup> groups, Set<Integer> blockedAccounts) {
@@ -80,6 +83,22 @@ public record Headline(Verdict canTrade, String text, List<Line> strategies, Lis
                         .toList());
     }
 
+    /** Past rejections leave the verdict as it is, because the next entry may pass. */
+    Headline withRejected(List<RejectedEntries> entries) {
+        return entries.isEmpty()
+                ? this
+                : new Headline(
+                        canTrade,
+                        text + ". ENTRIES REJECTED: "
+                                + Obstacle.list(entries.stream()
+                                        .map(RejectedEntries::strategy)
+                                        .distinct()
+                                        .toList()),
+                        strategies,
+                        Stream.concat(alerts.stream(), entries.stream().map(RejectedEntries::text))
+                                .toList());
+    }
+
     /** For a cell whose state cannot be read. */
     public static Headline unknown(VenueEnvironment environment, String text) {
         return new Headline(Verdict.NO, environment + ": " + text, List.of());
@@ -110,24 +129,32 @@ public record Headline(Verdict canTrade, String text, List<Line> strategies, Lis
         final List<ShardGroup> blocked =
                 groups.stream().filter(each -> each.obstacle() != Obstacle.NONE).toList();
         if (blocked.isEmpty()) {
-            return new Line(name, Verdict.YES, false, name + " can trade");
+            return new Line(name, Verdict.YES, false, name + " can trade", false);
         }
         final int open = count(groups) - count(blocked);
         final String reasons = partition(blocked.stream(), ShardGroup::obstacle)
                 .map(same -> same.getFirst()
                         .obstacle()
-                        .explain(same.stream()
-                                .map(ShardGroup::subject)
-                                .distinct()
-                                .toList()))
+                        .explain(
+                                same.stream()
+                                        .map(ShardGroup::subject)
+                                        .distinct()
+                                        .toList(),
+                                same.getFirst().changeId()))
                 .collect(Collectors.joining("; "));
         return open == 0
-                ? new Line(name, Verdict.NO, blocked.getFirst().obstacle().isStop(), name + " cannot trade: " + reasons)
+                ? new Line(
+                        name,
+                        Verdict.NO,
+                        blocked.getFirst().obstacle().isStop(),
+                        name + " cannot trade: " + reasons,
+                        blocked.getFirst().obstacle().awaitsBot())
                 : new Line(
                         name,
                         Verdict.PARTLY,
                         false,
-                        name + " can trade on " + open + " of " + count(groups) + " markets: " + reasons);
+                        name + " can trade on " + open + " of " + count(groups) + " markets: " + reasons,
+                        false);
     }
 
     private static int count(List<ShardGroup> groups) {

@@ -2,6 +2,7 @@ package io.lockstep.statemachine.headline;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Why a strategy cannot open a trade on a shard. In the texts, {@code %s} is the subject. */
 public enum Obstacle {
@@ -85,23 +86,37 @@ public enum Obstacle {
     }
 
     /** The reason, and the remedy for the first subject. A scope such as "account 0" is also the option that selects it. */
-    String explain(List<String> subjects) {
+    String explain(List<String> subjects, @Nullable Long changeId) {
         if (this == HEDGE_BLOCKED) {
             return subjects.stream().limit(MAX_SUBJECTS).map(this::explainLeg).collect(Collectors.joining("; "));
         }
-        final int listed = Math.min(subjects.size(), MAX_SUBJECTS);
-        final String all = String.join(", ", subjects.subList(0, listed))
-                + (listed < subjects.size() ? " and " + (subjects.size() - listed) + " more" : "");
         final String first = subjects.getFirst();
-        return reason.replace("%s", all) + ". "
-                + remedy.replaceAll("(unkill|resume)%s", first.equals(WHOLE_CELL) ? "$1" : "$1 --%s")
-                        .replace("%s", first);
+        final String cause = reason.replace("%s", list(subjects)) + ". ";
+        final String advice = remedy.replaceAll("(unkill|resume)%s", first.equals(WHOLE_CELL) ? "$1" : "$1 --%s")
+                .replace("%s", first);
+        if (changeId == null) {
+            return cause + advice;
+        }
+        return cause + "A request to resume waits for approval: lockstep command approve " + changeId
+                + (this == DAILY_LOSS || this == DAILY_LOSS_UNTIL_MIDNIGHT || this == DRAWDOWN
+                        ? ". A limit that is still exceeded halts it again"
+                        : "");
+    }
+
+    static String list(List<String> subjects) {
+        final int listed = Math.min(subjects.size(), MAX_SUBJECTS);
+        return String.join(", ", subjects.subList(0, listed))
+                + (listed < subjects.size() ? " and " + (subjects.size() - listed) + " more" : "");
     }
 
     private String explainLeg(String subject) {
         final int space = subject.lastIndexOf(' ');
         return reason.replace("%s", subject.substring(0, space)) + ": "
                 + HedgeCauses.explain(subject.substring(space + 1), "");
+    }
+
+    boolean awaitsBot() {
+        return this == BOT_OFFLINE || this == BOT_CATCHING_UP;
     }
 
     boolean isStop() {

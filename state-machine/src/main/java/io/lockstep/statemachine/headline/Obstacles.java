@@ -13,11 +13,14 @@ import io.lockstep.statemachine.engine.market.InstrumentStatus;
 import io.lockstep.statemachine.engine.outbox.Account;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
+import io.lockstep.statemachine.engine.risk.PendingChange;
 import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
+import io.lockstep.statemachine.engine.risk.TermsChange;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -32,10 +35,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds in the engine's state what would stop any entry. Limits that depend on the order are not considered. */
 public final class Obstacles {
-    private record Found(Obstacle obstacle, String subject) {}
+    private record Found(
+            Obstacle obstacle, String subject, @Nullable Long changeId) {
+        Found(Obstacle obstacle, String subject) {
+            this(obstacle, subject, null);
+        }
+    }
 
     private final EngineState state;
     private final Names names;
@@ -57,13 +66,17 @@ public final class Obstacles {
                 final Found found = obstacles.find(slot, leg);
                 final int accountId = slot.shards().get(leg).account().accountId();
                 counts.merge(
-                        new ShardGroup(slot.name(), accountId, found.obstacle(), found.subject(), 0), 1, Integer::sum);
+                        new ShardGroup(slot.name(), accountId, found.obstacle(), found.subject(), 0, found.changeId()),
+                        1,
+                        Integer::sum);
             }
         }
         for (int i = 0; i < state.deployments().size(); i++) {
             final Deployment bot = state.deployments().get(i);
             if (bot.isStarted() && DeploymentDesk.strategyOf(state, bot.name()) == null) {
-                counts.put(new ShardGroup(bot.name(), ShardGroup.NO_ACCOUNT, Obstacle.BOT_OFFLINE, bot.name(), 0), 1);
+                counts.put(
+                        new ShardGroup(bot.name(), ShardGroup.NO_ACCOUNT, Obstacle.BOT_OFFLINE, bot.name(), 0, null),
+                        1);
             }
         }
         return counts.entrySet().stream()
@@ -101,7 +114,7 @@ public final class Obstacles {
         final Shard shard = slot.shards().get(leg);
         for (final RiskScope scope : state.scopes().of(shard, slot.strategyId())) {
             if (scope.state() != TradingState.ACTIVE) {
-                return new Found(ofRestricted(scope), name(scope));
+                return new Found(ofRestricted(scope), name(scope), requestToResume(scope, shard));
             }
         }
         final Obstacle ofAccount = ofAccount(shard);
@@ -169,6 +182,29 @@ public final class Obstacles {
             case DIFFERENCE -> Obstacle.DIFFERENCE;
             case LOG_LOSS, SEND_JOURNAL_LOSS -> Obstacle.RECOVERY;
             default -> Obstacle.RESTRICTED;
+        };
+    }
+
+    private @Nullable Long requestToResume(RiskScope scope, Shard shard) {
+        final var pending = state.changes().pending();
+        return IntStream.range(0, pending.end())
+                .mapToObj(pending::find)
+                .filter(Objects::nonNull)
+                .filter(change -> resumes(change.wanted(), scope, shard))
+                .map(PendingChange::changeId)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean resumes(PendingChange.Wanted wanted, RiskScope scope, Shard shard) {
+        final boolean isSameScope = wanted.scope() == scope.kind() && wanted.scopeId() == scope.id();
+        final boolean coversShard = wanted.scope() == Scope.TOTAL
+                || (wanted.scope() == Scope.ACCOUNT
+                        && wanted.scopeId() == shard.account().accountId());
+        return switch (wanted) {
+            case PendingChange.NewState to -> isSameScope && to.state() == TradingState.ACTIVE;
+            case TermsChange.Resumption _ -> isSameScope || (coversShard && scope.cause() == StateCause.DIFFERENCE);
+            default -> false;
         };
     }
 

@@ -11,8 +11,8 @@ import io.lockstep.statemachine.headline.HedgeFigures;
 import io.lockstep.statemachine.headline.HedgeProblem;
 import io.lockstep.statemachine.headline.MarginNeed;
 import io.lockstep.statemachine.headline.NetPosition;
-import io.lockstep.statemachine.headline.Obstacles;
 import io.lockstep.statemachine.headline.ShardWarning;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.math.BigDecimal;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -107,6 +107,10 @@ final class HedgeHeadlineTest {
         assertThat(new ShardWarning.Finder(state()).of(perpetual)).isEmpty();
         run("mark 1 120");
         assertThat(new ShardWarning.Finder(state()).of(perpetual)).containsExactly(ShardWarning.NEAR_LIQUIDATION);
+        assertThat(TradingStatus.of(state()).warnings())
+                .singleElement()
+                .asString()
+                .contains("% away, and account 1 needs");
         run("transfer 1 78 " + MarginNeed.of(state(), perpetual).amount().toPlainString() + " USDT");
         assertThat(new Margins(state()).knownDistancePpm(perpetual)).isBetween(140_000L, 160_000L);
     }
@@ -149,7 +153,6 @@ final class HedgeHeadlineTest {
     }
 
     private Headline headline() {
-        return Headline.of(VenueEnvironment.PAPER, Obstacles.of(state()), Set.of())
-                .with(HedgeProblem.of(state()));
+        return TradingStatus.of(state()).headline(VenueEnvironment.PAPER, Set.of());
     }
 }

@@ -2,9 +2,13 @@ package io.lockstep.statemachine.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.headline.Obstacle;
 import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.TradingStatus;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +33,45 @@ final class ObstaclesTest {
         assertThat(Obstacles.of(world.host().state()).getFirst().obstacle()).isEqualTo(expected);
         assertThat(world.run("call 1 position 0 1").stream().anyMatch(answer -> answer.contains(" place ")))
                 .isEqualTo(expected == Obstacle.NONE);
+    }
+
+    private String headline(String lines) {
+        Stream.of(lines.split("; ")).forEach(world::run);
+        return String.join(
+                "\n",
+                TradingStatus.of(world.host().state())
+                        .headline(VenueEnvironment.PAPER, Set.of())
+                        .lines());
+    }
+
+    @Test
+    void shouldNameAnOversizedEntryUntilOnePassesOnItsShard() {
+        headline("three-markets; portfolio 1 scripted 2 0; start 1; limits 2 maxOrder=2");
+        assertThat(headline("call 1 buy 0 5@99"))
+                .contains("ENTRIES REJECTED", "The last entry of", "QUANTITY_ABOVE_MAXIMUM");
+        assertThat(headline("call 1 position 1 1; fill 2/EA-1 1@101 trade=1")).contains("ENTRIES REJECTED");
+        assertThat(headline("call 1 position 0 1; fill 3/EA-1 1@101 trade=2 shard=2"))
+                .doesNotContain("REJECTED");
+    }
+
+    @Test
+    void shouldNameRepeatedRejectionsByTheVenueUntilTheStrategyStops() {
+        String text = headline("three-markets; portfolio 1 scripted 0; start 1");
+        for (int order = 1; order <= 3; order++) {
+            assertThat(text).doesNotContain("REJECTED");
+            text = headline("call 1 position 0 1; report " + order + "/EA-1 REJECTED");
+        }
+        assertThat(text).contains("The last 3 entries of", "rejected by the venue");
+        assertThat(headline("stop 1")).doesNotContain("REJECTED");
+    }
+
+    @Test
+    void shouldNameThePendingApprovalInsteadOfAnotherRequest() {
+        assertThat(headline("three-markets; portfolio 1 scripted 0; start 1; trading HALTED"
+                        + "; call 1 buy 0 1@99".repeat(3)))
+                .contains("To resume");
+        assertThat(headline("trading ACTIVE"))
+                .contains("suspends its stops", "lockstep command approve ")
+                .doesNotContain("To resume", "REJECTED");
     }
 }

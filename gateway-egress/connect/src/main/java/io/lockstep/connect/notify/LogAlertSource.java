@@ -1,6 +1,5 @@
 package io.lockstep.connect.notify;
 
-import io.lockstep.gatewayegress.observer.RestartWatch;
 import io.lockstep.connect.runtime.CellLog;
 import io.lockstep.events.Cursor;
 import io.lockstep.events.alerts.Alert;
@@ -13,6 +12,7 @@ import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.gatewayegress.observer.RedundancyWatch;
+import io.lockstep.gatewayegress.observer.RestartWatch;
 import io.lockstep.process.log.StatusPages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class LogAlertSource implements AlertSource {
     private final StatusPoller<ConnectorWatch.Peer> instances;
     private final ConnectorWatch connectors;
     private final RedundancyWatch redundancy;
-private final RestartWatch restarts;
+    private final RestartWatch restarts;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("notify-source").daemon().factory());
     private volatile Set<Integer> disconnectedAccounts = Set.of();
@@ -63,7 +63,7 @@ private final RestartWatch restarts;
     LogAlertSource(
             CellLog log, NotifySettings settings, Outbox outbox, ConnectorWatch connectors, @Nullable Path deployment) {
         redundancy = new RedundancyWatch(deployment);
-restarts = new RestartWatch(log.cluster());
+        restarts = new RestartWatch(log.cluster());
         this.connectors = connectors;
         this.log = log;
         this.outbox = outbox;
@@ -152,7 +152,7 @@ restarts = new RestartWatch(log.cluster());
                 });
         monitor.setExternal(accounts.addTo(disks.addTo(failingConnectors(now))));
         monitor.setRedundancy(redundancy::conditions);
-monitor.setPlanned(restarts);
+        monitor.setPlanned(restarts);
         current = monitor;
         try {
             final LiveEventStream opened = log.openLive(start.streamStart(), NotifyConnector.NAME);

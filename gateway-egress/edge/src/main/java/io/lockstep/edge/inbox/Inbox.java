@@ -1,6 +1,5 @@
 package io.lockstep.edge.inbox;
 
-import io.lockstep.events.alerts.PlannedOutages;
 import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.events.EpochNanos;
 import io.lockstep.events.Event;
@@ -10,6 +9,7 @@ import io.lockstep.events.alerts.AlertMonitor;
 import io.lockstep.events.alerts.ClusterWatch;
 import io.lockstep.events.alerts.MonitorState;
 import io.lockstep.events.alerts.Notification;
+import io.lockstep.events.alerts.PlannedOutages;
 import io.lockstep.events.alerts.Thresholds;
 import io.lockstep.events.alerts.Topic;
 import io.lockstep.events.stream.EventContext;
@@ -50,7 +50,7 @@ public final class Inbox implements EventListener {
     private record Row(MonitorState monitor, List<Entry> latest, List<Entry> firing) {}
 
     private UnaryOperator<List<Alert>> redundancy = UnaryOperator.identity();
-private PlannedOutages planned = PlannedOutages.NONE;
+    private PlannedOutages planned = PlannedOutages.NONE;
     private volatile AlertMonitor monitor = monitor(MonitorState.startingAt(Instant.EPOCH));
     private final Set<EventKind> kinds = monitor.kinds();
     private final ClusterWatch cluster = new ClusterWatch(Thresholds.DEFAULT.clusterTimeout(), null);
@@ -111,9 +111,12 @@ private PlannedOutages planned = PlannedOutages.NONE;
     }
 
     /** See {@link AlertMonitor#setPlanned}. */
-public synchronized void watchRestarts(PlannedOutages source) { planned = source; monitor.setPlanned(source); }
+    public synchronized void watchRestarts(PlannedOutages source) {
+        planned = source;
+        monitor.setPlanned(source);
+    }
 
-public synchronized void checkCluster(Instant now) {
+    public synchronized void checkCluster(Instant now) {
         final long timeNs = logTimeNs;
         cluster.setPositions(monitor.openPositions());
         add(cluster.check(now, timeNs, EpochNanos.toInstant(timeNs)));
@@ -157,7 +160,7 @@ public synchronized void checkCluster(Instant now) {
         final Row row = store.read("inbox", Row.class);
         final AlertMonitor restored = monitor(row.monitor);
         restored.setRedundancy(redundancy);
-restored.setPlanned(planned);
+        restored.setPlanned(planned);
         restored.onStart(context);
         monitor = restored;
         logTimeNs = EpochNanos.of(row.monitor.time());

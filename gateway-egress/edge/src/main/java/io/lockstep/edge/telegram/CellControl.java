@@ -24,6 +24,8 @@ import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategyAction;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
+import io.lockstep.statemachine.headline.HedgeLines;
+import io.lockstep.statemachine.headline.TradingStatus;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -125,13 +127,16 @@ public final class CellControl {
                 stale.isEmpty()
                         ? prefix + String.join("\n", summary.headline().lines())
                         : stale + label() + ": it is unknown whether any strategy can trade");
-        summary.restricted().forEach(each -> lines.add(each.state() + ": " + each.scope()));
+        final TradingStatus status = replica.ask(host -> TradingStatus.of(host.state()));
+        status.restrictions().forEach(each -> lines.add(each.state() + ": " + each.scope()));
         Optional.ofNullable(summary.redundancy())
                 .filter(each -> !each.problems().isEmpty())
                 .ifPresent(each -> lines.addAll(each.lines()));
         lines.add("Open orders: " + summary.openOrders());
         lines.add("Open trades: " + trades().count());
         trades().forEach(trade -> lines.add(trade.text() + ", " + trade.stop() + trade.pnl()));
+        lines.addAll(HedgeLines.of(List.of(), status.hedges()));
+        status.warnings().forEach(warning -> lines.add("Warning: " + warning));
         return String.join("\n", lines);
     }
 

@@ -26,11 +26,9 @@ import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import io.lockstep.statemachine.engine.risk.TradingState;
-import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.HedgeFigures;
-import io.lockstep.statemachine.headline.HedgeProblem;
 import io.lockstep.statemachine.headline.NetPosition;
-import io.lockstep.statemachine.headline.Obstacles;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -202,8 +200,7 @@ public final class Sections {
                 Risks.changes(state),
                 Accounts.leases(state),
                 members.latest(),
-                Headline.of(Badge.of(state, mode), Obstacles.of(state), members.blockedAccounts())
-                        .with(HedgeProblem.of(state)),
+                TradingStatus.of(state).headline(Badge.of(state, mode), members.blockedAccounts()),
                 state.scopes().allows(RiskLimit.SINGLE_OPERATOR),
                 history.since(),
                 redundancy.get());

@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 public final class RestartWatch implements PlannedOutages, AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final Map<Topic, List<ProcessKind>> CAUSES = Map.of(
-        Topic.VENUE_DOWN, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY),
-        Topic.ORDER_IN_DOUBT, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY),
-        Topic.UNPROTECTED_POSITION, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY, ProcessKind.FEED),
-        Topic.BOT_DOWN, List.of(ProcessKind.RUNNER));
+            Topic.VENUE_DOWN, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY),
+            Topic.ORDER_IN_DOUBT, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY),
+            Topic.UNPROTECTED_POSITION, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY, ProcessKind.FEED),
+            Topic.BOT_DOWN, List.of(ProcessKind.RUNNER));
 
     private final ClusterAddress cluster;
     private final StatusClient http = new StatusClient(Duration.ofSeconds(3));
@@ -43,8 +43,8 @@ public final class RestartWatch implements PlannedOutages, AutoCloseable {
         for (int id = 0; id < cluster.members().size(); id++) {
             final HostPort member = HostPort.parse("members", cluster.status(id));
             Thread.startVirtualThread(() -> http.page(member, AnnouncedRestarts.ROUTE)
-                .flatMap(json -> StatusJson.read(json, AnnouncedRestarts.class))
-                .ifPresent(restarts -> byMember.put(member, restarts)));
+                    .flatMap(json -> StatusJson.read(json, AnnouncedRestarts.class))
+                    .ifPresent(restarts -> byMember.put(member, restarts)));
         }
     }
 
@@ -55,8 +55,11 @@ public final class RestartWatch implements PlannedOutages, AutoCloseable {
             request();
         }
         return byMember.values().stream()
-            .flatMap(restarts -> kinds.stream().map(kind -> restarts.epochMs().get(kind.label())))
-            .filter(Objects::nonNull).map(Instant::ofEpochMilli).toList();
+                .flatMap(restarts ->
+                        kinds.stream().map(kind -> restarts.epochMs().get(kind.label())))
+                .filter(Objects::nonNull)
+                .map(Instant::ofEpochMilli)
+                .toList();
     }
 
     @Override

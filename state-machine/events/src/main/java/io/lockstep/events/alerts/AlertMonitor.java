@@ -239,9 +239,11 @@ public final class AlertMonitor implements EventListener {
     }
 
     /** Makes the outage of a planned restart a warning at first. Any thread may call it. */
-public void setPlanned(PlannedOutages source) { tracker.setPlanned(source); }
+    public void setPlanned(PlannedOutages source) {
+        tracker.setPlanned(source);
+    }
 
-/** The latest positions, for {@link ClusterWatch#setPositions}. Any thread may call it. */
+    /** The latest positions, for {@link ClusterWatch#setPositions}. Any thread may call it. */
     public String openPositions() {
         return openPositions;
     }

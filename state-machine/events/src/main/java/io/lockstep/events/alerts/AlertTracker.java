@@ -21,15 +21,15 @@ final class AlertTracker {
     private static final Duration BACKSTOP_DELAY = Duration.ofSeconds(30);
 
     /** A planned restart explains an outage for this long. */
-private static final Duration RESTART_GRACE = Duration.ofMinutes(2);
+    private static final Duration RESTART_GRACE = Duration.ofMinutes(2);
 
-/** An outage that begins later after a restart has another cause. */
-private static final Duration RESTART_ONSET = Duration.ofMinutes(1);
+    /** An outage that begins later after a restart has another cause. */
+    private static final Duration RESTART_ONSET = Duration.ofMinutes(1);
 
-private final Duration delay;
+    private final Duration delay;
     private final Map<String, MonitorState.Condition> conditions = new TreeMap<>();
     private final Map<String, Instant> recentEvents;
-private volatile PlannedOutages planned = PlannedOutages.NONE;
+    private volatile PlannedOutages planned = PlannedOutages.NONE;
 
     AlertTracker(Duration delay, MonitorState restored) {
         this.delay = delay;
@@ -37,9 +37,11 @@ private volatile PlannedOutages planned = PlannedOutages.NONE;
         recentEvents = new TreeMap<>(restored.recentEvents());
     }
 
-    void setPlanned(PlannedOutages source) { planned = source; }
+    void setPlanned(PlannedOutages source) {
+        planned = source;
+    }
 
-boolean isFiring(String key) {
+    boolean isFiring(String key) {
         final MonitorState.Condition condition = conditions.get(key);
         return condition != null && condition.fired();
     }
@@ -63,12 +65,14 @@ boolean isFiring(String key) {
         final Instant since = known == null ? now : known.since();
         final boolean hasFired = known != null && known.fired();
         final boolean wasCritical = known != null && hasFired && known.alert().severity() == Severity.CRITICAL;
-final Alert alert;
-if (seen.severity() == Severity.CRITICAL && !wasCritical && isPlanned(seen.topic(), since, now)) {
-alert = asPlanned(seen);
-} else {
-alert = known != null && known.alert().severity().isAtLeast(seen.severity()) ? seen.withSeverity(known.alert().severity()) : seen;
-}
+        final Alert alert;
+        if (seen.severity() == Severity.CRITICAL && !wasCritical && isPlanned(seen.topic(), since, now)) {
+            alert = asPlanned(seen);
+        } else {
+            alert = known != null && known.alert().severity().isAtLeast(seen.severity())
+                    ? seen.withSeverity(known.alert().severity())
+                    : seen;
+        }
         final boolean isSameTitle = known != null && known.alert().title().equals(alert.title());
         final boolean fires = hasFired ? !isSameTitle : hasLasted(alert, since, now);
         if (fires) {
@@ -78,17 +82,24 @@ alert = known != null && known.alert().severity().isAtLeast(seen.severity()) ? s
     }
 
     /** The grace counts from the start of the outage, so repeated restarts do not extend it. */
-private boolean isPlanned(Topic topic, Instant since, Instant now) {
-return now.isBefore(since.plus(RESTART_GRACE)) && planned.startsOf(topic).stream().anyMatch(start -> !now.isBefore(start) && since.isBefore(start.plus(RESTART_ONSET)));
-}
+    private boolean isPlanned(Topic topic, Instant since, Instant now) {
+        return now.isBefore(since.plus(RESTART_GRACE))
+                && planned.startsOf(topic).stream()
+                        .anyMatch(start -> !now.isBefore(start) && since.isBefore(start.plus(RESTART_ONSET)));
+    }
 
-/** Its title differs, so the original fires if the outage lasts. */
-private static Alert asPlanned(Alert alert) {
-return new Alert(alert.topic(), alert.subject(), Severity.WARNING, alert.scopes(), alert.title() + " during a planned restart",
-alert.text() + " This becomes critical if it lasts for " + RESTART_GRACE.toMinutes() + " minutes.");
-}
+    /** Its title differs, so the original fires if the outage lasts. */
+    private static Alert asPlanned(Alert alert) {
+        return new Alert(
+                alert.topic(),
+                alert.subject(),
+                Severity.WARNING,
+                alert.scopes(),
+                alert.title() + " during a planned restart",
+                alert.text() + " This becomes critical if it lasts for " + RESTART_GRACE.toMinutes() + " minutes.");
+    }
 
-private void onAbsent(Instant now, String key, String outcome, List<Notification> out) {
+    private void onAbsent(Instant now, String key, String outcome, List<Notification> out) {
         final MonitorState.Condition known = Objects.requireNonNull(conditions.remove(key));
         if (!known.fired()) {
             return;

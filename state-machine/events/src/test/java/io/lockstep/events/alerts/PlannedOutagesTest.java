@@ -26,11 +26,16 @@ final class PlannedOutagesTest {
             """)
     void shouldExcuseOnlyAShortOutageThatFollowsARestart(String restarts, int from, int to, String expected) {
         final AlertTracker tracker = new AlertTracker(Duration.ofSeconds(10), MonitorState.startingAt(Instant.EPOCH));
-        tracker.setPlanned(_ -> Stream.of(restarts.split(" ")).map(Long::valueOf).map(Instant::ofEpochSecond).toList());
+        tracker.setPlanned(_ -> Stream.of(restarts.split(" "))
+                .map(Long::valueOf)
+                .map(Instant::ofEpochSecond)
+                .toList());
         final List<Notification> sent = new ArrayList<>();
         for (int second = from; second < 300; second++) {
             tracker.update(Instant.ofEpochSecond(second), second < to ? List.of(OUTAGE) : List.of(), Map.of(), sent);
         }
-        assertThat(sent).map(each -> each.time().getEpochSecond() + " " + each.status() + " " + each.severity()).containsExactly(expected.split(", "));
+        assertThat(sent)
+                .map(each -> each.time().getEpochSecond() + " " + each.status() + " " + each.severity())
+                .containsExactly(expected.split(", "));
     }
 }

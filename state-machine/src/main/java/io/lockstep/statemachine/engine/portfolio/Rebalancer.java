@@ -284,6 +284,7 @@ public final class Rebalancer {
         final String refusal = leg.portfolio().rules().entryRefusal(leg);
         if (target.isManual() || !OrderSizes.isTradable(shard, lots)) {
             if (!target.isManual() && target.value() != 0 && leg.side() == 0) {
+                strategies.onEntryTooSmall(leg.portfolio().strategyId(), shard);
                 giveUp(leg, "target not traded: it is below the venue's minimum order");
             }
             target.drop();

@@ -225,7 +225,11 @@ public final class StrategyRuntime implements OrderListener {
         if (leg != null) {
             leg.markChanged();
         }
-        call(active(order.strategyId()), order, 0, 0, (to, changed, _, _) -> to.onOrder(changed));
+        final StrategySlot slot = active(order.strategyId());
+        if (slot != null) {
+            slot.rejections().onOrder(order, clock.nowNs());
+        }
+        call(slot, order, 0, 0, (to, changed, _, _) -> to.onOrder(changed));
     }
 
     @Override
@@ -245,7 +249,19 @@ public final class StrategyRuntime implements OrderListener {
         traces.decided(proposal, reason);
         if (reason != RejectReason.NONE) {
             proposal.reject(reason);
-            call(active(proposal.strategyId()), proposal, 0, 0, (to, rejected, _, _) -> to.onRejected(rejected));
+            final StrategySlot slot = active(proposal.strategyId());
+            if (slot != null) {
+                slot.rejections().onRejected(proposal, reason, clock.nowNs());
+            }
+            call(slot, proposal, 0, 0, (to, rejected, _, _) -> to.onRejected(rejected));
+        }
+    }
+
+    /** Counts a target that is too small for any order as a rejected entry. */
+    public void onEntryTooSmall(int strategyId, Shard shard) {
+        final StrategySlot slot = active(strategyId);
+        if (slot != null) {
+            slot.rejections().add(shard, RejectReason.NOTIONAL_BELOW_MINIMUM, clock.nowNs());
         }
     }
 

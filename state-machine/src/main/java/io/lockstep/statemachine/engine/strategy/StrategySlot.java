@@ -15,6 +15,7 @@ public final class StrategySlot {
     private final StrategyContext context;
     private final @Nullable StrategyPortfolio portfolio;
     private final boolean isRetired;
+    private final EntryRejections rejections;
     private StrategyState state = StrategyState.STOPPED;
     private boolean hasNewFault;
     private @Nullable RuntimeException lastFault;
@@ -27,6 +28,7 @@ public final class StrategySlot {
         this.context = context;
         portfolio = context.host().portfolio();
         isRetired = kind.equals(Strategies.RETIRED);
+        rejections = new EntryRejections(strategyId, context.host().shards());
     }
 
     public int strategyId() {
@@ -53,6 +55,11 @@ public final class StrategySlot {
 
     public void setState(StrategyState newState) {
         state = newState;
+        rejections.clear();
+    }
+
+    public EntryRejections rejections() {
+        return rejections;
     }
 
     /** For log lines only: it is in no snapshot, so no decision or output may depend on it. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigException;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.CellIdentity;
-import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -15,12 +14,11 @@ import io.lockstep.process.redundancy.ProcessReport;
 import io.lockstep.process.redundancy.Redundancy;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
-import io.lockstep.statemachine.engine.protection.BackstopState;
-import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
 import io.lockstep.statemachine.headline.HedgeFigures;
+import io.lockstep.statemachine.headline.HedgeLines;
 import io.lockstep.statemachine.headline.NetPosition;
-import io.lockstep.statemachine.wire.OwnedPositions;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +50,7 @@ public record CellStatus(
         @Nullable String leader,
         List<String> restrictions,
         List<String> warnings,
-        List<Position> positions,
+        List<TradingStatus.Position> positions,
         List<NetPosition> netPositions,
         List<HedgeFigures> hedges,
         List<Row> processes,
@@ -70,31 +68,13 @@ public record CellStatus(
             List<String> warnings,
             @Nullable JsonNode status) {}
 
-    /** One owner's open position on a shard. */
-    public record Position(
-            String shard,
-            String owner,
-            String quantity,
-            @Nullable String stop,
-            StopState stopState,
-            BackstopState backstopState,
-            @Nullable String backstop,
-            @Nullable String backstopQuantity,
-            String quantityAsset,
-            String coins,
-            String coin) {
-        private String text(@Nullable String amount) {
-            return amount == null ? "" : QuantityUnit.ofLabel(quantityAsset).shortText(amount);
-        }
-    }
-
     public static CellStatus query(Deployment deployment, ProcessProbe client) {
         final List<Row> rows = client.forAll(process -> row(process, client));
         final Optional<Row> leader = rows.stream()
                 .filter(row -> field(row, "role").equals("LEADER"))
                 .max(Comparator.comparingLong(row -> Long.parseLong(field(row, "leadershipTerm"))));
         final TradingState trading = new TradingState(
-                leader.flatMap(row -> client.body(deployment.processes().get(rows.indexOf(row)), "/metrics"))
+                leader.flatMap(row -> client.trading(deployment.processes().get(rows.indexOf(row))))
                         .orElse(null),
                 rows);
         final boolean processesReady =
@@ -114,14 +94,14 @@ public record CellStatus(
                 leader.map(Row::name).orElse(null),
                 trading.restrictions(),
                 Stream.concat(
-                                trading.warnings().stream(),
+                                trading.list(TradingStatus::warnings).stream(),
                                 Stream.concat(
                                         Coverage.gaps(deployment).stream().map(Coverage.Gap::toString),
                                         unserved.stream()))
                         .toList(),
-                trading.positions(),
-                trading.hedges().netPositions(),
-                trading.hedges().hedges(),
+                trading.list(TradingStatus::positions),
+                trading.list(TradingStatus::netPositions),
+                trading.list(TradingStatus::hedges),
                 rows,
                 mode,
                 leader.isPresent()
@@ -162,7 +142,7 @@ public record CellStatus(
 
     /** False once the cell is known to have shards. */
     public boolean mayBeNew() {
-        return obstacles.contains(TradingState.NO_ACCOUNTS) || obstacles.contains(TradingState.NO_METRICS);
+        return obstacles.contains(TradingState.NO_ACCOUNTS) || obstacles.contains(TradingState.NO_STATUS);
     }
 
     private static String field(Row row, String name) {
@@ -252,17 +232,7 @@ public record CellStatus(
         TextTable.write(table, table.getFirst().size(), lines);
         redundancy.lines().forEach(line -> lines.accept("redundancy: " + line));
         obstacles.forEach(obstacle -> lines.accept("cannot trade: " + obstacle));
-        positions.forEach(each -> lines.accept("position: "
-                + OwnedPositions.text(
-                        each.shard(),
-                        each.owner(),
-                        each.text(each.quantity()),
-                        Objects.toString(each.stop(), ""),
-                        each.stopState())
-                + OwnedPositions.backstopText(
-                        each.backstopState(),
-                        each.text(each.backstopQuantity()),
-                        Objects.toString(each.backstop(), ""))));
+        positions.forEach(each -> lines.accept("position: " + each.text()));
         HedgeLines.of(netPositions, hedges).forEach(lines);
         restrictions.forEach(restriction -> lines.accept("trading: " + restriction));
         warnings.forEach(warning -> lines.accept("warning: " + warning));

@@ -2,6 +2,7 @@ package io.lockstep.cell.deploy.status;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import io.lockstep.edge.Edge;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
@@ -10,6 +11,7 @@ import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusClient;
 import io.lockstep.process.status.StatusJson;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -94,6 +96,24 @@ public final class ProcessProbe implements AutoCloseable {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** Empty if the member does not respond. The metrics stand in for a status that its release lacks, or that this one cannot read. */
+    Optional<TradingStatus> trading(DeployedProcess member) {
+        return request(member, TradingStatus.ROUTE)
+                .filter(response -> response.statusCode() != HttpURLConnection.HTTP_UNAVAILABLE)
+                .flatMap(response -> StatusJson.read(response.body(), TradingStatus.class)
+                        .or(() -> body(member, "/metrics").map(LegacyMetrics::parse)));
+    }
+
+    /** Whether an edge listens, but has not read the log to its end. False if that cannot be checked from here. */
+    boolean isEdgeBehind(DeployedProcess edge) {
+        return edge.isLocal()
+                && !hasEdgeCertificate()
+                && accepts("127.0.0.1", edge.address().port())
+                && http.tryGet(new HostPort("127.0.0.1", edge.address().port()), Edge.CURRENT_ROUTE)
+                        .map(response -> response.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE)
+                        .orElse(true);
     }
 
     /** Applies a query to all processes concurrently, so that unreachable ones cost one timeout together. */

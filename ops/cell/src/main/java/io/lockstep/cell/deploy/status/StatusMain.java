@@ -5,6 +5,8 @@ import io.lockstep.cell.demo.Durations;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.headline.Headline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,9 @@ import picocli.CommandLine.Option;
                     + " options or settings. A halt is listed, and does not change the exit code."
         })
 public final class StatusMain extends DeploymentCommand {
+    /** The first apply defines the bots some seconds after the shards. */
+    private static final int POLLS_FOR_FIRST_BOT = 15;
+
     @Option(names = "--json", description = "Print JSON, which includes each process's own status.")
     private boolean isJson;
 
@@ -32,7 +37,8 @@ public final class StatusMain extends DeploymentCommand {
             names = "--wait",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "Wait up to this long for the cell to be ready, such as 90s.")
+            description =
+                    "Wait up to this long for the cell to be ready, and for its bots and dashboard to start, such as 90s.")
     private Duration timeout = Duration.ZERO;
 
     @Option(
@@ -76,11 +82,28 @@ public final class StatusMain extends DeploymentCommand {
     private CellStatus await(Deployment cell, long deadlineNs) {
         try (ProcessProbe client = new ProcessProbe(cell)) {
             CellStatus status = CellStatus.query(cell, client);
-            while (!isSatisfied(status) && System.nanoTime() - deadlineNs < 0) {
+            int readyPolls = 0;
+            while (System.nanoTime() - deadlineNs < 0
+                    && (!isSatisfied(status) || isStarting(cell, client, status, readyPolls++))) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
                 status = CellStatus.query(cell, client);
             }
-            return status;
+            // A bot may have started since the last query.
+            return readyPolls > 0 && status.headline().strategies().stream().anyMatch(Headline.Line::awaitsBot)
+                    ? CellStatus.query(cell, client)
+                    : status;
         }
+    }
+
+    private boolean isStarting(Deployment cell, ProcessProbe client, CellStatus status, int readyPolls) {
+        if (checksOnlyProcesses) {
+            return false;
+        }
+        final StartProgress progress = StartProgress.query(cell, client, status);
+        return !progress.isKnown()
+                || !progress.starting().isEmpty()
+                || (readyPolls < POLLS_FOR_FIRST_BOT
+                        && status.headline().strategies().isEmpty()
+                        && !cell.all(ProcessKind.RUNNER).isEmpty());
     }
 }

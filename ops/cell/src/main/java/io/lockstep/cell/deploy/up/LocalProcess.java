@@ -1,12 +1,12 @@
 package io.lockstep.cell.deploy.up;
 
-import io.lockstep.process.status.AnnouncedRestarts;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.PlannedRestart;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.status.AnnouncedRestarts;
 import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -76,30 +76,34 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
     }
 
     /** Makes a gateway of this machine keep its open orders at its next shutdown, and marks the outage as planned. */
-public void announceRestart() throws IOException {
-if (process.isLocal() && process.kind() == ProcessKind.GATEWAY && !Files.notExists(deployment.dataDirOf(process))) {
-renew(new PlannedRestart(deployment.dataDirOf(process)).marker());
-}
-try {
-for (final DeployedProcess member : deployment.all(ProcessKind.MEMBER)) {
-if (member.isLocal() && !Files.notExists(deployment.dataDirOf(member))) {
-announceTo(deployment.dataDirOf(member));
-}
-}
-} catch (IOException _) {
-// Its alerts are then critical, which must not prevent the restart.
-}
-}
+    public void announceRestart() throws IOException {
+        if (process.isLocal()
+                && process.kind() == ProcessKind.GATEWAY
+                && !Files.notExists(deployment.dataDirOf(process))) {
+            renew(new PlannedRestart(deployment.dataDirOf(process)).marker());
+        }
+        try {
+            for (final DeployedProcess member : deployment.all(ProcessKind.MEMBER)) {
+                if (member.isLocal() && !Files.notExists(deployment.dataDirOf(member))) {
+                    announceTo(deployment.dataDirOf(member));
+                }
+            }
+        } catch (IOException _) {
+            // Its alerts are then critical, which must not prevent the restart.
+        }
+    }
 
-private void announceTo(Path memberDir) throws IOException {
-for (final DeployedProcess each : deployment.processes()) {
-if (each.kind() != ProcessKind.MEMBER && each.host().equals(process.host()) && deployment.serviceOf(each).equals(deployment.serviceOf(process))) {
-renew(AnnouncedRestarts.marker(memberDir, each.kind()));
-}
-}
-}
+    private void announceTo(Path memberDir) throws IOException {
+        for (final DeployedProcess each : deployment.processes()) {
+            if (each.kind() != ProcessKind.MEMBER
+                    && each.host().equals(process.host())
+                    && deployment.serviceOf(each).equals(deployment.serviceOf(process))) {
+                renew(AnnouncedRestarts.marker(memberDir, each.kind()));
+            }
+        }
+    }
 
-private void renew(Path marker) throws IOException {
+    private void renew(Path marker) throws IOException {
         try {
             Files.deleteIfExists(marker);
             Files.createDirectory(marker);

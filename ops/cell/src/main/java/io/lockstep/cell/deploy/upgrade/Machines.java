@@ -35,9 +35,9 @@ final class Machines implements Platform {
             Set.of("node", "feed", "gateway", "edge", "risk", "connect", "calc", "offsite", "operator");
 
     /** These follow the notifiers, because a notifier of an older release takes a planned restart for a failure. */
-private static final Set<ProcessKind> LAST = Set.of(ProcessKind.VENUE, ProcessKind.RUNNER);
+    private static final Set<ProcessKind> LAST = Set.of(ProcessKind.VENUE, ProcessKind.RUNNER);
 
-private final Deployment deployment;
+    private final Deployment deployment;
     private final ProcessProbe client;
     private final Shell shell;
     private final @Nullable String restartCommand;
@@ -64,7 +64,8 @@ private final Deployment deployment;
                 .collect(Collectors.toCollection(HashSet::new));
         // A shared JVM restarts once, with the precautions of its most important process.
         deployment.processes().stream()
-                .sorted(Comparator.comparing((DeployedProcess process) -> Group.of(process.kind())).thenComparing(process -> LAST.contains(process.kind())))
+                .sorted(Comparator.comparing((DeployedProcess process) -> Group.of(process.kind()))
+                        .thenComparing(process -> LAST.contains(process.kind())))
                 .forEachOrdered(process -> processes.put(
                         new Unit(process.name(), Group.of(process.kind()), outdated.remove(jvmOf(process))), process));
     }
@@ -158,7 +159,7 @@ private final Deployment deployment;
                 local.restart(client);
             } else {
                 local.announceRestart();
-shell.require(ssh(process.host(), new Launcher(deployment).restart(process)));
+                shell.require(ssh(process.host(), new Launcher(deployment).restart(process)));
             }
         } catch (IOException e) {
             throw new IOException(

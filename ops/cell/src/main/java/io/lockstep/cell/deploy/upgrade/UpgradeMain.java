@@ -5,7 +5,9 @@ import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
+import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.cell.deploy.status.StartProgress;
 import io.lockstep.cell.deploy.up.Launcher;
 import io.lockstep.cell.deploy.up.OutdatedProcess;
 import io.lockstep.cell.deploy.up.UnlistedRestart;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -114,12 +117,37 @@ public final class UpgradeMain extends DeploymentCommand {
         }
         try (ProcessProbe client = new ProcessProbe(deployment)) {
             final Machines machines = new Machines(deployment, client, shell, restartCommand, restartsAll);
+            final StartProgress before = StartProgress.query(deployment, client, CellStatus.query(deployment, client));
             final int count = upgrade(machines) + restartUnlisted(shell);
             if (!isDryRun) {
                 restartUnlistedElsewhere(deployment, shell);
                 machines.versionWarnings().forEach(this::print);
+                if (count > 0) {
+                    awaitStrategies(deployment, client, before);
+                }
             }
             return finish(count, OutdatedProcess.unlisted());
+        }
+    }
+
+    /** A runner is ready before its bots are, the paper venue before its books, and an edge before it has read the log. */
+    private void awaitStrategies(Deployment deployment, ProcessProbe client, StartProgress before) throws IOException {
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+        for (boolean isFirst = true; ; isFirst = false) {
+            final CellStatus status = CellStatus.query(deployment, client);
+            final String missing = String.join(
+                    ", ", StartProgress.query(deployment, client, status).missingSince(before));
+            if (missing.isEmpty()) {
+                return;
+            } else if (System.nanoTime() - deadlineNs > 0) {
+                status.headline().lines().forEach(this::print);
+                throw new IOException("the processes were restarted, but " + missing + " did not come back within "
+                        + timeout.toSeconds()
+                        + " s. Check lockstep status and the logs, and correct the cause or roll back");
+            } else if (isFirst) {
+                print("waiting for " + missing);
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lockstep.gatewayegress.GatewayStatus;
 import io.lockstep.process.redundancy.Redundancy;
+import io.lockstep.process.status.StatusJson;
 import io.lockstep.statemachine.engine.outbox.VenueEnvironment;
 import io.lockstep.statemachine.engine.protection.BackstopState;
 import io.lockstep.statemachine.engine.protection.StopState;
 import io.lockstep.statemachine.headline.Headline;
+import io.lockstep.statemachine.headline.HedgeLines;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,14 +79,8 @@ final class TradingStateTest {
         return lines.get(1);
     }
 
-    @Test
-    void shouldWarnWhileTheEngineIsAhead() {
-        assertThat(new TradingState("lockstep_clock_ahead_seconds 0.0", List.of()).warnings())
-                .isEmpty();
-        assertThat(new TradingState("lockstep_clock_ahead_seconds 28800.0", List.of()).warnings())
-                .singleElement()
-                .asString()
-                .contains("The lead is 28800 s");
+    private static TradingState ofMetrics(String metrics, List<CellStatus.Row> rows) {
+        return new TradingState(LegacyMetrics.parse(metrics), rows);
     }
 
     @Test
@@ -91,7 +89,7 @@ final class TradingStateTest {
                 lockstep_shard_warning{shard="BTCUSDT.usdm#1",warning="DELISTING",} 1.0
                 lockstep_shard_warning{shard="BTCUSDT.usdm#1",warning="OF_A_LATER_RELEASE",} 1.0
                 """;
-        assertThat(new TradingState(metrics, List.of(ACTIVE)).warnings())
+        assertThat(LegacyMetrics.parse(metrics).warnings())
                 .singleElement()
                 .asString()
                 .startsWith("Trading in BTCUSDT.usdm#1 ends soon. The venue then settles");
@@ -100,7 +98,7 @@ final class TradingStateTest {
     @Test
     void shouldAcceptAStandbyAndAnAccountThatTheCellDoesNotHave() {
         final CellStatus.Row spare = gateway(3, account(9, true, 0, false, false, List.of()));
-        final TradingState state = new TradingState(METRICS, List.of(STANDBY, ACTIVE, spare));
+        final TradingState state = ofMetrics(METRICS, List.of(STANDBY, ACTIVE, spare));
 
         assertThat(state.obstacles()).isEmpty();
         assertThat(state.restrictions()).isEmpty();
@@ -119,27 +117,28 @@ final class TradingStateTest {
         final CellStatus.Row holder = gateway(
                 1, account(0, isUp, epoch, isTrading, isGateClosed, killFile == null ? List.of() : List.of(killFile)));
 
-        assertThat(new TradingState(METRICS, List.of(holder, STANDBY)).obstacles())
+        assertThat(ofMetrics(METRICS, List.of(holder, STANDBY)).obstacles())
                 .containsExactly(
                         "no gateway trades account 0: gateway-1 " + cause + "; gateway-2 does not hold the lease");
     }
 
     @Test
     void shouldRequireShardsAGatewayAndMarketData() {
-        assertThat(new TradingState("", List.of(ACTIVE)).obstacles()).containsExactly(TradingState.NO_ACCOUNTS);
+        assertThat(ofMetrics("", List.of(ACTIVE)).obstacles()).containsExactly(TradingState.NO_ACCOUNTS);
         assertThat(new TradingState(null, List.of(ACTIVE)).obstacles())
                 .singleElement()
                 .asString()
                 .contains("unknown");
-        assertThat(new TradingState(METRICS, List.of()).obstacles())
+        assertThat(ofMetrics(METRICS, List.of()).obstacles())
                 .containsExactly("no running gateway is configured for any of the accounts [0]");
-        assertThat(new TradingState(METRICS.replace("SYNCED\",} 1", "SYNCED\",} 0"), List.of(ACTIVE)).obstacles())
+        assertThat(ofMetrics(METRICS.replace("SYNCED\",} 1", "SYNCED\",} 0"), List.of(ACTIVE))
+                        .obstacles())
                 .containsExactly("no order book is in sync; check the feeds");
     }
 
     @Test
     void shouldOnlyListHaltsAndUnusedParts() {
-        final TradingState state = new TradingState(METRICS + """
+        final TradingState state = ofMetrics(METRICS + """
                 lockstep_trading_restriction{scope="everything",state="HALTED",cause="LOG_LOSS",} 1.0
                 lockstep_account_leased{account="4",} 0.0
                 lockstep_market_data_state{instrument="OLD.spot",state="SYNCED",} 0.0
@@ -163,9 +162,9 @@ final class TradingStateTest {
         lockstep_stop_price{shard="BTCUSDT.spot#0",owner="trend",} 950.0
         lockstep_position{shard="BTCUSDT.spot#0",unit="contracts of 0.01 BTC",} 2.0001
         """;
-        assertThat(new TradingState(metrics, List.of()).positions())
+        assertThat(LegacyMetrics.parse(metrics).positions())
                 .containsExactly(
-                        new CellStatus.Position(
+                        new TradingStatus.Position(
                                 "BTCUSDT.spot#0",
                                 "trend",
                                 "0.0001",
@@ -177,7 +176,7 @@ final class TradingStateTest {
                                 "contracts of 0.01 BTC",
                                 "0.000001",
                                 "BTC"),
-                        new CellStatus.Position(
+                        new TradingStatus.Position(
                                 "BTCUSDT.spot#0",
                                 "unassigned",
                                 "2",
@@ -199,12 +198,12 @@ final class TradingStateTest {
                 lockstep_strategy_shards{strategy="swing",account="0",obstacle="NONE",subject="",} 19.0
                 lockstep_strategy_shards{strategy="swing",account="0",obstacle="STALE_PRICES",subject="ADA",} 1.0
                 """;
-        final TradingState state = new TradingState(metrics, List.of(ACTIVE));
+        final TradingState state = ofMetrics(metrics, List.of(ACTIVE));
         assertThat(state.headline(state.environment().orElseThrow()).lines())
                 .containsExactly(
                         "TESTNET: swing can trade, but not on all markets",
                         "swing can trade on 19 of 20 markets: the prices of ADA are stale. Check the feed and its log");
-        assertThat(new TradingState(metrics, List.of(STANDBY))
+        assertThat(ofMetrics(metrics, List.of(STANDBY))
                         .headline(VenueEnvironment.LIVE)
                         .text())
                 .isEqualTo("LIVE: NO STRATEGY CAN TRADE");
@@ -212,22 +211,18 @@ final class TradingStateTest {
 
     @Test
     void shouldShowAnUnhedgedPositionWithItsFigures() {
-        final TradingState state = new TradingState("""
-                lockstep_net_position{coin="ETH",} -6.0
-                lockstep_shard_warning{shard="P#1",warning="NEAR_LIQUIDATION",} 1.0
-                lockstep_liquidation_distance_ratio{shard="P#1",} 0.042
-                lockstep_margin_needed{shard="P#1",account="1",asset="USDT",} 2300.0
-                lockstep_funding_rate_ratio{shard="P#1",} 1.0E-4
-                lockstep_funding_interval_seconds{shard="P#1",} 28800.0
-                lockstep_hedge_imbalance{owner="carry",shard="S#0",second="P#1",coin="ETH",} -6.0
-                lockstep_hedge_problem{owner="carry",shard="S#0",problem="UNHEDGED",leg="P#1",cause="NO_GATEWAY",} 1.0
-                lockstep_hedge_leg_position{owner="carry",shard="P#1",} -6.0
-                lockstep_hedge_leg_funding{owner="carry",shard="P#1",asset="USDT",} 12.5
-                """, List.of());
-        assertThat(String.join("\n", state.headline(VenueEnvironment.PAPER).lines()))
+        final TradingStatus status = StatusJson.read("""
+                {"strategies": [], "rejectedEntries": [], "netPositions": [{"coin": "ETH", "coins": -6}], "ofALaterRelease": 1,
+                 "hedges": [{"owner": "carry", "coin": "ETH", "imbalance": -6, "unhedgedSeconds": 0, "longestUnhedgedSeconds": 0,
+                   "slippage": 0, "hedgedValue": 0, "first": {"shard": "S#0", "coins": 0, "funding": 0},
+                   "second": {"shard": "P#1", "coins": -6, "asset": "USDT", "funding": 12.5, "fundingRate": 1E-4,
+                     "fundingIntervalSeconds": 28800, "liquidationDistance": 0.042},
+                   "problem": {"kind": "UNHEDGED", "owner": "carry", "leg": "P#1", "cause": "NO_GATEWAY", "imbalance": -6, "coin": "ETH"}}]}
+                """, TradingStatus.class).orElseThrow();
+        assertThat(String.join(
+                        "\n", status.headline(VenueEnvironment.PAPER, Set.of()).lines()))
                 .contains("UNHEDGED: -6 ETH", "P#1: no gateway");
-        assertThat(state.warnings()).singleElement().asString().contains("4.2% away, and account 1 needs 2300 USDT");
-        assertThat(HedgeLines.of(state.hedges().netPositions(), state.hedges().hedges()))
+        assertThat(HedgeLines.of(status.netPositions(), status.hedges()))
                 .startsWith("net: -6 ETH")
                 .endsWith(
                         "  -6 ETH on P#1, funding rate 0.01% per 8 h, funding earned 12.5 USDT, 4.2% from liquidation");

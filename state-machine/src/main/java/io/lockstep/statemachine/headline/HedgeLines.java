@@ -1,8 +1,6 @@
-package io.lockstep.cell.deploy.status;
+package io.lockstep.statemachine.headline;
 
 import io.lockstep.codecs.Unit;
-import io.lockstep.statemachine.headline.HedgeFigures;
-import io.lockstep.statemachine.headline.NetPosition;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -10,10 +8,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The lines of {@code status} about net and hedged positions. */
-final class HedgeLines {
+public final class HedgeLines {
     private HedgeLines() {}
 
-    static List<String> of(List<NetPosition> net, List<HedgeFigures> hedges) {
+    public static List<String> of(List<NetPosition> net, List<HedgeFigures> hedges) {
         final List<String> lines = new ArrayList<>();
         if (!net.isEmpty()) {
             lines.add(net.stream()
