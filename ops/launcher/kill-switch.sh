@@ -10,7 +10,7 @@
 # kill_at_once ARGUMENTS…   those of `./lockstep command`; nothing happens where they are not a kill's. Adds to `killed` the
 # files that it puts there.
 kill_at_once() {
-    local scope members
+    local scope members config='' own=''
     read_kill "$@" || return 0
     stop_gateways
     [ ${#killed[@]} -gt 0 ] || return 0
@@ -18,14 +18,16 @@ kill_at_once() {
     echo "lockstep: created kill files for ${#killed[@]} gateway(s) on this machine." >&2
 }
 
-# Sets `scope` and `members`. Fails on arguments that it does not understand, and leaves those to the JVM.
+# Sets `scope`, `members`, `config`, and `own`: the file's text, if it identifies the cell.
+# Fails on arguments that it does not understand, and leaves those to the JVM.
 read_kill() {
-    local config='' setting='' text
+    local setting='' names_cell='' text
     while [[ ${1:-} = --* ]]; do
         [[ $1 != --*=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
         case "$1 ${2:-}" in
             '--set cell-name'* | '--set firm'*) return 1 ;; # only the JVM can look a cell up
-            '--set members'*) setting=$2 ;;
+            '--set members'*) setting=$2 names_cell=1 ;;
+            '--set cell-identity'*) names_cell=1 ;;
             '--config '*) config=$2 ;;
             '--set '* | '--cell '*) ;;
             *) return 1 ;;
@@ -36,6 +38,9 @@ read_kill() {
     [ -n "$config" ] || ! { read_text "${deployment:-}" && [[ $text = *deployment* ]]; } || config=$deployment
     ! { read_text "$config" && [[ $text =~ (cell-name|firm)[[:space:]\"]*[=:][[:space:]]*\"?[^\"[:space:]] ]]; } || return 1
     ! { read_text "$config" && [[ $text =~ (^|[[:space:]])cells[[:space:]]*[{.=:] ]]; } || return 1
+    if [ -z "$names_cell" ] && read_text "$config" && [[ $text =~ cell-identity[[:space:]\"=:]+[0-9a-f]{16}\" ]]; then
+        own=$text
+    fi
     [ "${1:-}" = kill ] && read_scope "${@:2}" && read_members "$setting" "$config"
 }
 
@@ -76,8 +81,16 @@ stop_gateways() {
         [ -O "${announcement%/*}" ] && [ ! -L "${announcement%/*}" ] && [ -f "$announcement" ] || continue
         { read -r its_members && read -r directory; } <"$announcement" || continue
         shares_member "$its_members" && [ -d "$directory" ] || continue
+        ! is_foreign "$announcement" || continue
         : >>"$directory/$scope" && killed+=("$directory/$scope")
     done
+}
+
+# is_foreign ANNOUNCEMENT   whether a gateway has both another identity and another deployment file. In doubt it has not.
+is_foreign() {
+    local identity file
+    { read -r _ && read -r _ && read -r _ && read -r identity && IFS= read -r file; } <"$1" || return 1
+    [[ -n $own && $own != *"$identity"* && ! $file -ef $config ]]
 }
 
 # shares_member LIST   whether a comma-separated list has one of `members`, in any letter case. The JVM resolves host names.

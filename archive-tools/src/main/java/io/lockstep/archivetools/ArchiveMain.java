@@ -103,7 +103,7 @@ public final class ArchiveMain {
         final String name = command.getCommandSpec().qualifiedName();
         command.getErr().println(name + ": " + e.getMessage());
         UnmatchedArgumentException.printSuggestions(e, command.getErr());
-        command.getErr().println("All options: ./" + name + " --help");
+        command.getErr().println("All options: " + name + " --help");
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 }

@@ -1,5 +1,6 @@
 package io.lockstep.archivetools;
 
+import io.lockstep.archivetools.log.ProjectData;
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.verify.MemberReplay;
 import io.lockstep.archivetools.verify.Verification;
@@ -9,6 +10,7 @@ import io.lockstep.statemachine.engine.Levels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,12 +35,10 @@ public final class CertifyMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             converter = RemoteLog.Converter.class,
-            defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "The directory that contains node-0, node-1, …, one of these, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
-    @SuppressWarnings("NullAway.Init")
-    private Path dataDir;
+                    "The directory that contains node-0, node-1, …, one of these, or s3://BUCKET/PREFIX (default: that of lockstep.conf, or data).")
+    private @Nullable Path dataDir;
 
     private CertifyMain() {}
 
@@ -50,7 +50,7 @@ public final class CertifyMain implements Callable<Integer> {
     public Integer call() {
         final Verification verification;
         try {
-            verification = Verification.ofThoseHere(dataDir);
+            verification = Verification.ofThoseHere(ProjectData.membersOr(dataDir));
         } catch (IOException e) {
             System.err.println("lockstep certify: " + FileErrors.text(e));
             return 2;

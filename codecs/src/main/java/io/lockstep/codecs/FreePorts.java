@@ -104,7 +104,7 @@ public final class FreePorts {
     }
 
     /** For TCP and for UDP. */
-    private static boolean isFree(int port) {
+    public static boolean isFree(int port) {
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         try (ServerSocket tcp = new ServerSocket();
                 DatagramSocket udp = new DatagramSocket(address)) {

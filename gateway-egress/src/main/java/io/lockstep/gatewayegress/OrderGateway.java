@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress;
 
+import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.gatewayegress.account.AccountGateway;
@@ -16,6 +17,7 @@ import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GatewayDisk;
 import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.wire.WireRecording;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.PlannedRestart;
@@ -31,6 +33,7 @@ import io.lockstep.process.log.ClusterLink;
 import io.lockstep.process.log.LogWriter;
 import io.lockstep.process.log.LoopDriver;
 import io.lockstep.process.net.Mailbox;
+import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusJson;
 import io.lockstep.process.status.StatusSampler;
 import io.lockstep.process.status.StatusServer;
@@ -129,7 +132,7 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         final FreeSpace free = FreeSpace.of(config.dataDir());
         disk = new GatewayDisk(free);
         runtime = new RuntimeDirectory("gateway-" + config.id());
-        KillFiles.announce(runtime, config.cluster().members(), config.killFile(), config.principal());
+        announce(runtime, config);
         final PlannedRestart restart = new PlannedRestart(config.dataDir());
         restart.consume();
         shutdownPolicy = () ->
@@ -352,5 +355,11 @@ public final class OrderGateway implements ClusterLink.Listener, WorkLoop.Worker
         });
         CloseHelper.quietCloseAll(driver, runtime, journal);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+    }
+
+    private static void announce(RuntimeDirectory runtime, GatewayConfig config) throws IOException {
+        final CellOrigin cell =
+                new CellOrigin(CellIdentity.format(config.cluster().cellIdentity()), ProcessInfo.deploymentFile());
+        KillFiles.announce(runtime, config.cluster().members(), config.killFile(), config.principal(), cell);
     }
 }

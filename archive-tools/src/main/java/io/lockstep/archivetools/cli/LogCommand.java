@@ -7,6 +7,7 @@ import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.LogTypes;
 import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.archivetools.log.ProjectData;
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.print.LogFilter;
 import io.lockstep.archivetools.print.LogPrinter;
@@ -51,12 +52,10 @@ public final class LogCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             converter = RemoteLog.Converter.class,
-            defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
-    @SuppressWarnings("NullAway.Init")
-    private Path dataDir;
+                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: that of lockstep.conf, or data).")
+    private @Nullable Path dataDir;
 
     @Option(
             names = "--member",
@@ -114,10 +113,11 @@ public final class LogCommand implements Callable<Integer> {
     }
 
     private int print(Set<String> wantedTypes, PrintWriter err) throws IOException {
-        final Map<Integer, Path> directories = MemberDirectories.find(dataDir);
+        final Path root = ProjectData.membersOr(dataDir);
+        final Map<Integer, Path> directories = MemberDirectories.find(root);
         if (member != null && !directories.containsKey(member)) {
             throw new IOException(
-                    "no member " + member + " in " + dataDir + ": it contains the members " + directories.keySet());
+                    "no member " + member + " in " + root + ": it contains the members " + directories.keySet());
         }
         final CellLogs cell = new CellLogs(directories);
         final MemberLog log = cell.require(member);

@@ -1,6 +1,7 @@
 package io.lockstep.archivetools.cli;
 
 import io.lockstep.archivetools.history.History;
+import io.lockstep.archivetools.log.ProjectData;
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.range.LogPoint;
 import io.lockstep.archivetools.range.LogRange;
@@ -16,11 +17,10 @@ public final class LogSource {
     @Option(
             names = "--data-dir",
             converter = RemoteLog.Converter.class,
-            defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
-    private Path dataDir = Path.of("data");
+                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: that of lockstep.conf, or data).")
+    private @Nullable Path dataDir;
 
     @Option(
             names = "--member",
@@ -28,8 +28,8 @@ public final class LogSource {
             description = "Id of the member whose log is read (default: the first that is up to date).")
     private @Nullable Integer member;
 
-    Path dataDir() {
-        return dataDir;
+    Path dataDir() throws IOException {
+        return ProjectData.membersOr(dataDir);
     }
 
     /** Null is the first that is not behind. */
@@ -39,9 +39,9 @@ public final class LogSource {
     }
 
     /** The same for another build's commands. */
-    List<String> options() {
+    List<String> options() throws IOException {
         final List<String> options =
-                new ArrayList<>(List.of("--data-dir", dataDir.toAbsolutePath().toString()));
+                new ArrayList<>(List.of("--data-dir", dataDir().toAbsolutePath().toString()));
         if (member != null) {
             options.addAll(List.of("--member", member.toString()));
         }
@@ -49,7 +49,7 @@ public final class LogSource {
     }
 
     public History open() throws IOException {
-        return Progress.of(History.open(dataDir, member));
+        return Progress.of(History.open(dataDir(), member));
     }
 
     /**

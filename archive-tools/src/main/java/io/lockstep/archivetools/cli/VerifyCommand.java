@@ -1,5 +1,6 @@
 package io.lockstep.archivetools.cli;
 
+import io.lockstep.archivetools.log.ProjectData;
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.verify.MemberReplay;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,12 +35,10 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             converter = RemoteLog.Converter.class,
-            defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "The directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
-    @SuppressWarnings("NullAway.Init")
-    private Path dataDir;
+                    "The directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: that of lockstep.conf, or data).")
+    private @Nullable Path dataDir;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
@@ -51,7 +51,7 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         final Verification verification;
         try {
-            verification = Verification.of(dataDir);
+            verification = Verification.of(ProjectData.membersOr(dataDir));
         } catch (IOException e) {
             spec.commandLine().getErr().println("lockstep archive verify: " + FileErrors.text(e));
             return 2;

@@ -1,6 +1,7 @@
 package io.lockstep.archivetools.cli;
 
 import io.lockstep.archivetools.log.DamagedLogException;
+import io.lockstep.archivetools.log.ProjectData;
 import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.LineOutput;
 import io.lockstep.archivetools.wire.WireEntry;
@@ -36,11 +37,9 @@ import picocli.CommandLine.Spec;
 public final class WireCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
-            required = true,
             paramLabel = "DIR",
-            description = "A gateway's directory, for example data/gateway-1.")
-    @SuppressWarnings("NullAway.Init")
-    private Path dataDir;
+            description = "A gateway's directory, for example data/gateway-1 (default: that of lockstep.conf).")
+    private @Nullable Path dataDir;
 
     @Option(names = "--account", paramLabel = "N", description = "Only this account.")
     private @Nullable Integer account;
@@ -58,7 +57,7 @@ public final class WireCommand implements Callable<Integer> {
         final LineOutput out = new LineOutput(spec.commandLine().getOut());
         final Set<Integer> accounts = new TreeSet<>();
         try {
-            WireReader.readGrowing(dataDir, entry -> {
+            WireReader.readGrowing(ProjectData.gatewayOr(dataDir), entry -> {
                 accounts.add(entry.accountId());
                 if (account == null || account == entry.accountId()) {
                     out.println(json ? JsonOutput.of(entry) : text(entry));

@@ -6,6 +6,7 @@ import io.lockstep.archivetools.log.CellLogs;
 import io.lockstep.archivetools.log.DamagedLogException;
 import io.lockstep.archivetools.log.MemberDirectories;
 import io.lockstep.archivetools.log.MemberLog;
+import io.lockstep.archivetools.log.ProjectData;
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
@@ -41,11 +42,10 @@ public final class PnlMain implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             converter = RemoteLog.Converter.class,
-            defaultValue = "data",
             paramLabel = "DIR",
             description =
-                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: ${DEFAULT-VALUE}).")
-    private Path dataDir = Path.of("data");
+                    "A member's directory, the directory that contains node-0, node-1, …, or s3://BUCKET/PREFIX (default: that of lockstep.conf, or data).")
+    private @Nullable Path dataDir;
 
     @Option(names = "--from", paramLabel = "DAY", description = "First day, such as 2026-11-21 (UTC).")
     private @Nullable LocalDate from;
@@ -97,7 +97,7 @@ public final class PnlMain implements Callable<Integer> {
             throw new IllegalArgumentException("give only one of --before, --through and --to");
         }
         to = before == null ? to : before.minusDays(1);
-        final CellLogs cell = new CellLogs(MemberDirectories.find(dataDir));
+        final CellLogs cell = new CellLogs(MemberDirectories.find(ProjectData.membersOr(dataDir)));
         final MemberLog log = cell.require(null);
         final History history = new History(log.directory().resolve("archive"), cell.readableEnd(log));
         final PnlReplay pnl = PnlReplay.of(history);

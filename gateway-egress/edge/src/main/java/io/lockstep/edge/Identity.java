@@ -1,5 +1,6 @@
 package io.lockstep.edge;
 
+import io.lockstep.codecs.FileErrors;
 import io.lockstep.edge.api.AccessControl;
 import io.lockstep.edge.api.CredentialRoutes;
 import io.lockstep.edge.api.Route;
@@ -14,6 +15,7 @@ import io.lockstep.edge.oidc.RoleRule;
 import io.lockstep.edge.oidc.SingleSignOn;
 import io.lockstep.edge.people.AccessTokens;
 import io.lockstep.edge.people.Audit;
+import io.lockstep.edge.people.LocalKey;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.SignIn;
 import io.lockstep.edge.people.SigningKey;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Assembles the edge's authentication, and serves its paths outside the API: the JWKS and the pages of single sign-on. */
 final class Identity {
@@ -55,6 +58,9 @@ final class Identity {
             people.expireRolesAfter(oidc.roleLifetime(), InstantSource.system());
         }
         signIn = new SignIn(people);
+        if (file != null && config.deployment() != null) {
+            installLocalKeys(file, signIn);
+        }
         final SigningKey key =
                 new SigningKey(file == null ? null : file.resolveSibling(file.getFileName() + "-signing-key.json"));
         tokens = new AccessTokens(signIn, key, publicUrl, config.identity().tokenLifetime());
@@ -69,6 +75,16 @@ final class Identity {
                         new SecondFactorRoutes(signIn, people, publicUrl).routes())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static void installLocalKeys(Path people, SignIn signIn) {
+        try {
+            for (final LocalKey key : LocalKey.values()) {
+                key.install(people, signIn);
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Identity.class).warn("lockstep bot will need an API key: {}", FileErrors.text(e));
+        }
     }
 
     SignIn signIn() {

@@ -5,6 +5,7 @@ import io.lockstep.edge.view.CellHistory;
 import io.lockstep.gatewayegress.observer.LiveEventStream;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.options.SettingsOptions;
 import io.lockstep.statemachine.wire.EngineHost;
 import java.io.IOException;
@@ -54,6 +55,9 @@ public final class TopMain implements Callable<Integer> {
     public Integer call() {
         return settings.run((file, all) -> {
             final EdgeConfig config = EdgeConfig.load(file, all);
+            if (all.isEmpty()) {
+                Project.find(file).ifPresent(Project::requireOwnPorts);
+            }
             final AtomicBoolean hasGivenUp = new AtomicBoolean();
             return () -> {
                 final int code = WorkLoop.run("top", () -> new Running(config, isOnce, hasGivenUp));

@@ -9,7 +9,7 @@ import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.status.StatusClient;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -76,7 +76,7 @@ public final class RiskStatusCommand implements Callable<Integer> {
     }
 
     private List<DeployedProcess> services() {
-        final Path found = SettingsFile.orDefault(file);
+        final Path found = Project.settingsFile(file);
         final List<DeployedProcess> services = found == null
                 ? List.of()
                 : Firm.load(FirmFile.withoutCell(found)).home().all(ProcessKind.RISK);
@@ -84,6 +84,7 @@ public final class RiskStatusCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "name a deployment file with entries in deployment.risk, with --config FILE or LOCKSTEP_CONFIG");
         }
+        Project.find(found).ifPresent(Project::requireOwnPorts);
         return services;
     }
 

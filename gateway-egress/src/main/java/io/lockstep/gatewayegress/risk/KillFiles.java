@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.risk;
 import io.lockstep.codecs.ShardName;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
@@ -68,9 +69,10 @@ public final class KillFiles {
      *
      * @param runtime the gateway's runtime directory, which no other user can read, and which goes with the gateway
      */
-    public static void announce(RuntimeDirectory runtime, List<String> members, Path killFile, String principal)
+    public static void announce(
+            RuntimeDirectory runtime, List<String> members, Path killFile, String principal, CellOrigin cell)
             throws IOException {
-        new GatewayAnnouncement(members, ofCommands(killFile), principal).write(runtime.path());
+        new GatewayAnnouncement(members, ofCommands(killFile), principal, cell).write(runtime.path());
     }
 
     private static Path ofCommands(Path killFile) {

@@ -3,6 +3,7 @@ package io.lockstep.gatewayegress.risk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.RuntimeDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,13 @@ final class KillFromLauncherTest {
     private void announce(String gateway, List<String> members) throws IOException {
         final RuntimeDirectory runtime = new RuntimeDirectory("kill-test-" + gateway);
         announced.add(runtime);
-        KillFiles.announce(runtime, members, home.resolve(gateway).resolve("kill"), "gateway-1");
+        KillFiles.announce(
+                runtime,
+                members,
+                home.resolve(gateway).resolve("kill"),
+                "gateway-1",
+                new CellOrigin(
+                        gateway.repeat(16), home.resolve(gateway + ".conf").toString()));
     }
 
     @AfterEach
@@ -187,5 +194,26 @@ final class KillFromLauncherTest {
                     .as(arguments.toString())
                     .isEmpty();
         }
+    }
+
+    @Test
+    void shouldSpareOnlyAGatewayWithAnotherIdentityAndFile() throws Exception {
+        final String foreign = "deployment { cell-identity = \"" + "c".repeat(16) + "\" }";
+        final Path other = Files.writeString(home.resolve("other.conf"), foreign);
+        assertThat(command(0, "--config=" + other, "kill")).isEmpty();
+        assertThat(command(0, "--config=" + other, "--set=members=[\"cell.test:1\"]", "kill"))
+                .hasSize(1);
+        assertThat(command(0, "--config=" + Files.writeString(home.resolve("a.conf"), foreign), "kill"))
+                .hasSize(1);
+        for (final String text : List.of(foreign.replace("cc", "aa"), "deployment { cell-identity = \"cc", "")) {
+            assertThat(command(0, "--config=" + Files.writeString(other, text), "kill"))
+                    .as(text)
+                    .hasSize(1);
+        }
+        final Path announcement = announced.getFirst().path().resolve("kill-switch");
+        Files.write(announcement, Files.readAllLines(announcement).subList(0, 3));
+        assertThat(command(0, "--config=" + Files.writeString(other, foreign), "kill"))
+                .as("an earlier release")
+                .hasSize(1);
     }
 }

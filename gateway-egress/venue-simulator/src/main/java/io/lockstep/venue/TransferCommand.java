@@ -1,7 +1,16 @@
 package io.lockstep.venue;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.Release;
+import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.ExchangeNames;
+import io.lockstep.codecs.venue.VenueRegistry;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ListedAccounts;
+import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.net.URI;
@@ -9,7 +18,9 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -50,8 +61,8 @@ abstract class TransferCommand implements Callable<Integer> {
     @Option(
             names = "--account",
             paramLabel = "API-KEY",
-            description = "The account's API key (default: ${DEFAULT-VALUE}).")
-    private String account = TransferRequest.DEFAULT_ACCOUNT;
+            description = "The account's API key (default: that of the market in lockstep.conf, or paper).")
+    private @Nullable String account;
 
     @Option(
             names = "--exchange",
@@ -72,12 +83,64 @@ abstract class TransferCommand implements Callable<Integer> {
     @Option(
             names = "--status-url",
             paramLabel = "URL",
-            description = "The venue's status address (default: ${DEFAULT-VALUE}).")
-    private URI statusUrl = URI.create("http://127.0.0.1:20102");
+            description = "The venue's status address (default: that of lockstep.conf, or http://127.0.0.1:20102).")
+    private @Nullable URI givenUrl;
 
     @Override
     public Integer call() {
-        final String query = "?amount=" + encode(amount) + "&asset=" + encode(asset) + "&account=" + encode(account)
+        final URI url;
+        final String key;
+        try {
+            final Deployment cell = givenUrl != null
+                    ? null
+                    : Project.find(null)
+                            .map(project -> project.cells().getFirst())
+                            .orElse(null);
+            url = givenUrl != null ? givenUrl : statusUrl(cell);
+            key = account != null ? account : accountOf(cell);
+        } catch (ConfigException | IllegalArgumentException e) {
+            spec.commandLine().getErr().println("lockstep venue-simulator: " + e.getMessage());
+            return 2;
+        }
+        return send(url, key);
+    }
+
+    private static URI statusUrl(@Nullable Deployment cell) {
+        if (cell == null || (cell.mode() == null && cell.all(ProcessKind.VENUE).isEmpty())) {
+            return URI.create("http://127.0.0.1:20102");
+        } else if (cell.all(ProcessKind.VENUE).isEmpty()) {
+            throw new IllegalArgumentException(cell.file() + " runs no paper venue: name one with --status-url");
+        }
+        Project.requireOwnPorts(cell);
+        return URI.create("http://" + cell.all(ProcessKind.VENUE).getFirst().status());
+    }
+
+    private String accountOf(@Nullable Deployment cell) {
+        if (cell == null || cell.mode() != Mode.PAPER) {
+            return TransferRequest.DEFAULT_ACCOUNT;
+        }
+        final List<Config> all =
+                ListedAccounts.of(cell).map(ListedAccounts::entries).orElse(List.of());
+        final List<String> keys = all.stream()
+                .filter(each -> isSelected(each.getEnum(Venue.class, "venue")))
+                .map(each -> each.getString("api-key"))
+                .distinct()
+                .toList();
+        if (keys.size() != 1) {
+            throw new IllegalArgumentException("the cell has accounts at "
+                    + all.stream().map(each -> each.getString("venue")).toList()
+                    + ": select one with --market, --exchange or --account");
+        }
+        return keys.getFirst();
+    }
+
+    private boolean isSelected(Venue venue) {
+        return (VenueRegistry.exchange(venue).spot() == venue) == market.equalsIgnoreCase("spot")
+                && (exchange.isEmpty() || VenueRegistry.exchange(venue).name().equalsIgnoreCase(exchange));
+    }
+
+    private int send(URI statusUrl, String key) {
+        final String query = "?amount=" + encode(amount) + "&asset=" + encode(asset) + "&account=" + encode(key)
                 + "&market=" + encode(market) + "&silent=" + isSilent
                 + (exchange.isEmpty() ? "" : "&exchange=" + encode(exchange));
         try (StatusClient client = new StatusClient(TIMEOUT)) {

@@ -11,13 +11,14 @@ import java.util.stream.Stream;
 
 /**
  * The file in a gateway's runtime directory by which {@code lockstep command kill} finds the gateway without the cluster. It has one
- * line for each component, in this order; {@code ops/launcher/kill-switch.sh} reads the first two.
+ * line for each component, in this order; {@code ops/launcher/kill-switch.sh} reads it too.
  *
  * @param members the cluster members, as the gateway's settings spell them
  * @param killDirectory where the gateway looks for the kill files of commands
  * @param principal the gateway's name in the principals file; empty for a gateway of an earlier release
+ * @param cell two lines; unknown for a gateway of an earlier release
  */
-public record GatewayAnnouncement(List<String> members, Path killDirectory, String principal) {
+public record GatewayAnnouncement(List<String> members, Path killDirectory, String principal, CellOrigin cell) {
     static final String FILE = "kill-switch";
     private static final String STATUS_FILE = "status-address";
 
@@ -29,7 +30,9 @@ public record GatewayAnnouncement(List<String> members, Path killDirectory, Stri
                 List.of(
                         String.join(",", members),
                         killDirectory.toAbsolutePath().toString(),
-                        principal));
+                        principal,
+                        cell.identity(),
+                        cell.file()));
     }
 
     /** @throws IOException if the announcement is missing, unreadable or incomplete */
@@ -40,7 +43,10 @@ public record GatewayAnnouncement(List<String> members, Path killDirectory, Stri
             throw new IOException(file + " is incomplete");
         }
         return new GatewayAnnouncement(
-                List.of(lines.get(0).split(",")), Path.of(lines.get(1)), lines.size() > 2 ? lines.get(2) : "");
+                List.of(lines.get(0).split(",")),
+                Path.of(lines.get(1)),
+                lines.size() > 2 ? lines.get(2) : "",
+                lines.size() == 5 ? new CellOrigin(lines.get(3), lines.get(4)) : CellOrigin.UNKNOWN);
     }
 
     /** The status port is known only later than the rest, so it has its own file. */

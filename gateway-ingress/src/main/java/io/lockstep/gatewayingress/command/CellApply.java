@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,9 @@ public final class CellApply {
     /** Names of the instruments that no feed has defined, by number. */
     private final Map<Integer, String> missing = new TreeMap<>();
 
+    private FirstApply first = FirstApply.NONE;
+    private List<String> bots = List.of();
+    private IntSupplier startedBots = () -> 0;
     private Step afterShards = () -> {};
     private Step afterStrategies = () -> {};
     private ParameterSource parameters = strategy -> Optional.of(strategy.parameters());
@@ -90,6 +94,18 @@ public final class CellApply {
     /** Sets what to do last, also if instruments were skipped. */
     CellApply afterStrategies(Step action) {
         afterStrategies = action;
+        return this;
+    }
+
+    CellApply recordingIn(FirstApply progress) {
+        first = progress;
+        return this;
+    }
+
+    /** The strategies that {@link #afterStrategies} deploys. */
+    CellApply withBots(List<String> names, IntSupplier started) {
+        bots = names;
+        startedBots = started;
         return this;
     }
 
@@ -138,9 +154,14 @@ public final class CellApply {
                 cell.strategies().stream().filter(this::isKnown).toList();
         final List<CellConfig.Strategy> unpriced = new ArrayList<>(strategies);
         final int started = defineAndStart(unpriced, kinds, before, startsStopped);
+        for (final String bot : bots) {
+            first.onStart(bot);
+        }
         afterStrategies.run();
-        final String applied = "applied: " + known().size() + " shards, " + (strategies.size() - unpriced.size())
-                + " strategies, " + started + " of them started now" + String.join("", notes);
+        first.finish();
+        final String applied = "applied: " + known().size() + " shards, "
+                + (strategies.size() - unpriced.size() + bots.size()) + " strategies, "
+                + (started + startedBots.getAsInt()) + " of them started now" + String.join("", notes);
         if (!missing.isEmpty()) {
             throw new IOException("no feed has defined " + String.join(", ", missing.values())
                     + ", so its shards and strategies were skipped. Check that the venue still lists it, and the feed's log."
@@ -407,7 +428,8 @@ public final class CellApply {
     /** @return whether it was started */
     private boolean start(CellConfig.Strategy strategy, Directory.@Nullable Strategy known, boolean startsStopped)
             throws IOException {
-        if (mayStart(known, startsStopped)) {
+        if (mayStart(known, startsStopped || first.hasYetToStart(strategy.name()))) {
+            first.onStart(strategy.name());
             return commands.executeIfApplicable(
                     new ControlStrategy(commands.directory().strategyReference(strategy.id()), StrategyAction.START));
         } else if (known != null && known.isStopped()) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -47,7 +48,7 @@ final class CellCommands {
     @Command(
             name = "apply",
             description =
-                    "Applies cell.conf: defines its shards, limits and strategies, and starts new strategies. Also applies firm-wide limits. Prints each change.")
+                    "Applies your edits of lockstep.conf and of its strategies to the running cell: pairs, limits, parameters and code. Starts new strategies. Prints each change, and each edit that cannot take effect.")
     static final class Apply extends Subcommand {
         @Option(names = "--prune", description = "Also stop the strategies that the file no longer lists.")
         boolean prune;
@@ -57,7 +58,9 @@ final class CellCommands {
                 description = "Leave them running. This is the default, unless the setting require-choices is on.")
         boolean keepsRemoved;
 
-        @Option(names = "--if-new", description = "Do nothing if the cell already has shards.")
+        @Option(
+                names = "--if-new",
+                description = "Do nothing if the cell already has shards, unless its first apply was interrupted.")
         boolean ifNew;
 
         @Option(
@@ -143,7 +146,9 @@ final class CellCommands {
             }
             return parent.run(
                     call,
-                    commands -> ifNew && !commands.directory().shards().isEmpty()
+                    commands -> ifNew
+                                    && !commands.directory().shards().isEmpty()
+                                    && !firstApply(call, commands).isUnfinished()
                             ? "the cell already has shards: nothing was applied"
                             : apply(
                                     call,
@@ -155,11 +160,23 @@ final class CellCommands {
                                     history));
         }
 
+        private FirstApply firstApply(Dispatch.Call call, Commands commands) throws IOException {
+            final Path file = call.cell().deploymentFile();
+            final FirstApply first = file == null ? FirstApply.NONE : FirstApply.of(Deployment.load(file));
+            if (!isDryRun && !parent.hasCellFile()) {
+                first.update(commands.directory());
+            }
+            return first;
+        }
+
         private String apply(Dispatch.Call call, Commands commands, ListedStrategies.Plan listed, HistorySource history)
                 throws IOException {
 
             final CellConfig cell = listed.cell();
-            if (Deployment.isStrict(call.cell().deploymentFile())) {
+            final Path file = parent.hasCellFile() ? null : call.cell().deploymentFile();
+            if (file != null) {
+                CellValues.require(cell, file);
+            } else if (Deployment.isStrict(call.cell().deploymentFile())) {
                 StrictChecks.require(cell);
             }
 
@@ -170,6 +187,10 @@ final class CellCommands {
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.addAll(listed.changes());
             plan.forEach(line -> call.out().println("to change: " + line));
+            Stream.concat(
+                            listed.warnings().stream(),
+                            file == null || ifNew ? Stream.empty() : UnappliedEdits.of(Deployment.load(file)).stream())
+                    .forEach(line -> call.out().println("warning: " + line));
             call.out().flush();
             if (isDryRun) {
                 warn(call, Coverage::gaps);
@@ -185,11 +206,19 @@ final class CellCommands {
             // A feed has only just learned of a derived pair, and the paper venue must reopen for it.
             final long timeoutNs = commands.timeoutNs() * (listed instanceof ListedStrategies.OnlyCell ? 1 : 3);
             try {
-                return new CellApply(commands, listed.cell(), timeoutNs, history)
+                final String summary = new CellApply(commands, listed.cell(), timeoutNs, history)
+                        .recordingIn(firstApply(call, commands))
+                        .withBots(listed.bots(), listed::startedBots)
                         .afterShards(listed::afterShards)
                         .afterStrategies(listed::finish)
                         .parametersFrom(listed::parameters)
                         .apply(prune, startsStopped);
+                if (!(listed instanceof ListedStrategies.OnlyCell)) {
+                    final CellConfig applied = listed.cell();
+                    commands.query(queries -> UnappliedEdits.deletedLines(queries, applied))
+                            .forEach(line -> call.out().println("warning: " + line));
+                }
+                return summary;
             } catch (IOException e) {
                 warn(call, Coverage::unserved);
                 throw e;

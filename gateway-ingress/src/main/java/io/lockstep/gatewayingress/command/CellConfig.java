@@ -262,7 +262,7 @@ public record CellConfig(
                 config.getString("name"),
                 config.getString("kind"),
                 shardIds(config),
-                config.getBoolean("start"),
+                ConfigFiles.flag(config, "start"),
                 parameters);
     }
 

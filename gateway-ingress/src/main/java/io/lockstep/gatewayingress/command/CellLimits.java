@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import com.typesafe.config.Config;
 import io.lockstep.codecs.Unit;
 import io.lockstep.commands.SetLimit;
+import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.statemachine.engine.risk.RiskLimit;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +49,7 @@ final class CellLimits {
     private record Setting(String name, RiskLimit limit, UnaryOperator<String> parser) {}
 
     private static Setting permission(Config config, String name, RiskLimit limit) {
-        return new Setting(name, limit, _ -> config.getBoolean(name) ? "1" : "0");
+        return new Setting(name, limit, _ -> ConfigFiles.flag(config, name) ? "1" : "0");
     }
 
     /** A bare number would be in ppm, and put the backstop right at the stop. */

@@ -3,8 +3,8 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.codecs.Release;
 import io.lockstep.commands.OperatorCommand;
 import io.lockstep.process.RuntimeDirectory;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.deployment.RunningDeployment;
-import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +128,7 @@ public final class CommandMain {
     }
 
     int dispatch(Routing routing, Dispatch.Task task) {
-        return dispatch(() -> Recipient.find(SettingsFile.orDefault(config), settings, cellName, routing), task);
+        return dispatch(() -> Recipient.find(Project.settingsFile(config), settings, cellName, routing), task);
     }
 
     private int dispatch(Supplier<List<Recipient>> recipients, Dispatch.Task task) {

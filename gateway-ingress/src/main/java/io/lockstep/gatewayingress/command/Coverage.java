@@ -118,7 +118,7 @@ public final class Coverage {
                 ConfigFiles.loadPartly("cell", deployment.file()).getConfigList("shards")) {
             final int id = shard.getInt("account");
             final int instrumentId = shard.getInt("instrument");
-            if (!(shard.hasPath(PRICES_ONLY) && shard.getBoolean(PRICES_ONLY))) {
+            if (!(shard.hasPath(PRICES_ONLY) && ConfigFiles.flag(shard, PRICES_ONLY))) {
                 instruments.stream()
                         .filter(each -> each.id() == instrumentId && each.venue() != listed.get(id))
                         .forEach(each -> lacking.computeIfAbsent(new Account(id, each.venue()), _ -> new ArrayList<>())

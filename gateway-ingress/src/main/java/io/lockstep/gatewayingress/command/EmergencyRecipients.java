@@ -3,8 +3,8 @@ package io.lockstep.gatewayingress.command;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.deployment.RunningDeployment;
-import io.lockstep.process.deployment.SettingsFile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,12 +17,12 @@ record EmergencyRecipients(
         @Nullable String cellName,
         PrintWriter err) {
     List<Recipient> find(@Nullable Path config, Routing routing) {
-        final Path named = config == null ? SettingsFile.defaultFile() : config;
+        final Path named = config == null ? Project.defaultFile() : config;
         final RunningDeployment deployment = named == null
                 ? discover()
                 : running.stream().filter(each -> each.isAt(named)).findFirst().orElse(null);
         if (deployment == null) {
-            return Recipient.find(SettingsFile.orDefault(config), settings, cellName, routing);
+            return Recipient.find(Project.settingsFile(config), settings, cellName, routing);
         }
         final Path file = named == null ? deployment.file() : named;
         try {

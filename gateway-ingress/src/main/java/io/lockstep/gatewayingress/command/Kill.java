@@ -6,6 +6,7 @@ import io.lockstep.commands.HaltTrading;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
 import io.lockstep.commands.session.Flatten;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.deployment.DeployedProcess;
@@ -59,6 +60,7 @@ final class Kill {
     int run(HaltTrading command) {
         final String killFileName = killFileName(command);
         if (killFileName != null) {
+            gateways.restrictTo(origin());
             gateways.stop(RuntimeDirectory.parents(), killFileName);
         }
         try {
@@ -67,6 +69,21 @@ final class Kill {
             err.println("lockstep command: " + e.getMessage());
             reportGateways(killFileName != null);
             return 1;
+        }
+    }
+
+    /** Unknown if an option names other members than the file, or if the file has just become invalid. */
+    private CellOrigin origin() {
+        try {
+            final Deployment cell = deploymentFile == null ? null : Deployment.load(deploymentFile);
+            return cell != null
+                            && cell.addresses(ProcessKind.MEMBER)
+                                    .equals(config.cluster().members())
+                            && cell.cellIdentity() == config.cluster().cellIdentity()
+                    ? cell.origin()
+                    : CellOrigin.UNKNOWN;
+        } catch (RuntimeException _) {
+            return CellOrigin.UNKNOWN;
         }
     }
 

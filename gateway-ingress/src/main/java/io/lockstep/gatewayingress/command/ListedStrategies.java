@@ -27,6 +27,21 @@ public interface ListedStrategies {
         /** A line for each change that {@link CellChanges} does not list. */
         List<String> changes();
 
+        /** What the changes will not achieve. */
+        default List<String> warnings() {
+            return List.of();
+        }
+
+        /** The strategies that are not in {@link #cell}. */
+        default List<String> bots() {
+            return List.of();
+        }
+
+        /** After {@link #finish}: the number of bots that start or restart. */
+        default int startedBots() {
+            return 0;
+        }
+
         /** Before {@link CellApply}: uploads the code, and makes the feeds publish new pairs. */
         void prepare() throws IOException;
 

@@ -1,6 +1,7 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.GatewayAnnouncement;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.RuntimeDirectory;
@@ -31,8 +32,15 @@ final class LocalGateways {
     private final List<HostPort> statusAddresses = new ArrayList<>();
     private final Set<String> foundPrincipals = new HashSet<>();
 
+    private CellOrigin cell = CellOrigin.UNKNOWN;
+
     LocalGateways(MemberAddresses cluster) {
         this.cluster = cluster;
+    }
+
+    /** Spares the gateways that certainly belong to another cell, although they have the same members. */
+    void restrictTo(CellOrigin own) {
+        cell = own;
     }
 
     /**
@@ -74,7 +82,12 @@ final class LocalGateways {
     private void stop(String gateway, Path directory, GatewayAnnouncement announcement, String killFileName)
             throws IOException {
         final boolean isRunning = !RuntimeDirectory.isAbandoned(directory);
-        if (!cluster.isSameCluster(announcement.members())) {
+        if (announcement.cell().isForeignTo(cell)) {
+            if (isRunning) {
+                unreached.add(gateway + ": belongs to " + announcement.cell().describe() + ", and keeps trading");
+            }
+            return;
+        } else if (!cluster.isSameCluster(announcement.members())) {
             if (isRunning) {
                 unreached.add(gateway + ": has other members. If this is the cell to stop, repeat the command with"
                         + " --set 'members=[\"" + String.join("\",\"", announcement.members()) + "\"]'");

@@ -8,6 +8,7 @@ import io.lockstep.codecs.outbox.StateCause;
 import io.lockstep.codecs.outbox.TradingState;
 import io.lockstep.codecs.venue.QuantityUnit;
 import io.lockstep.commands.HaltEntries;
+import io.lockstep.commands.SetShardLimits;
 import io.lockstep.commands.SetTradingState;
 import io.lockstep.commands.cell.Directory;
 import io.lockstep.commands.cell.Target;
@@ -210,6 +211,8 @@ final class RiskReport {
         final Directory.Shard shard = kind == Scope.SHARD ? directory.findShard(id) : null;
         if (value < 0) {
             return "none";
+        } else if (value == io.lockstep.statemachine.engine.risk.RiskLimit.MOST) {
+            return SetShardLimits.UNLIMITED;
         }
         if (shard != null && limit.name().endsWith("_LOTS")) {
             return QuantityUnit.ofLabel(shard.quantities().symbol())

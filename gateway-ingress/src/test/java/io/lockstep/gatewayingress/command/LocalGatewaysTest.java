@@ -3,6 +3,7 @@ package io.lockstep.gatewayingress.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.GatewayAnnouncement;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which gateways {@code command kill} stops without the cluster, and which it names as not reached. */
 final class LocalGatewaysTest {
@@ -32,7 +35,12 @@ final class LocalGatewaysTest {
 
     private Path announce(int id, String... members) throws IOException {
         final Path runtime = Files.createDirectory(home.resolve("lockstep-77-gateway-" + id));
-        new GatewayAnnouncement(List.of(members), home.resolve("kill-" + id), "gateway-" + id).write(runtime);
+        new GatewayAnnouncement(
+                        List.of(members),
+                        home.resolve("kill-" + id),
+                        "gateway-" + id,
+                        new CellOrigin("0000000000000001", "/a/lockstep.conf"))
+                .write(runtime);
         return runtime;
     }
 
@@ -97,5 +105,17 @@ final class LocalGatewaysTest {
                 List.of("a.test:20000", home.resolve("kill-1").toString()));
 
         assertThat(kill("192.0.2.1:20000").stopped()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0000000000000002, /b, 0", "0000000000000002, /a, 1", "0000000000000001, /b, 1", "'', /b, 1"})
+    void shouldSpareOnlyAGatewayWithAnotherIdentityAndFile(String identity, String folder, int stopped)
+            throws IOException {
+        announce(1, "a.test:20000");
+        final LocalGateways gateways =
+                new LocalGateways(new MemberAddresses(List.of("a.test:20000"), LocalGatewaysTest::resolve));
+        gateways.restrictTo(new CellOrigin(identity, folder + "/lockstep.conf"));
+        gateways.stop(List.of(home), "everything");
+        assertThat(home.resolve("kill-1").toFile().list()).hasSize(stopped);
     }
 }

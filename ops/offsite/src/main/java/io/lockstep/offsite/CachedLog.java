@@ -2,7 +2,7 @@ package io.lockstep.offsite;
 
 import io.lockstep.archivetools.log.RemoteLog;
 import io.lockstep.clusternode.storage.LockedFile;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.status.StatusJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ public final class CachedLog implements RemoteLog {
                         "XDG_CACHE_HOME",
                         Path.of(System.getProperty("user.home"), ".cache").toString());
         return fetch(
-                OffsiteConfig.load(SettingsFile.orDefault(null), List.of("url=" + url)),
+                OffsiteConfig.load(Project.settingsFile(null), List.of("url=" + url)),
                 Path.of(caches, "lockstep", "offsite"));
     }
 

@@ -14,7 +14,7 @@ import io.lockstep.history.download.Downloader;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.marketfiles.command.ReadArguments;
 import io.lockstep.marketfiles.events.Market;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.options.LastDayOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -135,7 +135,7 @@ final class DownloadCommand extends CacheCommand {
         }
         final ProgressPrinter progress = new ProgressPrinter(err, clock);
 
-        final HistorySettings loaded = HistorySettings.load(config, SettingsFile.defaultFile(), overrides);
+        final HistorySettings loaded = HistorySettings.load(config, Project.defaultFile(), overrides);
         final Map<String, Downloader> downloaders = new HashMap<>();
 
         int exitCode = 0;

@@ -8,7 +8,7 @@ import io.lockstep.history.download.HistorySettings;
 import io.lockstep.history.pairs.PairRule;
 import io.lockstep.history.pairs.PairScanner;
 import io.lockstep.history.pairs.Ticker;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class PairsCommand extends CacheCommand {
         final PairRule parsed = PairRule.parse(rule);
         final Path cache = cacheOption.folder();
         final HistorySettings settings = HistorySettings.load(
-                config, SettingsFile.defaultFile(), cache == null ? List.of() : List.of("cache=" + cache));
+                config, Project.defaultFile(), cache == null ? List.of() : List.of("cache=" + cache));
         final PairRule.Selection selection =
                 new PairScanner(settings.at(venue), venue, Clock.SYSTEM, err::println).select(parsed);
         if (isJson) {

@@ -5,6 +5,7 @@ import io.lockstep.edge.model.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -104,6 +105,13 @@ public final class BotPackage {
     /** Empty if there is no such file. */
     public byte[] file(String path) {
         return files.getOrDefault(path, new byte[0]).clone();
+    }
+
+    /** Whether one of its Python files defines a function of this name. */
+    public boolean defines(String function) {
+        return files.entrySet().stream()
+                .anyMatch(file -> file.getKey().endsWith(".py")
+                        && new String(file.getValue(), StandardCharsets.UTF_8).contains("def " + function + "("));
     }
 
     public Manifest manifest() {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class SignIn {
     private final LoginThrottle throttle;
     private final SecondFactors secondFactors;
     private final Map<String, Link> links = new HashMap<>();
+    private final Map<String, Session> localKeys = new ConcurrentHashMap<>();
     /** By digest, the least recently used first. */
     private final LinkedHashMap<String, Open> sessions = new LinkedHashMap<>();
 
@@ -152,10 +154,16 @@ public final class SignIn {
         return people.addKey(new Key(name, person, scopes, Tokens.digest(secret), false)) ? name + "." + secret : null;
     }
 
+    void addLocal(Session session) {
+        localKeys.put(session.credential().digest(), session);
+    }
+
     /** Authenticates an API key; null if it is unknown. */
     public @Nullable Session ofKey(String key) {
         final int point = key.lastIndexOf('.');
-        return ofKey(key.substring(0, Math.max(0, point)), Tokens.digest(key.substring(point + 1)));
+        return point < 0
+                ? localKeys.get(Tokens.digest(key))
+                : ofKey(key.substring(0, point), Tokens.digest(key.substring(point + 1)));
     }
 
     @Nullable

@@ -149,12 +149,17 @@ final class Arguments {
     }
 
     String require(String field, @Nullable String value, String requiredBy) {
+        return require(field, value, requiredBy, "");
+    }
+
+    /** @param alternative continues the remedy */
+    String require(String field, @Nullable String value, String requiredBy, String alternative) {
         if (value == null) {
             throw new InvalidCommandException(
                     Kind.MISSING_FIELD,
                     field,
                     label(field) + " is required for " + requiredBy,
-                    "Add " + label(field) + ".");
+                    "Add " + label(field) + alternative + ".");
         }
         return value;
     }

@@ -75,7 +75,7 @@ final class LimitValidator {
         final Unit unit = unit(limit, target);
         final long value = value("value", arguments.require("value", set.value(), "setting a limit"), limit, unit);
         final LogInput input = isMandatory ? withOtherLimits(target, limit, value) : encodeLimit(target, limit, value);
-        return ValidCommand.of(input, subject, target.name() + ": " + limit + " is " + unit.format(value))
+        return ValidCommand.of(input, subject, target.name() + ": " + limit + " is " + text(value, unit))
                 .withValue(unit.format(value));
     }
 
@@ -117,11 +117,15 @@ final class LimitValidator {
             final Long value = current.get(limit);
             if (!wanted.equals(value)) {
                 final Unit unit = unit(limit, target);
-                changes.add(target.name() + ": " + limit + " " + (value == null ? "none" : unit.format(value)) + " → "
-                        + unit.format(wanted));
+                changes.add(target.name() + ": " + limit + " " + (value == null ? "none" : text(value, unit)) + " → "
+                        + text(wanted, unit));
             }
         });
         return changes;
+    }
+
+    private static String text(long value, Unit unit) {
+        return value == RiskLimit.MOST ? SetShardLimits.UNLIMITED : unit.format(value);
     }
 
     private Map<RiskLimit, Long> limits(Target shard, SetShardLimits set) {

@@ -153,8 +153,16 @@ final class OrderBuilder {
         final long otoStopTicks = arguments.positiveOrAbsent("otoStop", order.otoStop(), shard.prices());
         final Side exit = entry.side().opposite();
         if (takeProfitTicks > 0 || stopTicks > 0) {
-            arguments.require("bracketTakeProfit", order.bracketTakeProfit(), "a bracket");
-            arguments.require("bracketStop", order.bracketStop(), "a bracket");
+            arguments.require(
+                    "bracketTakeProfit",
+                    order.bracketTakeProfit(),
+                    "a bracket",
+                    ", or use " + arguments.label("otoStop") + " for a stop alone");
+            arguments.require(
+                    "bracketStop",
+                    order.bracketStop(),
+                    "a bracket",
+                    ", or use " + arguments.label("otoPrice") + " for a take-profit alone");
             final long entryTicks = entryTicks(cell, shard, entry);
             checkExit("bracketTakeProfit", takeProfitTicks, entry.side().sign(), entryTicks, shard);
             checkExit("bracketStop", stopTicks, exit.sign(), entryTicks, shard);

@@ -9,8 +9,10 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigFiles {
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{\\??([^}]+)}");
+
+    private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false|yes|no|on|off");
 
     private ConfigFiles() {}
 
@@ -53,17 +57,18 @@ public final class ConfigFiles {
                 file == null ? new SettingsFile(ConfigFactory.empty(), List.of()) : SettingsFile.read(file);
         final Config explicit = explicit(name, parsed, settings);
         final Config defaults = defaults(name);
-        final Config underived = explicit.withFallback(defaults).resolve().getConfig(name);
+        final Config underived = section(name, explicit.withFallback(defaults).resolve());
         if (file == null || !parsed.isDeployment() || name.equals(Deployment.SECTION)) {
             return underived;
         }
         final Predicate<String> isExplicit = path -> isSet(explicit, name + "." + path);
         final Config derived = ExchangeNetwork.derive(name, parsed, underived, isExplicit)
                 .withFallback(new DerivedSettings(Deployment.load(file), underived, isExplicit).of(name, kind));
-        return explicit.withFallback(derived.atKey(name))
-                .withFallback(defaults)
-                .resolve()
-                .getConfig(name);
+        return section(
+                name,
+                explicit.withFallback(derived.atKey(name))
+                        .withFallback(defaults)
+                        .resolve());
     }
 
     /** Another process's section without derived values. It can refer to environment variables that only that process has. */
@@ -72,10 +77,11 @@ public final class ConfigFiles {
     }
 
     static Config loadPartly(String name, SettingsFile file) {
-        return file.forSection(name)
-                .withFallback(defaults(name))
-                .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
-                .getConfig(name);
+        return section(
+                name,
+                file.forSection(name)
+                        .withFallback(defaults(name))
+                        .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)));
     }
 
     /** A section of a deployment file, in which only the connections to exchanges are derived. The file may have several cells. */
@@ -84,17 +90,17 @@ public final class ConfigFiles {
         final Config explicit = explicit(name, parsed, settings);
         final Config derived = ExchangeNetwork.derive(
                 name, parsed, loadUnderived(name, parsed), path -> isSet(explicit, name + "." + path));
-        return explicit.withFallback(derived.atKey(name))
-                .withFallback(defaults(name))
-                .resolve()
-                .getConfig(name);
+        return section(
+                name,
+                explicit.withFallback(derived.atKey(name))
+                        .withFallback(defaults(name))
+                        .resolve());
     }
 
     static Config loadUnderived(String name, SettingsFile file) {
-        return explicit(name, file, List.of())
-                .withFallback(defaults(name))
-                .resolve()
-                .getConfig(name);
+        return section(
+                name,
+                explicit(name, file, List.of()).withFallback(defaults(name)).resolve());
     }
 
     /** @throws ConfigException if a section of the file has an unknown setting */
@@ -115,6 +121,45 @@ public final class ConfigFiles {
             throw new ConfigException.Generic("unknown settings " + unknown + ": see ops/config/" + name + ".conf");
         }
         return explicit;
+    }
+
+    /** HOCON has its booleans only in lower case. This accepts any case where the default is a boolean. */
+    private static Config section(String name, Config resolved) {
+        Config result = resolved.getConfig(name);
+        for (final Map.Entry<String, ConfigValue> each :
+                leaves(result.root(), "").entrySet()) {
+            try {
+                if (each.getValue().unwrapped() instanceof String text
+                        && BOOLEAN.matcher(text).matches()
+                        && defaults(name).getAnyRef(name + "." + each.getKey()) instanceof Boolean) {
+                    result =
+                            result.withValue(each.getKey(), ConfigValueFactory.fromAnyRef(flag(result, each.getKey())));
+                }
+            } catch (ConfigException.NotResolved | ConfigException.Missing | ConfigException.WrongType _) {
+                // the value is in another process's environment, or has no default
+            }
+        }
+        return result;
+    }
+
+    /** Unlike {@link Config#entrySet}, this skips an object that is not resolved. */
+    private static Map<String, ConfigValue> leaves(ConfigObject object, String prefix) {
+        final Map<String, ConfigValue> leaves = new HashMap<>();
+        try {
+            object.forEach((key, value) -> {
+                final String path = prefix + ConfigUtil.joinPath(key);
+                leaves.putAll(value instanceof ConfigObject inner ? leaves(inner, path + ".") : Map.of(path, value));
+            });
+        } catch (ConfigException.NotResolved _) {
+            return Map.of();
+        }
+        return leaves;
+    }
+
+    /** Reads a boolean without a default, in any letter case. */
+    public static boolean flag(Config config, String path) {
+        final String text = config.getString(path);
+        return BOOLEAN.matcher(text).matches() ? text.matches("(?i)true|yes|on") : config.getBoolean(path);
     }
 
     /** An optional substitution of an undefined variable sets nothing. */

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.codecs.CellIdentity;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.HostPort;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -306,5 +307,10 @@ public record Deployment(
 
     public List<String> addresses(ProcessKind kind) {
         return all(kind).stream().map(process -> process.address().toString()).toList();
+    }
+
+    public CellOrigin origin() {
+        return new CellOrigin(
+                CellIdentity.format(cellIdentity), FirmFile.withoutCell(file).toString());
     }
 }

@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param missingIncludes the names of included files that do not exist
  */
 public record SettingsFile(Config content, List<String> missingIncludes) {
-    /** The launcher sets it to {@code $LOCKSTEP_CONFIG}, or to the lockstep.conf that it has found. */
-    private static final String DEFAULT_FILE_PROPERTY = "lockstep.config";
 
     /** @throws ConfigException if it is unreadable or malformed, or if a deployment includes a missing file */
     public static SettingsFile read(Path path) {
@@ -68,17 +66,6 @@ public record SettingsFile(Config content, List<String> missingIncludes) {
     public static String missingIncludeMessage(Path file, String name) {
         return file + " includes \"" + name
                 + "\", which does not exist. A relative path starts at the including file's directory";
-    }
-
-    /** The given file, or else the deployment file that the launcher has found; null if there is neither. */
-    public static @Nullable Path orDefault(@Nullable Path given) {
-        return given != null ? given : ifDeployment(defaultFile());
-    }
-
-    /** The file that the launcher has found, unread; null if there is none. */
-    public static @Nullable Path defaultFile() {
-        final String found = System.getProperty(DEFAULT_FILE_PROPERTY, "");
-        return found.isEmpty() ? null : Path.of(found);
     }
 
     /** The file if it is a deployment file, otherwise null. */

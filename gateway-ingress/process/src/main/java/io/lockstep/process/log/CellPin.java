@@ -62,7 +62,8 @@ public final class CellPin {
             throw new DifferentCellException("found another cell ("
                     + (found == CellIdentity.NONE ? "without an identity" : CellIdentity.format(found)) + ") than "
                     + CellIdentity.format(identity) + ", which this process belongs to. Check the setting members, and"
-                    + " that the members have their data directories. To switch to the other cell, " + remedy());
+                    + " that the members have their data directories. If two cells have the same ports, lockstep doctor names the remedy."
+                    + " To switch to the other cell, " + remedy());
         }
         identity = found;
         if (file != null && !isStored && found != CellIdentity.NONE) {

@@ -7,6 +7,7 @@ import io.lockstep.process.RuntimeWatch;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.deployment.RunningDeployment;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.discovery.Registration;
@@ -74,7 +75,7 @@ public final class SettingsOptions {
         cacheHostNamesBriefly();
         final IntSupplier process;
         try {
-            final Path chosen = SettingsFile.orDefault(file);
+            final Path chosen = Project.settingsFile(file);
             if (chosen != null && Files.isReadable(FirmFile.withoutCell(chosen))) {
                 inspect(chosen);
             }
@@ -118,8 +119,13 @@ public final class SettingsOptions {
                     all,
                     preparation.prepare(chosen, all));
             // Only under the launcher is the JVM the service's own.
-            if (System.getProperty("lockstep.home") != null && Deployment.isStrict(chosen)) {
-                ClockWatch.start();
+            if (System.getProperty("lockstep.home") != null
+                    && chosen != null
+                    && SettingsFile.read(chosen).isDeployment()) {
+                ProcessInfo.belongsTo(Deployment.load(Firm.homeOf(chosen)).origin());
+                if (Deployment.isStrict(chosen)) {
+                    ClockWatch.start();
+                }
             }
             RuntimeWatch.start();
             final Supplier<List<Path>> directories =

@@ -1,6 +1,7 @@
 package io.lockstep.process.status;
 
 import io.lockstep.codecs.Release;
+import io.lockstep.process.CellOrigin;
 import io.lockstep.process.ProcessClock;
 import java.util.Map;
 import java.util.Objects;
@@ -15,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param instance differs for each start of the process
  * @param timeMicros by the process's own clock, since 1970
  * @param settings the checksum of each section of its deployment file as it was at the start; empty without such a file
+ * @param cell null without a deployment file, and from releases before 0.6.0
  */
 public record ProcessInfo(
-        String version, @Nullable String commit, String instance, long timeMicros, Map<String, String> settings) {
+        String version,
+        @Nullable String commit,
+        String instance,
+        long timeMicros,
+        Map<String, String> settings,
+        @Nullable CellOrigin cell) {
     public static final String ROUTE = "/info";
 
     /** The edge writes this file into its directory instead, because its only port is public. */
@@ -25,6 +32,21 @@ public record ProcessInfo(
 
     private static final String INSTANCE = ProcessHandle.current().pid() + "-" + ProcessClock.epochMs();
     private static volatile Map<String, String> startSettings = Map.of();
+    private static volatile @Nullable CellOrigin ownCell;
+
+    public ProcessInfo(
+            String version, @Nullable String commit, String instance, long timeMicros, Map<String, String> settings) {
+        this(version, commit, instance, timeMicros, settings, null);
+    }
+
+    public static void belongsTo(CellOrigin cell) {
+        ownCell = cell;
+    }
+
+    /** Empty if this process has none. */
+    public static String deploymentFile() {
+        return Objects.requireNonNullElse(ownCell, CellOrigin.UNKNOWN).file();
+    }
 
     public static void startedWith(Map<String, String> checksums) {
         startSettings = checksums;
@@ -53,6 +75,7 @@ public record ProcessInfo(
                 Release.COMMIT,
                 INSTANCE,
                 TimeUnit.NANOSECONDS.toMicros(ProcessClock.epochNs()),
-                startSettings);
+                startSettings,
+                ownCell);
     }
 }

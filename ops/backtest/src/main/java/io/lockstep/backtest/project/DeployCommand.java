@@ -8,7 +8,7 @@ import io.lockstep.gatewayingress.command.HistorySource;
 import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.gatewayingress.command.OperatorDesk;
 import io.lockstep.history.command.CacheOption;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.log.ClusterAddress;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.strategies.StrategyJar;
@@ -83,13 +83,13 @@ final class DeployCommand implements Callable<Integer> {
         final OperatorConfig operator;
         final CellConfig cellConfig;
         try {
-            operator = OperatorConfig.load(SettingsFile.orDefault(config), settings);
+            operator = OperatorConfig.load(Project.settingsFile(config), settings);
             cellConfig = cell == null ? null : CellConfig.load(cell, List.of());
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         final HistorySource history = new CachedWarmUp.Cache()
-                .open(cache.folder(), historyConfig, SettingsFile.orDefault(config), !isOffline, this::warn);
+                .open(cache.folder(), historyConfig, Project.settingsFile(config), !isOffline, this::warn);
         StrategyJar.admit(jar, this::warn);
         if (Files.size(jar) > MemberFiles.MAX_BYTES) {
             throw new IOException(jar + " is larger than " + (MemberFiles.MAX_BYTES >> 20)

@@ -56,7 +56,7 @@ public final class StrategyMain {
         final CommandLine command = e.getCommandLine();
         command.getErr().println(name(command) + ": " + e.getMessage());
         UnmatchedArgumentException.printSuggestions(e, command.getErr());
-        command.getErr().println("All options: ./" + name(command) + " --help");
+        command.getErr().println("All options: " + name(command) + " --help");
         return 2;
     }
 }

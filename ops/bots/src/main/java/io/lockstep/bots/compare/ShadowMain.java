@@ -9,6 +9,7 @@ import io.lockstep.bots.supervisor.EdgeCommand;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.snapshot.Role;
+import io.lockstep.edge.people.LocalKey;
 import io.lockstep.edge.shadows.ShadowReport;
 import io.lockstep.events.stream.EventStreamException;
 import io.lockstep.gatewayegress.observer.ObservedLog;
@@ -19,7 +20,7 @@ import io.lockstep.history.command.CacheOption;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.RuntimeDirectory;
 import io.lockstep.process.deployment.FirmFile;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.log.EmbeddedDriver;
 import io.lockstep.strategies.StrategyJars;
 import java.io.IOException;
@@ -119,12 +120,22 @@ public final class ShadowMain extends EdgeCommand {
     }
 
     @Override
+    protected @Nullable Path configFile() {
+        return config;
+    }
+
+    @Override
+    protected LocalKey localKey() {
+        return LocalKey.SHADOW;
+    }
+
+    @Override
     protected void execute(EdgeClient edge) throws IOException {
         options.fills.validate();
         if (name != null && (name.isBlank() || name.length() > MAX_NAME_LENGTH)) {
             throw new IllegalArgumentException("--name must have 1 to " + MAX_NAME_LENGTH + " characters");
         }
-        final Path deployment = SettingsFile.orDefault(config);
+        final Path deployment = Project.settingsFile(config);
         final ObservedLog log = log(deployment);
         final ShadowPublisher publisher =
                 new ShadowPublisher(edge, deployment == null ? null : FirmFile.cellOf(deployment), this::print);

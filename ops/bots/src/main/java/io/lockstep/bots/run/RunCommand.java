@@ -11,7 +11,7 @@ import io.lockstep.history.command.CacheOption;
 import io.lockstep.history.download.Clock;
 import io.lockstep.history.download.HistorySettings;
 import io.lockstep.process.deployment.ConfigFiles;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.python.BotProcess;
 import io.lockstep.python.BotSpec;
 import io.lockstep.python.FreqtradeConfig;
@@ -153,7 +153,7 @@ public final class RunCommand implements Callable<Integer> {
 
     private BotSession.Options options(BotSpec spec, String bot) throws IOException {
         final BotSettings values = BotSettings.of(spec, parameters, settings);
-        final Path settingsFile = SettingsFile.orDefault(config);
+        final Path settingsFile = Project.settingsFile(config);
         final Config operator;
         try {
             operator = ConfigFiles.load("operator", settingsFile, values.operatorSettings());

@@ -1,13 +1,18 @@
 package io.lockstep.bots.supervisor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.lockstep.edge.bots.BotInfo;
 import io.lockstep.edge.model.Json;
+import io.lockstep.edge.people.LocalKey;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
 import io.lockstep.process.secrets.Secret;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,14 +34,16 @@ public abstract class EdgeCommand implements Callable<Integer> {
     @Option(
             names = "--edge",
             paramLabel = "URL",
-            defaultValue = "${env:LOCKSTEP_URL:-http://127.0.0.1:20130}",
-            description = "The edge (default: the variable LOCKSTEP_URL, or else http://127.0.0.1:20130).")
-    private String url = "";
+            defaultValue = "${env:LOCKSTEP_URL}",
+            description =
+                    "The edge (default: the variable LOCKSTEP_URL, the edge of lockstep.conf, or http://127.0.0.1:20130).")
+    private @Nullable String url;
 
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
-            description = "A file with your API key (default: the variable LOCKSTEP_API_KEY).")
+            description =
+                    "A file with your API key (default: the variable LOCKSTEP_API_KEY). The folder of a running cell needs none.")
     private @Nullable Path keyFile;
 
     @Option(
@@ -51,19 +58,65 @@ public abstract class EdgeCommand implements Callable<Integer> {
     public Integer call() {
         int exitCode = 2;
         try {
-            final EdgeClient edge = new EdgeClient(
-                    url,
-                    keyFile == null ? new Secret.InVariable("LOCKSTEP_API_KEY") : new Secret.InFile(keyFile),
-                    Route.ofEnvironment(Trust.of(caFile), true));
+            final EdgeClient edge = connect();
             exitCode = 1;
             execute(edge);
             return 0;
         } catch (IOException e) {
             warn(String.valueOf(e.getMessage()));
             return exitCode;
-        } catch (IllegalArgumentException e) {
+        } catch (ConfigException | IllegalArgumentException e) {
             warn(String.valueOf(e.getMessage()));
             return 2;
+        }
+    }
+
+    /** The value of {@code --config}, if the command has that option. */
+    protected @Nullable Path configFile() {
+        return null;
+    }
+
+    protected LocalKey localKey() {
+        return LocalKey.BOTS;
+    }
+
+    /** The project's key is sent only to the project's edge. */
+    private EdgeClient connect() throws IOException {
+        final Secret given = keyFile == null ? new Secret.InVariable("LOCKSTEP_API_KEY") : new Secret.InFile(keyFile);
+        final boolean hasKey = keyFile != null
+                || !System.getenv().getOrDefault("LOCKSTEP_API_KEY", "").isEmpty();
+        final Project project = url == null ? project(hasKey) : null;
+        if (project == null) {
+            return new EdgeClient(
+                    url == null ? "http://127.0.0.1:20130" : url, given, Route.ofEnvironment(Trust.of(caFile), true));
+        }
+        project.requireOwnPorts();
+        final Config edge = project.edgeSettings();
+        final Path local = localKey().file(project.file().resolveSibling(edge.getString("people")));
+        if (!hasKey && !Files.isReadable(local)) {
+            throw new IOException(
+                    "no API key: cannot read " + local + ", which the edge creates. Start the cell with lockstep up."
+                            + " On another machine or as another user, set LOCKSTEP_API_KEY");
+        }
+        final Path certificate = project.file().resolveSibling(edge.getString("certificate"));
+        final Path trusted = caFile == null && Files.isRegularFile(certificate) && Files.isReadable(certificate)
+                ? certificate
+                : caFile;
+        return new EdgeClient(
+                project.edgeUrl(),
+                hasKey ? given : new Secret.InFile(local),
+                Route.ofEnvironment(Trust.of(trusted), true));
+    }
+
+    /** A developer with a key need not be able to read the machine's deployment file. */
+    private @Nullable Project project(boolean hasKey) {
+        try {
+            return Project.find(configFile()).orElse(null);
+        } catch (ConfigException e) {
+            if (hasKey) {
+                return null;
+            }
+            throw e;
         }
     }
 

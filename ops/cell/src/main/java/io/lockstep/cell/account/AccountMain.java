@@ -6,8 +6,11 @@ import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.options.SettingsOptions;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -29,6 +32,14 @@ public final class AccountMain {
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new AccountMain()).execute(args));
+    }
+
+    /** Runs {@code account check}, and returns the available amount of an asset; empty if the check fails. */
+    public static Optional<BigDecimal> checkedBalance(Path file, int account, String asset) {
+        final Check check = new Check();
+        return new CommandLine(check).execute("--config=" + file, "--account=" + account) == GOOD
+                ? Optional.of(check.reports.getFirst().available(asset))
+                : Optional.empty();
     }
 
     /** {@code ./lockstep account check}. */
@@ -65,6 +76,8 @@ public final class AccountMain {
         @Option(names = "--json", description = "Print JSON instead of text.")
         private boolean json;
 
+        private final List<AccountReport> reports = new ArrayList<>();
+
         @Override
         public Integer call() {
             settings.set("venue-environment", live ? Environment.LIVE : null);
@@ -88,7 +101,7 @@ public final class AccountMain {
 
         private int check(
                 GatewayConfig gateway, CellConfig cellConfig, String cellFile, List<GatewayConfig.Account> accounts) {
-            final List<AccountReport> reports = new ArrayList<>();
+
             for (final GatewayConfig.Account each : accounts) {
                 final AccountReport report = new AccountReport(each.id(), each.venue(), gateway.environment());
                 report.fact("cell file", cellFile);

@@ -7,6 +7,7 @@ import io.lockstep.gatewayegress.GatewayConfig.Environment;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,13 @@ final class AccountReport {
 
     void problem(String what) {
         problems.add(what);
+    }
+
+    BigDecimal available(String asset) {
+        return entries("balances").stream()
+                .filter(each -> asset.equals(each.get("asset")))
+                .map(each -> new BigDecimal(each.getOrDefault("available", "0")))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     boolean isGood() {

@@ -1,6 +1,8 @@
 package io.lockstep.cell.account;
 
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.deployment.SettingsFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +19,10 @@ final class CellOption {
     private @Nullable Path cell;
 
     CellConfig load(@Nullable Path config) {
+        Project.find(config)
+                .map(Project::cell)
+                .filter(each -> each.environment() == Mode.PAPER)
+                .ifPresent(Project::requireOwnPorts);
         return CellConfig.load(file(config), List.of());
     }
 

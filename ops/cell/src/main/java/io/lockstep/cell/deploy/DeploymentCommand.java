@@ -3,8 +3,7 @@ package io.lockstep.cell.deploy;
 import com.typesafe.config.ConfigException;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.process.deployment.Deployment;
-import io.lockstep.process.deployment.Firm;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,25 +44,16 @@ public abstract class DeploymentCommand implements Callable<Integer> {
 
     /** For a command that works on one cell. */
     protected final Deployment deployment() {
-        return Deployment.load(file());
+        return Project.require(file).cell();
     }
 
     protected final List<Deployment> cells() {
-        return Firm.load(file()).cells();
+        return Project.require(file).cells();
     }
 
     /** For a file that has appeared since the launcher looked for one. */
     protected final void defaultTo(Path created) {
         file = file == null ? created : file;
-    }
-
-    private Path file() {
-        final Path found = SettingsFile.orDefault(file);
-        if (found == null) {
-            throw new IllegalArgumentException("there is no deployment file. Create lockstep.conf with lockstep init,"
-                    + " or name one with --config FILE or LOCKSTEP_CONFIG");
-        }
-        return found;
     }
 
     protected final void print(String line) {

@@ -6,7 +6,7 @@ import io.lockstep.archivetools.text.JsonOutput;
 import io.lockstep.archivetools.text.TextTable;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.ConfigFiles;
-import io.lockstep.process.deployment.SettingsFile;
+import io.lockstep.process.deployment.Project;
 import io.lockstep.process.discovery.CellLookup;
 import io.lockstep.process.discovery.RegisteredProcess;
 import io.lockstep.process.discovery.Registry;
@@ -94,7 +94,7 @@ public final class DiscoverMain implements Callable<Integer> {
 
     private Listing query() throws IOException {
         final Config config = ConfigFiles.load(
-                "operator", SettingsFile.orDefault(file), timeout == null ? List.of() : List.of("timeout=" + timeout));
+                "operator", Project.settingsFile(file), timeout == null ? List.of() : List.of("timeout=" + timeout));
         final String servers = zookeeper == null ? config.getString("zookeeper") : zookeeper;
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("ZooKeeper's address is missing: pass --zookeeper HOST:PORT, or set"

@@ -14,19 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 
-/** Asks for the API key of each account, and stores it in private files. Closing deletes them, unless they are kept. */
-final class ExchangeKeys implements AutoCloseable {
+/** Asks for the API key of each account, and stores it in private files. */
+final class ExchangeKeys {
 
     private final Path directory;
-    private final List<Path> written = new ArrayList<>();
+    private final Rollback rollback;
 
-    ExchangeKeys(Deployment deployment, Mode mode) {
+    ExchangeKeys(Deployment deployment, Mode mode, Rollback rollback) {
+        this.rollback = rollback;
 
         directory = deployment
                 .secretsDirectory()
                 .orElseThrow(() ->
                         new IllegalArgumentException("deployment.secrets must be a directory, to store the key in"))
                 .resolve(mode.label());
+        GitIgnore.protect(deployment);
     }
 
     /** @return entries of {@code gateway.accounts} */
@@ -54,20 +56,16 @@ final class ExchangeKeys implements AutoCloseable {
 
     private String store(int account, String kind, String content) throws IOException {
         final Path file = directory.resolve("account-" + account + "." + kind);
-        DurableFiles.replacePrivate(file, content.getBytes(StandardCharsets.UTF_8));
-        written.add(file);
-        Files.setOwner(file, Files.getOwner(directory)); // under sudo, a running gateway must be able to read it
-        return ", " + kind + "-file = " + ConfigUtil.quoteString(file.toString());
-    }
-
-    void keep() {
-        written.clear();
-    }
-
-    @Override
-    public void close() throws IOException {
-        for (final Path file : written) {
-            Files.deleteIfExists(file);
+        if (Files.notExists(directory)) {
+            rollback.step(() -> DurableFiles.createDirectories(directory), directory);
         }
+        rollback.step(
+                () -> {
+                    DurableFiles.replacePrivate(file, content.getBytes(StandardCharsets.UTF_8));
+                    // Under sudo, a running gateway must be able to read it.
+                    Files.setOwner(file, Files.getOwner(directory));
+                },
+                file);
+        return ", " + kind + "-file = " + ConfigUtil.quoteString(file.toString());
     }
 }

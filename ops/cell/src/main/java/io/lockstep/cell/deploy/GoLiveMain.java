@@ -5,6 +5,7 @@ import io.lockstep.cell.account.AccountMain;
 import io.lockstep.cell.deploy.trading.DeploymentEdit;
 import io.lockstep.cell.deploy.trading.DerivedCell;
 import io.lockstep.cell.deploy.trading.ListedStrategy;
+import io.lockstep.cell.deploy.trading.LiveCapital;
 import io.lockstep.cell.deploy.trading.Trading;
 import io.lockstep.cell.deploy.up.LocalProcess;
 import io.lockstep.cell.deploy.up.SeparateRunnerOption;
@@ -22,13 +23,14 @@ import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
-import java.io.Closeable;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Moves a dry run to the exchange or its testnet. It asks for each account's API key, checks the accounts, offers to certify the exchange, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. All accounts switch, or none. Repeated later, it adds the keys of new exchanges and markets. Without a terminal, the answers are lines of standard input.",
+                "Moves a dry run to the exchange or its testnet. It asks for each account's API key, checks the accounts, offers to certify the exchange, settles how much each strategy may use, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. All accounts switch, or none. Repeated later, it adds the keys of new exchanges and markets. Without a terminal, the answers are lines of standard input.",
         footer = {
             "",
             "Exit codes: 0 done, 1 a check failed or was not confirmed, 2 invalid options or settings.",
@@ -68,6 +70,13 @@ public final class GoLiveMain extends DeploymentCommand {
             description =
                     "An account's regional site, or with --testnet binance-spot-demo for Demo Mode: see ops/config/network.conf. May be repeated.")
     private List<String> sites = new ArrayList<>();
+
+    @Option(
+            names = "--capital",
+            paramLabel = "[NAME=]AMOUNT",
+            description =
+                    "How much a strategy may use, in the quote asset (default: as in the dry run; at a terminal, it asks). May be repeated.")
+    private List<String> capital = new ArrayList<>();
 
     @Mixin
     private final SeparateRunnerOption separateRunner = new SeparateRunnerOption();
@@ -99,29 +108,57 @@ public final class GoLiveMain extends DeploymentCommand {
         }
         final Trading trading = Trading.load(old.file());
         requireNoDryRun(trading);
+        trading.requireApplicable();
         final Prompt prompt = Prompt.standard(this::print);
         final DeploymentEdit edit = withSites(newCell(old), old);
         final DerivedCell cell = trading.exchange().isEmpty() ? null : new DerivedCell(trading);
         final String name = old.file().getFileName() + ".";
-        final Path draft = DeploymentEdit.copyWith(old.file(), name + "draft", edit.text());
-        try (Closeable _ = () -> Files.deleteIfExists(draft);
-                ExchangeKeys keys = new ExchangeKeys(requireNewLog(old, Deployment.load(draft)), mode())) {
+        try (Rollback rollback = new Rollback()) {
+            final Path draft = writeDraft(old, edit, null, rollback);
+            requireNewLog(old, Deployment.load(draft));
+            final LiveCapital sizes = new LiveCapital(trading, capital, this::print);
+            final ExchangeKeys keys = new ExchangeKeys(old, mode(), rollback);
             print(mode().banner());
             final Map<Integer, Venue> accounts = accounts(trading, cell);
             edit.setAccounts(keys.ask(prompt, accounts));
-            Files.writeString(draft, edit.text() + "\n" + (cell == null ? "" : cell.text()));
-            checkAccounts(draft, accounts, trading.quote(), prompt);
+            writeDraft(old, edit, cell, rollback);
+            sizes.settle(checkAccounts(draft, accounts, trading.quote()), prompt::orDefault, edit);
+            sizes.requireSetIn(writeDraft(old, edit, cell, rollback));
+            certify(draft, accounts, trading.quote(), prompt);
             if (units.isEmpty() && !separateRunner.isSet()) {
                 confirmOneUser(trading, edit, prompt);
             }
             confirmLimits(trading, edit, prompt);
-            DeploymentEdit.copyWith(old.file(), name + from.label(), Files.readString(old.file()));
-            copyUsers(old, Deployment.load(draft));
             final boolean isUnderUp = LocalProcess.isUnderUp(old);
-            DeploymentEdit.replace(old.file(), edit.text());
-            keys.keep();
+            rollback.commit(() -> {
+                disable(units);
+                DeploymentEdit.copyWith(old.file(), name + from.label(), Files.readString(old.file()));
+                copyUsers(old, Deployment.load(draft));
+                Files.delete(draft);
+                DeploymentEdit.replace(old.file(), edit.text());
+            });
             print("The deployment is now in " + mode() + ". The " + from + " log stays in " + old.dataDir() + ".");
             return start(old, units, isUnderUp);
+        }
+    }
+
+    private static Path writeDraft(Deployment old, DeploymentEdit edit, @Nullable DerivedCell cell, Rollback rollback)
+            throws IOException {
+        final String name = old.file().getFileName() + ".draft";
+        final Path draft = old.file().resolveSibling(name);
+        rollback.step(
+                () -> DeploymentEdit.copyWith(old.file(), name, edit.text() + "\n" + (cell == null ? "" : cell.text())),
+                draft);
+        return draft;
+    }
+
+    /** Before the file changes, so that no interruption leaves the old cell running under the new settings. */
+    private void disable(List<String> units) throws IOException {
+        if (!units.isEmpty()) {
+            print("Stopping the services. If this is interrupted, start them with lockstep up --systemd.");
+            Shell.withTimeout(Duration.ofMinutes(5))
+                    .require(Stream.concat(Stream.of("systemctl", "disable", "--now"), units.stream())
+                            .toList());
         }
     }
 
@@ -150,16 +187,20 @@ public final class GoLiveMain extends DeploymentCommand {
         }
         final Prompt prompt = Prompt.standard(this::print);
         final DeploymentEdit edit = withSites(new DeploymentEdit(file), deployment);
-        final Path draft = DeploymentEdit.copyWith(file, file.getFileName() + ".draft", edit.text());
-        try (Closeable _ = () -> Files.deleteIfExists(draft);
-                ExchangeKeys keys = new ExchangeKeys(deployment, mode())) {
+        try (Rollback rollback = new Rollback()) {
+            final LiveCapital sizes = new LiveCapital(trading, capital, this::print);
+            final ExchangeKeys keys = new ExchangeKeys(deployment, mode(), rollback);
             print(mode().banner());
             edit.addAccounts(keys.ask(prompt, cell.missingAccounts()));
-            Files.writeString(draft, edit.text() + "\n" + cell.text());
-            checkAccounts(draft, cell.missingAccounts(), trading.quote(), prompt);
+            final Path draft = writeDraft(deployment, edit, cell, rollback);
+            sizes.settle(checkAccounts(draft, cell.missingAccounts(), trading.quote()), prompt::orDefault, edit);
+            sizes.requireSetIn(writeDraft(deployment, edit, cell, rollback));
+            certify(draft, cell.missingAccounts(), trading.quote(), prompt);
             confirmLimits(trading, edit, prompt);
-            DeploymentEdit.replace(file, edit.text());
-            keys.keep();
+            rollback.commit(() -> {
+                Files.delete(draft);
+                DeploymentEdit.replace(file, edit.text());
+            });
         }
         if (deployment.hosts().size() > 1) {
             print("Copy " + deployment.secrets() + " and " + file + " to the other machines.");
@@ -205,23 +246,35 @@ public final class GoLiveMain extends DeploymentCommand {
                 .set("gateway.cell", Integer.toString(new SecureRandom().nextInt(2, MAX_CELL_NUMBER + 1)));
     }
 
-    private static Deployment requireNewLog(Deployment old, Deployment next) {
+    /** A go-live that was killed can have left the dashboard's users there, which are no log. */
+    private static void requireNewLog(Deployment old, Deployment next) {
         if (next.dataDir().equals(old.dataDir())) {
             throw new IllegalArgumentException(
                     "deployment.data-dir must depend on the mode, as in \"data/\"${deployment.mode}, so that no position carries over");
-        } else if (Files.exists(next.dataDir())) {
+        } else if (Stream.ofNullable(next.dataDir().toFile().list())
+                .flatMap(Stream::of)
+                .anyMatch(name -> !Set.of("edge", "bans", ".gitignore").contains(name))) {
             throw new IllegalArgumentException(
                     next.dataDir() + " holds an earlier cell. Close its positions at the exchange, and move it away");
         }
-        return next;
+    }
+
+    /** Returns the available amount of the quote asset in each market. */
+    private static Map<Venue, BigDecimal> checkAccounts(Path draft, Map<Integer, Venue> accounts, String quote)
+            throws IOException {
+        final Map<Venue, BigDecimal> wallets = new EnumMap<>(Venue.class);
+        for (final Map.Entry<Integer, Venue> account : accounts.entrySet()) {
+            wallets.putIfAbsent(
+                    account.getValue(),
+                    AccountMain.checkedBalance(draft, account.getKey(), quote)
+                            .orElseThrow(() ->
+                                    new IOException("account check failed: see above. The deployment is unchanged")));
+        }
+        return wallets;
     }
 
     /** Each exchange is certified once, on its first shard. */
-    private void checkAccounts(Path draft, Map<Integer, Venue> accounts, String quote, Prompt prompt)
-            throws IOException {
-        for (final int id : accounts.keySet()) {
-            account("check", draft, List.of("--account=" + id));
-        }
+    private void certify(Path draft, Map<Integer, Venue> accounts, String quote, Prompt prompt) throws IOException {
         final Set<Exchange> offered = new HashSet<>();
         for (final CellConfig.Shard shard : CellConfig.load(draft, List.of()).shards()) {
             final Venue venue = accounts.get(shard.accountId());
@@ -237,16 +290,16 @@ public final class GoLiveMain extends DeploymentCommand {
                             "--max-amount",
                             prompt.line("The most that they may be worth, in " + quote + ":")));
                 }
-                account("certify", draft, options);
+                certify(draft, options);
             }
         }
     }
 
-    private static void account(String command, Path draft, List<String> options) throws IOException {
-        final String[] arguments = Stream.concat(Stream.of(command, "--config", draft.toString()), options.stream())
+    private static void certify(Path draft, List<String> options) throws IOException {
+        final String[] arguments = Stream.concat(Stream.of("certify", "--config", draft.toString()), options.stream())
                 .toArray(String[]::new);
         if (new CommandLine(new AccountMain()).execute(arguments) != 0) {
-            throw new IOException("account " + command + " failed: see above. The deployment is unchanged");
+            throw new IOException("account certify failed: see above. The deployment is unchanged");
         }
     }
 
@@ -279,6 +332,7 @@ public final class GoLiveMain extends DeploymentCommand {
         for (final DeployedProcess edge : old.all(ProcessKind.EDGE)) {
             final Path people = old.dataDirOf(edge).resolve("people");
             if (Files.exists(people)) {
+                GitIgnore.protect(next);
                 DurableFiles.replacePrivate(next.dataDirOf(edge).resolve("people"), Files.readAllBytes(people));
             }
         }
@@ -296,9 +350,6 @@ public final class GoLiveMain extends DeploymentCommand {
                             : "Start it within 24 hours: lockstep up");
             return 0;
         }
-        Shell.withTimeout(Duration.ofMinutes(5))
-                .require(Stream.concat(Stream.of("systemctl", "disable", "--now"), units.stream())
-                        .toList());
         return new CommandLine(new UpMain())
                 .execute(
                         "--config",

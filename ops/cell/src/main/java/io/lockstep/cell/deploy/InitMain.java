@@ -12,6 +12,7 @@ import io.lockstep.codecs.Release;
 import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.deployment.Firm;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.KnownProjects;
 import io.lockstep.process.deployment.Mode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -83,7 +84,10 @@ public final class InitMain implements Callable<Integer> {
             names = "--base-port",
             paramLabel = "PORT",
             description =
-                    "The first of the " + Layout.PORTS + " ports that the cell may use (default: ${DEFAULT-VALUE}).")
+                    "The first of the " + Layout.PORTS
+                            + " ports that the cell may use (default: 20000; at a terminal, the first ports that none of your cells has).")
+    private @Nullable Integer givenBasePort;
+
     private int basePort = 20_000;
 
     @Option(
@@ -138,9 +142,11 @@ public final class InitMain implements Callable<Integer> {
     public Integer call() {
         try {
             final Consumer<String> lines = spec.commandLine().getOut()::println;
-            hosts = tunnel.resolve(new Layout(hosts, basePort), Prompt.standard(lines));
+            final Prompt prompt = Prompt.standard(lines);
+            choosePorts(prompt, lines);
+            hosts = tunnel.resolve(new Layout(hosts, basePort), prompt);
             final Firm firm = create(directory.resolve("lockstep.conf"), directory.resolve("secrets"));
-            tunnel.write(directory.resolve("secrets"));
+            KnownProjects.remember(firm.home());
             printNextSteps(firm);
             tunnel.printAdvice(lines);
             return 0;
@@ -152,8 +158,34 @@ public final class InitMain implements Callable<Integer> {
         return 2;
     }
 
+    /** Scripts rely on the default ports. */
+    private void choosePorts(Prompt prompt, Consumer<String> lines) {
+        if (givenBasePort != null) {
+            basePort = givenBasePort;
+        } else if (prompt.isTerminal()) {
+            final int shift = KnownProjects.ofUser()
+                    .freeShift(IntStream.range(basePort, basePort + Layout.PORTS * Math.max(1, cells.size()))
+                            .boxed()
+                            .toList())
+                    .orElseThrow(
+                            () -> new IllegalArgumentException("found no free ports: choose them with --base-port"));
+            if (shift > 0) {
+                lines.accept("the ports from " + basePort + " are taken, so this cell uses those from "
+                        + (basePort + shift));
+            }
+            basePort += shift;
+        }
+    }
+
+    /** The deployment file appears last. A draft without it marks the remains of an init that was killed. */
     private Firm create(Path file, Path secrets) throws IOException {
         final Path derived = file.resolveSibling(DerivedCell.FILE);
+        final Path draft = file.resolveSibling("lockstep.init.conf");
+        if (Files.exists(draft) && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+            for (final Path path : List.of(secrets, derived, draft)) {
+                Rollback.delete(path);
+            }
+        }
         for (final Path path : strategy == null ? List.of(file, secrets) : List.of(file, secrets, derived)) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException(
@@ -161,9 +193,24 @@ public final class InitMain implements Callable<Integer> {
             }
         }
         final List<String> people = people();
-        if (strategy != null) {
-            return createDryRun(strategy, file, secrets, people);
+        try (Rollback rollback = new Rollback()) {
+            final Trading trading = strategy == null ? null : draftDryRun(strategy, draft, rollback);
+            if (trading == null) {
+                draftCells(draft, rollback);
+            }
+            rollback.step(() -> createSecrets(Firm.load(draft), secrets, people), secrets);
+            rollback.commit(() -> {
+                if (trading != null) {
+                    trading.createBotSecrets();
+                }
+                tunnel.write(secrets);
+                DurableFiles.move(draft, file);
+            });
         }
+        return Firm.load(file);
+    }
+
+    private void draftCells(Path draft, Rollback rollback) throws IOException {
         if (!cells.isEmpty() && cell != null) {
             throw new IllegalArgumentException(
                     "--cell and --cells cannot be combined: edit each cell's section afterwards");
@@ -171,22 +218,11 @@ public final class InitMain implements Callable<Integer> {
         final String text = cells.isEmpty()
                 ? text()
                 : new FirmTemplate(name, FirmTemplate.sideBySide(cells, hosts, basePort), dataDir, zookeeper).text();
-        DurableFiles.createDirectories(directory.toAbsolutePath());
-        DurableFiles.forceCreated(Files.writeString(file, text, StandardOpenOption.CREATE_NEW));
-        final Firm firm;
-        try {
-            firm = Firm.load(file);
-            firm.cells().forEach(each -> CellConfig.load(each.file(), List.of()));
-        } catch (RuntimeException e) {
-            Files.delete(file);
-            throw e;
-        }
-        createSecrets(firm, secrets, people);
-        return firm;
+        rollback.step(() -> DurableFiles.replace(draft, text.getBytes(StandardCharsets.UTF_8)), draft);
+        Firm.load(draft).cells().forEach(each -> CellConfig.load(each.file(), List.of()));
     }
 
-    private Firm createDryRun(StrategyOptions options, Path file, Path secrets, List<String> people)
-            throws IOException {
+    private Trading draftDryRun(StrategyOptions options, Path file, Rollback rollback) throws IOException {
         if (cell != null || !cells.isEmpty()) {
             throw new IllegalArgumentException(
                     "--bot and --strategy derive the cell, and cannot be combined with --cell or --cells");
@@ -205,33 +241,25 @@ public final class InitMain implements Callable<Integer> {
                         "# lockstep go-live changes it.\nmode = paper\ncompact = true\n" + addresses),
                 template.paperAccount());
         final Path derived = file.resolveSibling(DerivedCell.FILE);
-        DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8));
-        DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
-        final Trading trading;
-        try {
-            trading = Trading.load(file);
-            final DerivedCell first = new DerivedCell(trading);
-            first.requireUnambiguousBots();
-            first.addPaperAccounts();
-            first.write();
-        } catch (IOException | RuntimeException e) {
-            Files.delete(file);
-            Files.delete(derived);
-            throw e;
-        }
-        final Firm firm = Firm.load(file);
-        createSecrets(firm, secrets, people);
-        trading.createBotSecrets();
-        out.println(firm.home().banner(Mode.PAPER) + ", with a wallet of " + StrategyTemplate.plain(template.wallet())
-                + " " + template.quote() + (trading.usedExchanges().size() > 1 ? " at each exchange" : ""));
+        rollback.step(() -> DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8)), file);
+        rollback.step(() -> DurableFiles.replace(derived, DerivedCell.EMPTY.getBytes(StandardCharsets.UTF_8)), derived);
+        final Trading trading = Trading.load(file);
+        final DerivedCell first = new DerivedCell(trading);
+        first.requireUnambiguousBots();
+        rollback.step(first::addPaperAccounts);
+        rollback.step(first::write);
+        out.println(trading.deployment().banner(Mode.PAPER) + ", with a wallet of "
+                + StrategyTemplate.plain(template.wallet()) + " " + template.quote()
+                + (trading.usedExchanges().size() > 1 ? " at each exchange" : ""));
         trading.summary().forEach(out::println);
-        return firm;
+        return trading;
     }
 
     /** All cells of a file share them. */
     public static void createSecrets(Firm firm, Path secrets, List<String> people) throws IOException {
         Files.createDirectory(
                 secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        GitIgnore.write(secrets);
         final Set<String> principals = new LinkedHashSet<>(people);
         firm.cells().stream()
                 .flatMap(each -> each.processes().stream())

@@ -7,8 +7,11 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Firm;
+import io.lockstep.process.deployment.KnownProjects;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +41,7 @@ final class InitMainTest {
         assertThat(deployment.createBefore()).isAfter(Instant.now());
         final Path secrets = directory.resolve("secrets");
         assertThat(Principals.read(secrets).names())
-                .containsExactlyInAnyOrder(secrets.toFile().list())
+                .containsExactlyInAnyOrder(secrets.toFile().list((_, name) -> !name.equals(".gitignore")))
                 .hasSize(11);
         assertThat(Principals.read(secrets.resolve("operator-alice")).names()).containsExactly("operator-alice");
     }
@@ -94,5 +97,40 @@ final class InitMainTest {
     void shouldLeaveNothingAfterAMistake(String options, String message) {
         assertThat(init(options).expect(2)).contains(message);
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldReplaceTheRemainsOfAKilledInitOnly() throws IOException {
+        init("--name first").expect(0);
+        Files.delete(directory.resolve("lockstep.conf"));
+        assertThat(init("--name second").expect(2)).contains("secrets already exists");
+        Files.createFile(directory.resolve("lockstep.init.conf"));
+        init("--name second").expect(0);
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("lockstep.conf", "secrets");
+    }
+
+    @Test
+    void shouldIgnoreSecretsAndDataButNeverTheProject() throws IOException {
+        final Deployment cell = Cli.init(directory);
+        Files.delete(directory.resolve("secrets/.gitignore"));
+        GitIgnore.protect(cell);
+        assertThat(List.of("secrets", "data"))
+                .allSatisfy(name -> assertThat(directory.resolve(name + "/.gitignore"))
+                        .content()
+                        .endsWith("\n*\n"));
+        GitIgnore.protect(Deployment.load(
+                Files.writeString(cell.file(), "deployment.data-dir = \".\"", StandardOpenOption.APPEND)));
+        assertThat(directory.resolve(".gitignore")).doesNotExist();
+    }
+
+    @Test
+    void shouldAvoidThePortsOfAStoppedCell() throws IOException {
+        final Deployment cell = Cli.init(directory);
+        final List<Integer> ports = cell.processes().getFirst().ports();
+        final KnownProjects known = new KnownProjects(directory.resolve("known"));
+        known.add(cell.file());
+        assertThat(known.freeShift(ports).orElseThrow()).isPositive();
+        Files.delete(cell.file());
+        assertThat(known.freeShift(ports)).hasValue(0);
     }
 }

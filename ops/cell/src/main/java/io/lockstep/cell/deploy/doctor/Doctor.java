@@ -4,6 +4,7 @@ import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.PortConflict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ public final class Doctor {
         final Findings findings = new Findings();
         final FileChecks files = new FileChecks(deployment, findings);
         files.settings();
+        checkEdits(deployment, includesCell, findings);
         files.notifier();
         files.instruments();
         files.addresses();
@@ -42,6 +44,15 @@ public final class Doctor {
                     .stream()
                     .flatMap(Optional::stream)
                     .toList();
+        }
+        final PortConflict conflict = observations.stream()
+                        .anyMatch(seen ->
+                                seen.isRunning() || !seen.health().warnings().isEmpty())
+                ? PortConflict.find(deployment, !includesCell).orElse(null)
+                : null;
+        if (conflict != null) {
+            findings.fail("ports", conflict.problem(), conflict.remedy());
+            return findings;
         }
         if (!deployment.local().isEmpty()) {
             final MachineChecks machine = new MachineChecks(findings);
@@ -66,6 +77,20 @@ public final class Doctor {
             cell.consistency(secrets);
         }
         return findings;
+    }
+
+    private static void checkEdits(Deployment deployment, boolean includesStrategies, Findings findings)
+            throws IOException {
+        final ApplyChecks checks = new ApplyChecks(deployment, findings);
+        checks.overriddenLines();
+        if (findings.hasFailure()) {
+            return;
+        }
+        if (includesStrategies) {
+            checks.all();
+        } else {
+            checks.beforeStart();
+        }
     }
 
     /** The same for all cells of a file. */

@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.doctor;
 
+import io.lockstep.cell.deploy.GitIgnore;
 import io.lockstep.cell.deploy.tunnel.PublicHosts;
 import io.lockstep.cell.deploy.tunnel.TunnelFiles;
 import io.lockstep.clusternode.NodeConfig;
@@ -234,6 +235,13 @@ final class FileChecks {
         if (directory == null) {
             findings.otherwiseOk(SECRETS, "not checked: the processes read them from " + deployment.secrets());
             return List.of();
+        }
+        final List<String> exposed = GitIgnore.exposed(directory);
+        if (!exposed.isEmpty()) {
+            findings.warn(
+                    SECRETS,
+                    "Git tracks or would add " + exposed.size() + " files in " + directory,
+                    "lockstep up writes a .gitignore there. If they were added already, run git rm -r --cached on that directory, and replace any key that was pushed");
         }
         try {
             final Principals principals = Principals.read(directory);

@@ -28,6 +28,7 @@ public final class Findings {
     }
 
     void fail(String check, String message, String remedy) {
+        all.removeIf(each -> each.level() == Level.OK && each.check().equals(check));
         all.add(new Finding(check, Level.FAIL, message, remedy));
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.edge.Edge;
 import io.lockstep.process.HostPort;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.PortConflict;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import io.lockstep.process.status.ProcessInfo;
@@ -51,7 +52,20 @@ public final class ProcessProbe implements AutoCloseable {
                 : body(process, ProcessInfo.ROUTE).flatMap(json -> StatusJson.read(json, ProcessInfo.class));
     }
 
+    /** A process is down if another cell responds in its place. */
     public Health health(DeployedProcess process) {
+        final Health health = healthAtPort(process);
+        return health.state() == Health.State.DOWN
+                ? health
+                : PortConflict.at(deployment, process, http)
+                        .map(conflict -> new Health(
+                                Health.State.DOWN,
+                                List.of("its port is used by "
+                                        + conflict.other().describe())))
+                        .orElse(health);
+    }
+
+    private Health healthAtPort(DeployedProcess process) {
         if (process.kind() == ProcessKind.EDGE) {
             return edgeHealth(process);
         }

@@ -13,6 +13,7 @@ import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,8 @@ final class BotChanges {
     private final List<Change> changes = new ArrayList<>();
     private final List<byte[]> packages = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> running = new HashSet<>();
 
     BotChanges(
             List<ListedStrategy.Bot> listed,
@@ -71,6 +74,17 @@ final class BotChanges {
             changes.add(new Change(DeploymentAction.PUSH, bot.name(), digest));
             lines.add(bot.name()
                     + (known == null ? ": deploy" : ": replace version " + known.version() + ", and restart the bot"));
+            if (known != null && known.isStarted() && (strategy == null || !strategy.isStopped())) {
+                running.add(bot.name());
+                if (strategy != null && bot.code().content().defines("on_start")) {
+                    warnings.add(
+                            ("%1$s continues without a call of on_start, so what it sets there, such as the leverage, stays as it is."
+                                            + " To call it: lockstep bot stop %1$s --wait && lockstep bot start %1$s")
+                                    .formatted(bot.name()));
+                }
+            } else if (known != null && !startsStopped) {
+                warnings.add(bot.name() + " is stopped, so its new version runs only after lockstep apply --start");
+            }
             if (strategy != null && new BotRegistry(commands).hasPosition(strategy)) {
                 lines.addAll(commands.desk()
                         .keepAliveUntil(
@@ -85,6 +99,18 @@ final class BotChanges {
 
     List<String> lines() {
         return lines;
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    int started() {
+        return (int) changes.stream()
+                .filter(change -> change.action == DeploymentAction.START || running.contains(change.bot))
+                .map(Change::bot)
+                .distinct()
+                .count();
     }
 
     List<byte[]> packages() {

@@ -54,7 +54,7 @@ public record IncludedStrategy(
     }
 
     @Override
-    public boolean countsAllCash() {
+    public boolean hasCapital() {
         return false;
     }
 

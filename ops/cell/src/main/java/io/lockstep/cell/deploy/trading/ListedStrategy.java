@@ -3,6 +3,7 @@ package io.lockstep.cell.deploy.trading;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.lockstep.bots.supervisor.CheckedBot;
+import io.lockstep.codecs.Unit;
 import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.history.pairs.PairRule;
@@ -11,6 +12,7 @@ import io.lockstep.strategies.StrategyJar;
 import io.lockstep.strategies.StrategyJarException;
 import io.lockstep.strategies.StrategyKind;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +46,21 @@ public sealed interface ListedStrategy permits ListedStrategy.Bot, ListedStrateg
                 .toList();
     }
 
-    /** Whether it sizes its orders by its account, for lack of the parameter {@code capital}. */
-    boolean countsAllCash();
+    Map<String, String> parameters();
+
+    /** Whether it sizes its orders by its equity, and so has the parameter {@code capital}. */
+    boolean hasCapital();
+
+    /** Zero stands for all the cash of its accounts. */
+    default BigDecimal capital() {
+        final Unit money = Unit.of("capital" + Unit.DECIMAL_SUFFIX);
+        return new BigDecimal(money.number(
+                money.parse("the capital of " + name(), parameters().getOrDefault("capital", "0"), 0, Long.MAX_VALUE)));
+    }
+
+    default boolean countsAllCash() {
+        return hasCapital() && capital().signum() == 0;
+    }
 
     /** With other {@link #exchanges}. */
     ListedStrategy at(List<String> others);
@@ -79,8 +94,13 @@ public sealed interface ListedStrategy permits ListedStrategy.Bot, ListedStrateg
         }
 
         @Override
-        public boolean countsAllCash() {
-            return !code.content().manifest().params().containsKey("capital");
+        public boolean hasCapital() {
+            return true;
+        }
+
+        @Override
+        public Map<String, String> parameters() {
+            return code.content().manifest().params();
         }
     }
 
@@ -98,8 +118,8 @@ public sealed interface ListedStrategy permits ListedStrategy.Bot, ListedStrateg
         }
 
         @Override
-        public boolean countsAllCash() {
-            return kind.isPortfolio() && !parameters.containsKey("capital");
+        public boolean hasCapital() {
+            return kind.isPortfolio();
         }
     }
 

@@ -6,6 +6,7 @@ import io.lockstep.backtest.project.SyntheticWarmUp;
 import io.lockstep.backtest.run.Plan;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.Venue;
+import io.lockstep.gatewayingress.command.CellValues;
 import io.lockstep.gatewayingress.command.Commands;
 import io.lockstep.gatewayingress.command.Coverage;
 import io.lockstep.gatewayingress.command.HistorySource;
@@ -88,7 +89,7 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         }
         for (final List<ListedStrategy> sharing : users.values()) {
             final List<String> names = sharing.stream()
-                    .filter(ListedStrategy::countsAllCash)
+                    .filter(each -> each.countsAllCash() && !each.parameters().containsKey("capital"))
                     .map(ListedStrategy::name)
                     .toList();
             if (sharing.size() > 1 && !names.isEmpty()) {
@@ -174,6 +175,15 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
             Principals.append(file, name);
         }
         return !missing.isEmpty();
+    }
+
+    /** Runs the checks of {@code apply} that need no running cell. */
+    public void requireApplicable() throws IOException {
+        if (!exchange().isEmpty()) {
+            final DerivedCell derived = DerivedCell.afterLastApply(this);
+            derived.requireUnambiguousBots();
+            CellValues.require(derived.cell(), deployment.file());
+        }
     }
 
     /** The pairs and limits, for a person to check. */

@@ -99,6 +99,23 @@ final class TradingPlan implements ListedStrategies.Plan {
         return lines;
     }
 
+    @Override
+    public List<String> warnings() {
+        return bots.warnings();
+    }
+
+    @Override
+    public List<String> bots() {
+        return trading.all(ListedStrategy.Bot.class).stream()
+                .map(ListedStrategy::name)
+                .toList();
+    }
+
+    @Override
+    public int startedBots() {
+        return bots.started();
+    }
+
     private boolean isOnPaper() {
         return trading.deployment().environment() == Mode.PAPER;
     }

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.gatewayingress.command.FirstApply;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
@@ -35,8 +36,8 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             if (!status.processesReady()) {
                 return false;
             }
-            final boolean isNew = status.mayBeNew();
-            final boolean willTrade = status.ready() || configureIfNew(status);
+            final boolean isNew = isNew(status);
+            final boolean willTrade = configureIfNew(status);
             final long startNs = System.nanoTime();
             while (willTrade && isStarting(status, isNew, System.nanoTime() - startNs)) {
                 if (isStopping.getAsBoolean()) {
@@ -56,6 +57,10 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             }
             return true;
         }
+    }
+
+    private boolean isNew(CellStatus status) {
+        return status.mayBeNew() || FirstApply.of(launcher.deployment()).isUnfinished();
     }
 
     /** A runner starts its bots only once the cell is ready. A new bot is stopped while it loads its history. */
@@ -95,7 +100,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
      */
     private boolean configureIfNew(CellStatus status) {
         final Deployment deployment = launcher.deployment();
-        if (!status.mayBeNew()) {
+        if (!isNew(status)) {
             return true;
         }
         try {

@@ -153,6 +153,7 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
         command.addAll(List.of(arguments));
         command.add(SystemdUnits.name(deployment, process));
         try {
+            SystemdUnits.requireNoOther(deployment, SystemdUnits.DIRECTORY);
             shell.require(command);
         } catch (IOException e) {
             throw new IOException("lockstep up is not running, and " + e.getMessage(), e);

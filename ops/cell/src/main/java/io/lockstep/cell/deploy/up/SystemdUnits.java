@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -102,6 +104,22 @@ public final class SystemdUnits {
         return List.of();
     }
 
+    /** The services of all deployments have the same names, so a machine's systemd can run only one. */
+    static void requireNoOther(Deployment deployment, Path unitDirectory) throws IOException {
+        for (final DeployedProcess process : deployment.local()) {
+            final Path link = unitDirectory.resolve("multi-user.target.wants").resolve(name(deployment, process));
+            final Matcher line = Pattern.compile("(?m)^WorkingDirectory=(/.*)$")
+                    .matcher(Files.isReadable(link) ? Files.readString(link) : "");
+            final Path folder = line.find() ? Path.of(line.group(1).replace("%%", "%")) : null;
+            if (folder != null
+                    && Files.exists(folder)
+                    && !Files.isSameFile(folder, new Launcher(deployment).workingDirectory())) {
+                throw new IOException(name(deployment, process) + " belongs to the cell in " + folder
+                        + ". Run this cell with lockstep up --detach, or first disable those services with systemctl");
+            }
+        }
+    }
+
     String text(DeployedProcess process) throws IOException {
         final String earlier = launcher.services().stream()
                 .filter(other -> other.kind().compareTo(process.kind()) < 0)
@@ -152,6 +170,7 @@ public final class SystemdUnits {
 
     /** A service that already runs keeps running, with its previous settings. */
     void install(Path unitDirectory, Shell shell, Consumer<String> lines) throws IOException {
+        requireNoOther(deployment, unitDirectory);
         final UserPrincipal owner = owner();
         if (!Files.isWritable(unitDirectory)) {
             throw new IOException(

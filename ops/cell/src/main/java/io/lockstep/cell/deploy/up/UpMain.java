@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.cell.deploy.DeploymentCommand;
+import io.lockstep.cell.deploy.GitIgnore;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
@@ -10,6 +11,7 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.FirmFile;
+import io.lockstep.process.deployment.KnownProjects;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
 import java.io.Closeable;
@@ -91,6 +93,8 @@ public final class UpMain extends DeploymentCommand {
                                     .toList()
                             + ", and none of these is an address of this machine");
         }
+        cells.forEach(GitIgnore::protect);
+        KnownProjects.remember(cells.getFirst());
         final Findings findings = Doctor.examine(cells, false);
         findings.print(Findings.Level.WARN, this::print);
         if (findings.hasFailure()) {

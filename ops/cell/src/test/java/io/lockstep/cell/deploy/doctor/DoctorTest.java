@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DoctorTest {
     @TempDir
@@ -156,5 +158,36 @@ final class DoctorTest {
                 "connect.notify.heartbeat.url = \"http://127.0.0.1:1\"\n",
                 StandardOpenOption.APPEND);
         assertThat(doctor().expect(0)).contains("add deployment.connectors");
+    }
+
+    private void append(String line) throws IOException {
+        Files.writeString(deployment.file(), line + "\n", StandardOpenOption.APPEND);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cell.daily-loss | 1,000",
+                "cell.daily-loss | 10%",
+                "cell.max-exposure | 5k",
+                "cell.btc.max-order-notional | -1",
+                "cell.eth.max-position | 0,5"
+            })
+    void shouldRejectAnAmountButRestartACellThatHasRun(String path, String value) throws IOException {
+        append(path + " = \"" + value + '"');
+        assertThat(doctor().expect(1)).contains("but is \"" + value).doesNotContain("is valid");
+        assertThat(Doctor.examine(deployment, false).hasFailure()).isTrue();
+        Files.createDirectories(deployment.dataDir().resolve("node-0"));
+        assertThat(Doctor.examine(deployment, false).hasFailure()).isFalse();
+    }
+
+    @Test
+    void shouldAcceptAnyLetterCaseAndReportOverriddenLines() throws IOException {
+        append(
+                "deployment.strict = TRUE, cell.resume-next-day = True, node.retain.compress = OFF, cell.daily-loss = 5 USDT");
+        assertThat(doctor().expect(0)).doesNotContain("no effect");
+        append("cell { backstop = \"3%\" }");
+        assertThat(doctor().expect(0)).contains("cell.backstop = 1% in line", "overrides it with 3%");
     }
 }

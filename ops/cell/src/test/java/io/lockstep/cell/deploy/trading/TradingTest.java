@@ -19,15 +19,18 @@ import io.lockstep.gatewayingress.feed.FeedMain;
 import io.lockstep.gatewayingress.feed.InstrumentKey;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.OverriddenSettings;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SelectedInstruments;
 import io.lockstep.python.Python;
 import io.lockstep.strategies.JarBuilder;
 import io.lockstep.venue.VenueConfig;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -257,5 +260,38 @@ final class TradingTest {
         append("trading.strategies.buy-dips.parameters.capital = 500");
         assertThatThrownBy(new DerivedCell(Trading.load(file()))::requireUnambiguousBots)
                 .hasMessageContainingAll("ambiguous symbol ETHUSDT", "ETHUSDT.bybit");
+    }
+
+    /** Returns the output, and writes the settled capital to the file. */
+    private String settle(String wallet, String... options) throws IOException {
+        final List<String> lines = new ArrayList<>();
+        final DeploymentEdit edit = new DeploymentEdit(file());
+        final LiveCapital sizes = new LiveCapital(Trading.load(file()), List.of(options), lines::add);
+        sizes.settle(Map.of(Venue.BINANCE_SPOT, new BigDecimal(wallet)), (_, proposed) -> proposed, edit);
+        sizes.requireSetIn(Files.writeString(file(), edit.text()));
+        return String.join("\n", lines);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 1000", "1000, 1000", "600.5, 600.5"})
+    void shouldGoLiveWithAtMostTheRehearsedCapital(String wallet, String capital) throws IOException {
+        init("--pairs=BTC/USDT").expect(0);
+        assertThat(settle(wallet)).contains("capital     " + capital + " USDT for idle");
+        assertThat(Trading.load(file()).strategies().getFirst().capital()).isEqualByComparingTo(capital);
+        assertThat(OverriddenSettings.in(file())).isEmpty();
+    }
+
+    @Test
+    void shouldCheckTheCapitalAgainstTheWalletAndTheLimits() throws IOException {
+        init("--pairs=BTC/USDT").expect(0);
+        assertThatThrownBy(() -> settle("0")).hasMessageContaining("has no available USDT");
+        assertThatThrownBy(() -> settle("0.01")).hasMessageContaining("would use 1000 USDT, but only 0.01 USDT");
+        assertThatThrownBy(() -> settle("9000", "5000"))
+                .hasMessageContaining("max-order-notional rejects more than 2000");
+        assertThatThrownBy(() -> settle("9000", "1,000")).hasMessageContaining("but is \"1,000\"");
+        assertThatThrownBy(() -> settle("9000", "typo=5")).hasMessageContaining("one of [idle]");
+        assertThat(settle("9000", "idle=50")).contains("could be lost without a halt");
+        append("trading.strategies.m { kind = momentum, stake = 500, pairs = [\"ETH/USDT\"] }");
+        assertThatThrownBy(() -> settle("520")).hasMessageContaining("idle and m would use 550 USDT");
     }
 }

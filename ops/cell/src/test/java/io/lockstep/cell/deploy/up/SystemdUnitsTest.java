@@ -1,6 +1,7 @@
 package io.lockstep.cell.deploy.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lockstep.cell.deploy.Cli;
@@ -60,5 +61,19 @@ final class SystemdUnitsTest {
                 command -> command.startsWith("loginctl enable-linger ")); // depends on the user and the machine
         assertThat(commands).hasSize(2).first().isEqualTo("systemctl daemon-reload");
         assertThat(commands.getLast()).startsWith("systemctl enable --now lockstep-member-0.service");
+    }
+
+    @Test
+    void shouldLeaveTheServicesOfAnotherFolderAlone(@TempDir Path units) throws IOException {
+        final Deployment first = Cli.init(units.resolve("first"));
+        final Deployment second = Cli.init(units.resolve("second"));
+        final DeployedProcess member = first.processes().getFirst();
+        Files.writeString(
+                Files.createDirectory(units.resolve("multi-user.target.wants"))
+                        .resolve(SystemdUnits.name(first, member)),
+                new SystemdUnits(new Launcher(first), "trader").text(member));
+        SystemdUnits.requireNoOther(first, units);
+        assertThatThrownBy(() -> SystemdUnits.requireNoOther(second, units))
+                .hasMessageContaining("belongs to the cell in " + units.resolve("first"));
     }
 }
