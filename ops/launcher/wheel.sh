@@ -40,3 +40,30 @@ train_backtest_cache() (
     fi
     mv -f "$directory/cache" "$1" && cat "$jdk/release" >"$1.jdk"
 )
+
+# select_class_archive ARGUMENTS…   sets `aot` for up and the processes of its dry run, whose start is mostly class loading. Each
+# JVM archives its classes (CDS) when it first exits, and later ones map them. The JVM replaces a damaged or outdated archive.
+select_class_archive() {
+    local key name=${1:-} creates=+ root=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
+    case $name in
+        up | status | logs | down | sign-in)
+            [ -n "$root" ] || return 0
+            root+=/lockstep/classes
+            key=$(cksum <<<"$home $wheel_digest $jdk")
+            export LOCKSTEP_CLASS_ARCHIVES=$root/${key%% *}
+            # The short commands load a part of the classes of up, and use its archive.
+            [[ $name = up && ! " $* " =~ \ (-d|--detach)\  ]] || creates=-
+            name=up
+            if [[ $creates = + && ! -d $LOCKSTEP_CLASS_ARCHIVES ]] && mkdir -p "$LOCKSTEP_CLASS_ARCHIVES" 2>/dev/null; then
+                find "$root" -name '*.jsa' -atime +30 -exec rm -f {} + || true # left by removed environments and old versions
+            fi
+            ;;
+        bot) name+=-${2:-} ;;
+        shared | node | gateway | feed | edge | venue-simulator) ;;
+        *) return 0 ;;
+    esac
+    local directory=${LOCKSTEP_CLASS_ARCHIVES:-}
+    [[ -O $directory && -w $directory && -f $jdk/lib/server/classes.jsa ]] || return 0
+    [[ $creates = + || -f $directory/$name.jsa ]] || return 0
+    aot=("-XX:SharedArchiveFile=$directory/$name.jsa" "-XX:${creates}AutoCreateSharedArchive" -XX:+VerifySharedSpaces '-Xlog:cds*=off,aot*=off')
+}

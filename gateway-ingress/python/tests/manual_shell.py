@@ -11,7 +11,7 @@ from demo_cell.running_demo import background, wait_for
 from user_environment import UserEnvironment
 
 BLOCK = re.compile(r"^```(\w*)\n(.*?)^```|((?:^    [^\n]+\n)+)", re.DOTALL | re.MULTILINE)
-SERVICE = re.compile(r"lockstep (up|venue-simulator)\b")
+SERVICE = re.compile(r"lockstep (up(?! --detach)|venue-simulator)\b")
 VARYING = re.compile(r"[-−+]?\d[\d,.]*|LEADER|FOLLOWER")
 TIMEOUT_SECONDS = 600
 

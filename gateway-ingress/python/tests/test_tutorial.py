@@ -57,10 +57,10 @@ def test_the_tutorial(wheel_user: UserEnvironment) -> None:
     (wheel_user.home / "rotation.py").write_text(python_blocks("start/tutorial.md")[0])
     ledger = wheel_user.home / "stand-in/venue-ledger.jsonl"
     with ManualShell(wheel_user) as shell:
+        shell.callback(wheel_user.run, "lockstep", "down")
+        has_live_prices = False
         for step in steps(TUTORIAL):
-            if " grow " in step.command:
-                shell.stop("up")
-            has_live_prices = bool(shell.services) or step.command == "lockstep up"
+            has_live_prices |= step.command.startswith("lockstep up")
             shell.run(step, GO_LIVE_ANSWERS, has_exact_numbers=not has_live_prices)
 
         wait_for(lambda: re.search(r'"side":"SELL","type":"MARKET"', ledger.read_text()))

@@ -1,5 +1,6 @@
 package io.lockstep.clusternode;
 
+import io.lockstep.process.logging.Transition;
 import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
@@ -60,8 +61,13 @@ public interface NodeEnvironment {
     /** Of the errors. */
     final class Log {
         private static final Logger AERON = LoggerFactory.getLogger(Node.class);
-        private static final ErrorLines ERRORS = new ErrorLines(line -> AERON.warn("aeron: {}", line));
+        private static final ErrorLines ERRORS = new ErrorLines(line -> AERON.atLevel(Transition.level(isExpected(line))).log("aeron: {}", line));
 
-        private Log() {}
+private Log() {}
+
+/** A restarted leader's quorum position is 0 until the members have reported theirs. */
+private static boolean isExpected(String line) {
+return line.contains("Event: WARN") && (Transition.isStopping() || (Transition.isStarting() && line.contains("quorumPosition=0")));
+}
     }
 }

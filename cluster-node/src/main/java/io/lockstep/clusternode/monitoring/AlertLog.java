@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.monitoring;
 
+import io.lockstep.process.logging.Transition;
 import io.lockstep.codecs.outbox.AnomalyDecoder;
 import io.lockstep.codecs.outbox.AnomalyKind;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -86,7 +87,7 @@ public final class AlertLog implements OutputSink {
                 final List<Integer> key = List.of(position.shardId(), position.strategyId());
                 final Outage known =
                         before.getOrDefault(key, new Outage(current.clock().nowNs(), StopState.NONE));
-                final boolean isDue = current.clock().nowNs() - known.sinceNs >= StopState.ALERT_DELAY_NS;
+                final boolean isDue = current.clock().nowNs() - known.sinceNs >= StopState.ALERT_DELAY_NS && !isExpected(position.state());
                 unprotected.put(key, isDue ? new Outage(known.sinceNs, position.state()) : known);
                 if (isDue && known.reported != position.state()) {
                     log.warn(
@@ -97,7 +98,11 @@ public final class AlertLog implements OutputSink {
         }
     }
 
-    public boolean isReplaying() {
+    private static boolean isExpected(StopState stop) {
+return (stop == StopState.NO_GATEWAY || stop == StopState.NO_PRICES) && Transition.isUnderWay();
+}
+
+public boolean isReplaying() {
         return state == null;
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.clusternode.peers;
 
+import io.lockstep.process.logging.Transition;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeState;
 import io.lockstep.clusternode.access.PrincipalsFile;
@@ -119,8 +120,7 @@ public final class PeerMonitor implements AutoCloseable {
             }
             if (System.nanoTime() - warningNs > 0) {
                 warningNs = System.nanoTime() + JOINING_WARNING_INTERVAL_NS;
-                LOG.warn(
-                        "a new cell is created only when all members run, and {} do not respond. Start them, or check that the firewall allows UDP",
+                LOG.atLevel(Transition.level(Transition.isStarting())).log("a new cell is created only when all members run, and {} do not respond. Start them, or check that the firewall allows UDP",
                         comparison.silent());
             }
             LockSupport.parkNanos(PEER_POLL_NS);
@@ -247,7 +247,7 @@ public final class PeerMonitor implements AutoCloseable {
         differences = found;
         if (isJoined) {
             joiningWarningNs = System.nanoTime() + FIRST_JOINING_WARNING_NS;
-        } else if (System.nanoTime() - joiningWarningNs > 0) {
+        } else if (System.nanoTime() - joiningWarningNs > 0 && !Transition.isUnderWay()) {
             joiningWarningNs = System.nanoTime() + JOINING_WARNING_INTERVAL_NS;
             LOG.warn("this member is still JOINING: {}", comparison.likelyCause());
         }

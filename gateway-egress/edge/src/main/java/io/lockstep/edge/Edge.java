@@ -63,7 +63,7 @@ public final class Edge implements AutoCloseable {
     /** 503 while the edge has the current state of no cell. Unlike {@code /health}, it waits for the replica. */
     public static final String CURRENT_ROUTE = "/health/current";
 
-    private static final String WELCOME = "#welcome=";
+    static final String WELCOME = "#welcome=";
 
     private final EdgeConfig config;
     private final SignIn signIn;
@@ -278,7 +278,7 @@ public final class Edge implements AutoCloseable {
     }
 
     /** The edge's URL in users' browsers, without a final slash. */
-    private String publicUrl() {
+    String publicUrl() {
         final String configured = config.identity().publicUrl();
         return configured.isEmpty() ? address().replaceFirst("/$", "") : configured;
     }

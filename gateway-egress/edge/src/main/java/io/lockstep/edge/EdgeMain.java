@@ -1,5 +1,8 @@
 package io.lockstep.edge;
 
+import java.io.Closeable;
+import io.lockstep.codecs.FileErrors;
+import java.util.Optional;
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.desk.ClusterDesk;
 import io.lockstep.edge.people.People;
@@ -62,8 +65,7 @@ public final class EdgeMain implements Callable<Integer> {
             names = "--link",
             paramLabel = "PERSON",
             description =
-                    "Print a one-time sign-in link for a user who has no password or has forgotten it. Stop the running"
-                            + " edge first; existing sessions stay valid.")
+                    "Print a one-time sign-in link for a user who has no password or has forgotten it. If the edge is already running, only print the link, as lockstep sign-in does.")
     private @Nullable String linkFor;
 
     @Option(
@@ -81,7 +83,10 @@ public final class EdgeMain implements Callable<Integer> {
     public Integer call() {
         return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
             final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = cells(file, all);
-            return () -> WorkLoop.run("edge", () -> {
+            if (printsOnlyLink(cells.firstEntry().getValue())) {
+return () -> 0;
+}
+return () -> WorkLoop.run("edge", () -> {
                 final UsersReplication replication =
                         file == null || !SettingsFile.read(file).isDeployment()
                                 ? null
@@ -97,7 +102,22 @@ public final class EdgeMain implements Callable<Integer> {
         });
     }
 
-    private static void publishInfo(Path file) {
+    private boolean printsOnlyLink(EdgeConfig config) {
+if (linkFor == null || resetSecondFactor != null) {
+return false;
+}
+try {
+final Optional<RunningEdge> running = RunningEdge.find(Objects.requireNonNull(config.people()));
+if (running.isPresent()) {
+System.out.println(running.get().invite(linkFor));
+}
+return running.isPresent();
+} catch (IOException e) {
+throw new IllegalArgumentException(FileErrors.text(e), e);
+}
+}
+
+private static void publishInfo(Path file) {
         try {
             Files.writeString(file, StatusJson.write(ProcessInfo.now()));
         } catch (IOException e) {
@@ -181,6 +201,7 @@ public final class EdgeMain implements Callable<Integer> {
     private static final class Running implements AutoCloseable {
         private final List<LogFollower> followers = new ArrayList<>();
         private final Edge edge;
+private final @Nullable Closeable published;
 
         private Running(
                 SequencedMap<FirmDirectory.Entry, EdgeConfig> configs,
@@ -191,11 +212,9 @@ public final class EdgeMain implements Callable<Integer> {
                 final Path file =
                         Objects.requireNonNull(configs.firstEntry().getValue().people());
                 final People people = People.in(file, FIRST);
-                if (linkFor != null && people.find(linkFor) == null) {
-                    throw new IOException("there is no user " + linkFor + " in " + file);
-                } else if (linkFor != null && people.isSingleSignOn(linkFor)) {
-                    throw new IOException(linkFor + " signs in through the identity provider: name a local user");
-                }
+                if (linkFor != null) {
+RunningEdge.requireLocalUser(people, linkFor, file);
+}
                 if (resetSecondFactor != null && !people.removeSecondFactor(resetSecondFactor)) {
                     throw new IOException(resetSecondFactor + " has no second factor in " + file
                             + ": start the edge without --reset-second-factor");
@@ -205,7 +224,8 @@ public final class EdgeMain implements Callable<Integer> {
                     cells.add(follow(cell.getKey(), cell.getValue()));
                 }
                 edge = new Edge(cells, people, null);
-                System.out.println("dashboard: " + edge.address());
+                published = new RunningEdge(file, edge.publicUrl()).publish();
+System.out.println("dashboard: " + edge.address());
                 final boolean isClosed = people.isClosedToAll(); // as at the first start
                 for (final Person person : people.all()) {
                     if ((isClosed && !people.isSingleSignOn(person.name()))
@@ -233,7 +253,7 @@ public final class EdgeMain implements Callable<Integer> {
 
         @Override
         public void close() {
-            CloseHelper.quietClose(edge);
+            CloseHelper.quietCloseAll(published, edge);
             CloseHelper.quietCloseAll(followers);
         }
     }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.account;
 
+import io.lockstep.process.logging.Transition;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
@@ -152,8 +153,7 @@ final class KillSwitch {
         });
         stopped.removeAll(killed);
         if (!stopped.isEmpty()) {
-            LOG.warn(
-                    "cancelling {} order(s) because of {}",
+            LOG.atLevel(Transition.level(isAllStopped)).log("cancelling {} order(s) because of {}",
                     stopped.size(),
                     isAllStopped ? "the shutdown" : "a kill file");
             killed.addAll(stopped);

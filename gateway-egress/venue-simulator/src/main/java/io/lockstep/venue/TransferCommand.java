@@ -2,6 +2,7 @@ package io.lockstep.venue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.lockstep.process.net.HttpClients;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.ExchangeNames;
@@ -143,7 +144,7 @@ abstract class TransferCommand implements Callable<Integer> {
         final String query = "?amount=" + encode(amount) + "&asset=" + encode(asset) + "&account=" + encode(key)
                 + "&market=" + encode(market) + "&silent=" + isSilent
                 + (exchange.isEmpty() ? "" : "&exchange=" + encode(exchange));
-        try (StatusClient client = new StatusClient(TIMEOUT)) {
+        try (StatusClient client = new StatusClient(TIMEOUT, HttpClients.direct())) {
             final HttpResponse<String> response =
                     client.send("POST", statusUrl.resolve("/admin/" + spec.name() + query));
             final boolean isBooked = response.statusCode() == OK;

@@ -1,5 +1,6 @@
 package io.lockstep.process;
 
+import io.lockstep.process.logging.WaitLog;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -99,15 +100,12 @@ public final class WorkLoop {
     private static Worker open(String name, Opener opener, AtomicBoolean running) throws IOException {
         final IdleStrategy betweenTries = new SleepingMillisIdleStrategy(BETWEEN_TRIES_MS);
         final RetryDelay delay = new RetryDelay();
-        String told = "";
+        final WaitLog failures = new WaitLog(LOG);
         while (running.get()) {
             try {
                 return opener.open();
             } catch (NotThereYetException e) {
-                if (!told.equals(e.getMessage())) {
-                    told = String.valueOf(e.getMessage());
-                    LOG.warn("{} is waiting: {}", name, told);
-                }
+                failures.onFailure(name + " is waiting: " + e.getMessage());
                 for (int left = delay.secondsAfter(e); left > 0 && running.get(); left--) {
                     betweenTries.idle();
                 }

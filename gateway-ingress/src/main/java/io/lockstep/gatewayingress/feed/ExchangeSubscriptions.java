@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed;
 
+import io.lockstep.process.logging.WaitLog;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
@@ -41,7 +42,7 @@ final class ExchangeSubscriptions implements AutoCloseable {
     private volatile @Nullable MarketOrigin origin;
 
     private Set<Integer> released = Set.of();
-    private List<Unserved> logged = List.of();
+    private final WaitLog failures = new WaitLog(LOG);
 
     ExchangeSubscriptions(
             Exchange exchange,
@@ -92,14 +93,11 @@ final class ExchangeSubscriptions implements AutoCloseable {
         Optional.ofNullable(watcher.check()).ifPresent(group -> replace(null, group));
         problem = watcher.lastError().isEmpty() ? notListed() : watcher.lastError();
         final List<Unserved> unserved = unserved();
-        if (!unserved.isEmpty() && !unserved.equals(logged) && !thread.isShutdown()) {
-            LOG.warn(
-                    "no market data from {} for {}: {}",
-                    exchange.title(),
-                    unserved.stream().map(Unserved::symbol).distinct().toList(),
-                    problem);
-        }
-        logged = unserved;
+        if (unserved.isEmpty()) {
+failures.onSuccess();
+} else if (!thread.isShutdown()) {
+failures.onFailure("no market data from " + exchange.title() + " for " + unserved.stream().map(Unserved::symbol).distinct().toList() + ": " + problem);
+}
     }
 
     /** A group is replaced only once its successor has its trading rules, so that the other instruments pause briefly. */

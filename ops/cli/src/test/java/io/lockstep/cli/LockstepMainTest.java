@@ -25,7 +25,7 @@ final class LockstepMainTest {
     void shouldListOnlyTheEverydayCommands() {
         final String help = run(0, "--help");
         assertThat(run(0)).isEqualTo(help).contains("  kill ", "help --all");
-        assertThat(help.lines().filter(line -> line.matches("  [a-z].*"))).hasSize(17);
+        assertThat(help.lines().filter(line -> line.matches("  [a-z].*"))).hasSize(21);
     }
 
     @Test
@@ -50,7 +50,9 @@ final class LockstepMainTest {
     @Test
     void shouldNameAnUnknownCommandOrOption() {
         assertThat(run(2, "gatewy", "--id", "1")).contains("there is no command gatewy", "lockstep gateway");
-        assertThat(run(2, "--verbose")).contains("--verbose", "lockstep --help");
+        assertThat(run(2, "stop")).contains("lockstep down", "strategy stop NAME").doesNotContain("lockstep top");
+assertThat(run(2, "exit", "dips")).contains("strategy exit NAME").doesNotContain("lockstep init");
+assertThat(run(2, "--verbose")).contains("--verbose", "lockstep --help");
     }
 
     @Test

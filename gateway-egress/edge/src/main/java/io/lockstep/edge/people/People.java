@@ -49,7 +49,16 @@ public final class People {
         return people;
     }
 
-    private void save() {
+    /** Reads a users file that another process owns. Changes are not saved. */
+public static People copyOf(Path file) throws IOException {
+return new People(null, PeopleFile.read(file));
+}
+
+@Nullable Path file() {
+return file;
+}
+
+private void save() {
         try {
             if (file != null) {
                 DurableFiles.replacePrivate(file, content.text().getBytes(StandardCharsets.UTF_8));

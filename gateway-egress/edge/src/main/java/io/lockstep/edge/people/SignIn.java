@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Authenticates users: one-time links, which end with the process, and passwords, API keys and sessions, which persist. */
+/** Authenticates users: one-time links, passwords, API keys and sessions. All survive a restart. */
 public final class SignIn {
-    private static final long LINK_MILLIS = TimeUnit.HOURS.toMillis(24);
+    
     private static final long IDLE_MILLIS = TimeUnit.HOURS.toMillis(2);
     private static final int MAX_SESSIONS = 10_000;
 
-    private record Link(String person, long endMillis) {}
+    
 
     private record Open(StoredSession stored, long usedMillis) {}
 
@@ -27,7 +27,7 @@ public final class SignIn {
     private final int maxSessions;
     private final LoginThrottle throttle;
     private final SecondFactors secondFactors;
-    private final Map<String, Link> links = new HashMap<>();
+    private final SignInLinks links;
     private final Map<String, Session> localKeys = new ConcurrentHashMap<>();
     /** By digest, the least recently used first. */
     private final LinkedHashMap<String, Open> sessions = new LinkedHashMap<>();
@@ -40,6 +40,7 @@ public final class SignIn {
     SignIn(People people, InstantSource clock, int maxSessions) {
         this.people = people;
         this.clock = clock;
+links = new SignInLinks(people.file(), clock);
         this.maxSessions = maxSessions;
         throttle = new LoginThrottle(this::nowNs);
         secondFactors = new SecondFactors(people, clock, new LoginThrottle(this::nowNs));
@@ -60,22 +61,18 @@ public final class SignIn {
 
     /** Creates the token of a sign-in link, which works once and for a day. */
     public synchronized String invite(String person) {
-        links.values().removeIf(link -> clock.millis() > link.endMillis());
-        final String token = Tokens.draw();
-        links.put(Tokens.digest(token), new Link(person, clock.millis() + LINK_MILLIS));
-        return token;
+        return links.create(person);
     }
 
     /** Whether a sign-in link is still valid. */
     public synchronized boolean isOpen(String linkToken) {
-        final Link link = links.get(Tokens.digest(linkToken));
-        return link != null && clock.millis() <= link.endMillis();
+        return links.find(linkToken) != null;
     }
 
     /** Uses up a sign-in link, and returns the new session's secret; null if the link is not valid. */
     public synchronized @Nullable String accept(String linkToken) {
-        final Link link = links.remove(Tokens.digest(linkToken));
-        return link == null || clock.millis() > link.endMillis() ? null : open(link.person(), StoredSession.NO_END);
+        final String person = links.use(linkToken);
+return person == null ? null : open(person, StoredSession.NO_END);
     }
 
     /**
@@ -137,7 +134,7 @@ public final class SignIn {
 
     /** Ends a user's links and sessions, except the session with this digest. */
     public synchronized void endSessions(String person, String exceptDigest) {
-        links.values().removeIf(link -> link.person().equals(person));
+        links.revoke(person);
         sessions.entrySet()
                 .removeIf(each -> each.getValue().stored().person().equals(person)
                         && !each.getKey().equals(exceptDigest));

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
+import io.lockstep.process.logging.WaitLog;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Verdict;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.Channel;
@@ -65,7 +66,7 @@ public final class SessionLife {
     private long leaveByNs = Long.MAX_VALUE;
     private String leaveReason = "";
     private boolean isLoggedOn;
-    private String loggedFailure = "";
+    private final WaitLog failures = new WaitLog(LOG);
     private long ends;
     private long renewals;
 
@@ -226,10 +227,7 @@ public final class SessionLife {
         if (Rejections.isBlocked(status)) {
             retryNs = Rejections.BLOCKED_PAUSE_NS;
         }
-        if (!condition.equals(loggedFailure)) {
-            loggedFailure = condition;
-            LOG.warn("{}: {}", protocol.path(), condition);
-        }
+        failures.onFailure(protocol.path() + ": " + condition);
     }
 
     void onClosed(long nowNs, Channel channel) {
@@ -325,7 +323,7 @@ public final class SessionLife {
 
     private void up(long nowNs) {
         enter(nowNs, State.UP, "up");
-        loggedFailure = "";
+        failures.onSuccess();
         owner.onUp();
     }
 

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
+import io.lockstep.process.logging.WaitLog;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Verdict;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
@@ -32,6 +33,7 @@ public final class TimeQuestions {
     private final VenueWire wire;
     private final FieldWatch fields;
     private final Anomalies anomalies;
+private final WaitLog failures = new WaitLog(LOG);
     private long lastId;
     private long askedNs;
     private boolean isWaiting;
@@ -71,9 +73,11 @@ public final class TimeQuestions {
         if (requestId == lastId && isWaiting) {
             isWaiting = false;
             if (answer.status() == 200) {
-                read(nowNs, answer.body());
-            } else if (clock.onFailure(answer.status(), answer.body())) {
-                LOG.warn("{}: {}", question.path, clock.whyUnmeasured());
+                failures.onSuccess();
+read(nowNs, answer.body());
+} else {
+clock.onFailure(answer.status(), answer.body());
+failures.onFailure(question.path + ": " + clock.whyUnmeasured());
             }
         }
         return true;

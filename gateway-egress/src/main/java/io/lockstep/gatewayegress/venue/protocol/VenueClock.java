@@ -88,20 +88,16 @@ public final class VenueClock {
                 .orElseThrow();
     }
 
-    /**
-     * A request for the time failed. The pause before the next one doubles with each HTTP error.
-     *
-     * @return whether the cause differs from that of the previous request
-     */
-    boolean onFailure(int status, String cause) {
+    /** A request for the time failed. The pause before the next one doubles with each HTTP error. */
+void onFailure(int status, String cause) {
         if (status != 0) {
             backOffNs = Rejections.isBlocked(status)
                     ? Rejections.BLOCKED_PAUSE_NS
                     : Math.clamp(2 * backOffNs, MEASURE_FIRST_NS, MAX_BACK_OFF_NS);
         }
-        final String previous = failure;
+        
         failure = Rejections.explain(status, cause);
-        return !failure.equals(previous);
+        
     }
 
     /** Keeps a current measurement valid while no request may be sent, so that orders still leave. */

@@ -1,5 +1,6 @@
 package io.lockstep.process.log;
 
+import io.lockstep.process.logging.Transition;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
@@ -183,7 +184,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                     principal.name());
         } catch (AeronException e) {
             LOG.debug("not connected yet: {}", e.toString());
-            final String cause =
+            final String cause = Transition.isUnderWay() ? null :
                     diagnosis.onTimeout(nowNs, connect.state() == AeronCluster.AsyncConnect.State.POLL_RESPONSE);
             if (cause != null) {
                 LOG.warn("{}", cause);
@@ -204,7 +205,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                 work++;
             }
         } catch (AeronException e) {
-            LOG.warn("session lost: {}", e.toString());
+            LOG.atLevel(Transition.level(Transition.isStopping())).log("session lost: {}", e.toString());
             lose(nowNs, session);
             return 1;
         }
@@ -212,7 +213,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
             throw thrown;
         }
         if (session.isClosed()) {
-            LOG.warn("session of {} closed", principal.name());
+            LOG.atLevel(Transition.level(Transition.isStopping())).log("session of {} closed", principal.name());
             lose(nowNs, session);
         }
         return work;

@@ -33,7 +33,7 @@ public final class DurableLog implements AutoCloseable {
 
     private final List<URI> pages;
     private final Duration timeout;
-    private final HttpClient http = HttpClients.direct();
+    private final HttpClient http = HttpClients.withoutTls();
 
     /** The request to each member that is under way. Callers share it, so that requests to a silent member do not pile up. */
     private final Map<URI, CompletableFuture<Long>> requests = new ConcurrentHashMap<>();

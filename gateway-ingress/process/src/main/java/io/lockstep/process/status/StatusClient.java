@@ -19,11 +19,17 @@ import java.util.function.Function;
 
 /** Sends requests to the status ports of Lockstep's processes. Thread-safe. */
 public final class StatusClient implements AutoCloseable {
-    private final HttpClient http = HttpClients.direct();
+    private final HttpClient http;
     private final Duration timeout;
 
     /** @param timeout of each request, up to the end of the response's body */
     public StatusClient(Duration timeout) {
+this(timeout, HttpClients.withoutTls());
+}
+
+/** @param http is closed with this client */
+public StatusClient(Duration timeout, HttpClient http) {
+this.http = http;
         this.timeout = timeout;
     }
 

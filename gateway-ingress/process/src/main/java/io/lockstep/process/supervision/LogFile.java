@@ -24,7 +24,19 @@ public final class LogFile {
         position = Files.exists(path) ? Files.size(path) : 0;
     }
 
-    public Path path() {
+    /** For a reader beside the supervisor, which never rotates the file. */
+public static LogFile readFrom(Path path, long position) throws IOException {
+final LogFile log = new LogFile(path, Long.MAX_VALUE);
+log.position = position;
+return log;
+}
+
+/** The end of the lines that were passed on. */
+public long position() {
+return position;
+}
+
+public Path path() {
         return path;
     }
 
@@ -33,7 +45,7 @@ public final class LogFile {
         if (Files.notExists(path) || Files.size(path) == position) {
             return;
         }
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel file = FileChannel.open(path)) {
             position = file.size() < position ? 0 : position;
             final ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MAX_READ, file.size() - position));
             int end = Math.max(0, file.read(bytes, position));
@@ -45,7 +57,7 @@ public final class LogFile {
             position += end;
             if (position > maxLength) { // the child keeps its descriptor, so the file is copied and truncated
                 Files.copy(path, path.resolveSibling(path.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
-                file.truncate(0);
+                Files.write(path, new byte[0]);
                 position = 0;
             }
         }

@@ -1,5 +1,6 @@
 package io.lockstep.gatewayingress.feed.live;
 
+import io.lockstep.process.logging.Transition;
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.net.Failure;
 import io.lockstep.process.net.Mailbox;
@@ -238,7 +239,7 @@ public abstract class LiveStream {
             onUp(nowNs);
         }
         if (socket.isOpen && !isHeard) {
-            LOG.warn("{}: connection lost; reconnecting in {} ms", uri, TimeUnit.NANOSECONDS.toMillis(pauseNs));
+            LOG.atLevel(Transition.level(Transition.isStopping())).log("{}: connection lost; reconnecting in {} ms", uri, TimeUnit.NANOSECONDS.toMillis(pauseNs));
             onDown(nowNs);
         }
     }
@@ -247,7 +248,7 @@ public abstract class LiveStream {
     private void tellOnce(String what) {
         if (!told.equals(what)) {
             told = what;
-            LOG.warn("{}", what);
+            LOG.atLevel(Transition.level(Transition.isStopping())).log("{}", what);
         }
     }
 }

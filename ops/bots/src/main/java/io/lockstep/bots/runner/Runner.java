@@ -1,5 +1,7 @@
 package io.lockstep.bots.runner;
 
+import io.lockstep.process.logging.Transition;
+import io.lockstep.process.logging.WaitLog;
 import io.lockstep.bots.supervisor.EdgeClient;
 import io.lockstep.edge.bots.BotInfo;
 import io.lockstep.edge.bots.BotLogEndpoint;
@@ -35,6 +37,9 @@ final class Runner implements WorkLoop.Worker {
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_MILLIS = 200;
 
+/** The bots start as soon as there is a leader. */
+private static final long FIRST_REPORT_NS = TimeUnit.MILLISECONDS.toNanos(150);
+
     /** @param problem why the last report failed; empty if it succeeded */
     record Status(String name, String problem, List<RunnerReport.Bot> bots) {}
 
@@ -45,6 +50,7 @@ final class Runner implements WorkLoop.Worker {
     private final String sourceName;
     private final Supervisor supervisor;
     private final Thread reporter;
+private final WaitLog failures = new WaitLog(LOG);
     private volatile String problem;
     private volatile boolean isReporting = true;
 
@@ -104,7 +110,7 @@ final class Runner implements WorkLoop.Worker {
     private void reportUntilClosed() {
         while (isReporting) {
             report();
-            LockSupport.parkNanos(REPORT_NS);
+            LockSupport.parkNanos(!problem.isEmpty() && Transition.isStarting() ? FIRST_REPORT_NS : REPORT_NS);
         }
         report(); // the bots' last lines
     }
@@ -117,14 +123,14 @@ final class Runner implements WorkLoop.Worker {
                 LOG.info("the runner {} is connected to {}", name, sourceName);
             }
             problem = "";
+failures.onSuccess();
         } catch (IOException | RuntimeException e) {
             if (e instanceof EdgeClient.ProblemException refusal
                     && refusal.status() == HttpURLConnection.HTTP_CONFLICT) {
                 supervisor.onReplaced();
             }
-            if (!problem.equals(e.getMessage())) {
-                LOG.warn("cannot report to {}, retrying every second: {}", sourceName, e.getMessage());
-            }
+            final boolean isExpected = Transition.isUnderWay();
+failures.onFailure(isExpected ? "waiting for " + sourceName : "cannot report to " + sourceName + ", retrying every second: " + e.getMessage(), isExpected);
             problem = String.valueOf(e.getMessage());
         }
     }

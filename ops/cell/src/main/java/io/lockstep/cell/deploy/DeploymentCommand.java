@@ -56,7 +56,12 @@ public abstract class DeploymentCommand implements Callable<Integer> {
         file = file == null ? created : file;
     }
 
-    protected final void print(String line) {
+    /** Whether the reader has gone, as after {@code | head}. */
+protected final boolean isOutputClosed() {
+return spec.commandLine().getOut().checkError() || System.out.checkError();
+}
+
+protected final void print(String line) {
         spec.commandLine().getOut().println(line);
     }
 }

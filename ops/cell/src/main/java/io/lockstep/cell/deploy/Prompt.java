@@ -30,7 +30,7 @@ public final class Prompt {
                 out);
     }
 
-    boolean isTerminal() {
+    public boolean isTerminal() {
         return terminal != null;
     }
 
@@ -58,7 +58,7 @@ public final class Prompt {
         return require(question, answer == null ? null : new String(answer));
     }
 
-    boolean confirms(String question) throws IOException {
+    public boolean confirms(String question) throws IOException {
         return line(question + " [y/N]").matches("(?i)y(es)?");
     }
 

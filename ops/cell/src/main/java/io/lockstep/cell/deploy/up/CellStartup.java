@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Waits until all processes are ready, gives a new paper cell its shards and strategies, and prints the status. */
-record CellStartup(Launcher launcher, Consumer<String> lines) {
-    private static final long POLL_NS = TimeUnit.SECONDS.toNanos(1);
+record CellStartup(Launcher launcher, UpOutput output) {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final Duration APPLY_TIMEOUT = Duration.ofMinutes(5);
 
@@ -36,7 +36,11 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             if (!status.processesReady()) {
                 return false;
             }
-            final boolean isNew = isNew(status);
+            if (output.isQuiet() && !launcher.deployment().all(ProcessKind.EDGE).isEmpty()) {
+output.progress(SignInMain.welcome(launcher.deployment()));
+}
+final boolean isNew = isNew(status);
+output.progress("the processes are ready: " + (isNew ? "setting up the new cell" : "starting the strategies"));
             final boolean willTrade = configureIfNew(status);
             final long startNs = System.nanoTime();
             while (willTrade && isStarting(status, isNew, System.nanoTime() - startNs)) {
@@ -46,13 +50,14 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
                 LockSupport.parkNanos(POLL_NS);
                 status = CellStatus.query(launcher.deployment(), client);
             }
-            status.print(lines);
+            status.print(this::printStatus);
+status.headline().lines().forEach(output::progress);
             if (isNew && status.ready() && isStarting(status, true, 0)) {
-                lines.accept("A new bot is stopped until it has loaded its history. It then starts by itself.");
+                output.print("A new bot is stopped until it has loaded its history. It then starts by itself.");
             } else if (!isNew
                     && status.ready()
                     && status.headline().strategies().isEmpty()) {
-                lines.accept(
+                output.print(
                         "The cell has no strategy. If its first start was interrupted, finish it with lockstep apply --start");
             }
             return true;
@@ -63,12 +68,29 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
         return status.mayBeNew() || FirstApply.of(launcher.deployment()).isUnfinished();
     }
 
-    /** A runner starts its bots only once the cell is ready. A new bot is stopped while it loads its history. */
+    /** A person gets the lines about positions and problems, without the table of processes. */
+private void printStatus(String line) {
+output.detail(line);
+if (line.matches("(position|cannot trade|trading|warning|[a-z]+-[0-9]+): .*")) {
+output.progress(line);
+}
+}
+
+/** Apply's list of changes only repeats the file. */
+private void printApplied(String line) {
+output.detail(line);
+if (!line.matches("(to change:|applied:|deployed) .*")) {
+output.progress(line);
+}
+}
+
+/** A runner starts its bots only once the cell is ready. A new bot is stopped while it loads its history. */
     private boolean isStarting(CellStatus status, boolean isNew, long waitedNs) {
         if (!status.ready()) {
             return waitedNs < TRADING_TIMEOUT_NS;
         }
         return waitedNs < BOT_TIMEOUT_NS
+&& status.processes().stream().noneMatch(row -> row.kind().equals(ProcessKind.RUNNER.label()) && !row.warnings().isEmpty())
                 && !launcher.deployment().all(ProcessKind.RUNNER).isEmpty()
                 && status.headline().strategies().stream()
                         .anyMatch(each -> (isNew || !each.isStopped()) && each.canTrade() == Headline.Verdict.NO);
@@ -87,7 +109,7 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
                         .filter(row -> row.state().isFaulty())
                         .map(row -> row.name() + " at " + row.address())
                         .collect(Collectors.joining(", "));
-                lines.accept("waiting for " + (faulty.isEmpty() ? "a leader" : faulty));
+                output.print("waiting for " + (faulty.isEmpty() ? "a leader" : faulty));
             }
             LockSupport.parkNanos(POLL_NS);
         }
@@ -104,8 +126,8 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
             return true;
         }
         try {
-            if (deployment.mode() == null && !isOnPaper(deployment)) {
-                lines.accept(
+            if (deployment.mode() == null && !new LocalCell(deployment).isOnPaper()) {
+                output.print(
                         "the cell is not on the paper venue, so its strategies are started only by lockstep command apply");
                 return false;
             }
@@ -113,21 +135,14 @@ record CellStartup(Launcher launcher, Consumer<String> lines) {
                 Shell.withTimeout(APPLY_TIMEOUT)
                         .require(launcher.applyIfNew())
                         .lines()
-                        .forEach(lines);
+                        .forEach(this::printApplied);
             }
             return true;
         } catch (IOException | ConfigException e) {
-            lines.accept("the section cell was not applied; run lockstep command apply. " + e.getMessage());
+            output.print("the section cell was not applied; run lockstep command apply. " + e.getMessage());
             return false;
         }
     }
 
-    private static boolean isOnPaper(Deployment deployment) {
-        return !deployment.all(ProcessKind.VENUE).isEmpty()
-                && deployment.all(ProcessKind.GATEWAY).stream()
-                        .allMatch(
-                                gateway -> ConfigFiles.load("gateway", deployment.file(), List.of("id=" + gateway.id()))
-                                        .getString("venue-environment")
-                                        .equals("PAPER"));
-    }
+    
 }

@@ -132,7 +132,7 @@ public record LocalProcess(Deployment deployment, DeployedProcess process, Shell
     }
 
     private void terminate(boolean isForced) throws IOException {
-        final ProcessHandle child = pidFile().running().orElse(null);
+        final ProcessHandle child = new LocalCell(deployment).running(process).orElse(null);
         if (child == null) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.lockstep.cell.deploy.up;
 
+import picocli.CommandLine.Option;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.ProcessProbe;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
         version = Release.NAME,
         description =
                 "Stops, starts or restarts one process on this machine, under lockstep up or systemd. A gateway keeps its open orders"
-                        + " through a restart; for a stop, its setting on-shutdown applies.",
+                        + " through a restart; for a stop, its setting on-shutdown applies. At a terminal, it asks before a stop that suspends the stops of positions.",
         footer = {"", "Exit codes: 0 done, 1 failed, 2 invalid options or settings."})
 @SuppressWarnings("NullAway.Init")
 public final class ProcessMain extends DeploymentCommand {
@@ -37,6 +38,9 @@ public final class ProcessMain extends DeploymentCommand {
     @Parameters(index = "1", paramLabel = "NAME", description = "The process, such as member-0.")
     private String name;
 
+@Option(names = {"-y", "--yes"}, description = "Do not ask for confirmation.")
+private boolean isConfirmed;
+
     public static void main(String[] args) {
         System.exit(new CommandLine(new ProcessMain())
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -46,6 +50,13 @@ public final class ProcessMain extends DeploymentCommand {
     @Override
     protected int run() throws IOException {
         final LocalProcess process = find();
+final Deployment cell = process.deployment();
+if (cell.isShared(process.process())) {
+print(name + " shares a JVM, so this also applies to the other processes in it");
+}
+if (action != Action.START) {
+StopNotice.confirm(List.of(cell), each -> each.isLocal() && cell.serviceOf(each).equals(cell.serviceOf(process.process())), isConfirmed || action == Action.RESTART, this::print);
+}
         try (ProcessProbe client = new ProcessProbe(process.deployment())) {
             switch (action) {
                 case STOP -> process.stop();
@@ -53,9 +64,7 @@ public final class ProcessMain extends DeploymentCommand {
                 case RESTART -> process.restart(client);
             }
         }
-        if (process.deployment().isShared(process.process())) {
-            print(name + " shares a JVM, so this also applies to the other processes in it");
-        }
+        
         print(name + (action == Action.STOP ? " is stopped" : " is starting: see lockstep status --wait 2m"));
         return 0;
     }

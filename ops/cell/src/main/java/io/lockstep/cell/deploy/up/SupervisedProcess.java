@@ -26,17 +26,20 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
     private final ProcessBuilder command;
     private final PidFile pidFile;
     private final LogFile log;
-    private final Consumer<String> lines;
+    private final Consumer<String> output;
+private final Consumer<String> lines;
     private @Nullable ProcessHandle handle;
     private @Nullable Process child;
     private boolean hasGivenUp;
+private int exits;
 
     /** Adopts the process if an earlier supervisor has left it running. */
-    SupervisedProcess(ProcessBuilder command, PidFile pidFile, LogFile log, Consumer<String> lines) throws IOException {
+    SupervisedProcess(ProcessBuilder command, PidFile pidFile, LogFile log, Consumer<String> output, Consumer<String> lines) throws IOException {
         this.command = command.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.path().toFile()));
         this.pidFile = pidFile;
         this.log = log;
+this.output = output;
         this.lines = lines;
         Files.deleteIfExists(pidFile.stopMarker());
         handle = pidFile.running().orElse(null);
@@ -50,7 +53,7 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
         if (!Files.exists(pidFile.stopMarker())) {
             supervisor.startIfDue(nowNs);
         }
-        reportingErrors(() -> log.echo(lines));
+        reportingErrors(() -> log.echo(output));
     }
 
     private interface FileAction {
@@ -94,7 +97,8 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
         final int code = child == null ? -1 : child.exitValue();
         handle = null;
         child = null;
-        hasGivenUp = code == INVALID_SETTINGS;
+        exits++;
+hasGivenUp = code == INVALID_SETTINGS;
         if (hasGivenUp) {
             reportingErrors(() -> Files.writeString(pidFile.stopMarker(), ""));
         }
@@ -103,11 +107,16 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
                 : Files.exists(pidFile.stopMarker())
                         ? ", and stays stopped until lockstep process start"
                         : ", and restarts in " + delay.toSeconds() + " s";
-        reportingErrors(() -> log.echo(lines));
+        reportingErrors(() -> log.echo(output));
         lines.accept("exited" + (code < 0 ? "" : " with code " + code) + next);
     }
 
-    boolean hasGivenUp() {
+    /** Whether waiting for its start is futile. */
+boolean isFailing() {
+return hasGivenUp || exits > 1;
+}
+
+boolean hasGivenUp() {
         return hasGivenUp;
     }
 
@@ -125,7 +134,7 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
             lines.accept("did not stop within " + STOP_TIMEOUT.toSeconds() + " s, and is killed");
             running.destroyForcibly();
         }
-        CloseHelper.quietClose(() -> log.echo(lines));
+        CloseHelper.quietClose(() -> log.echo(output));
         lines.accept("stopped");
     }
 }

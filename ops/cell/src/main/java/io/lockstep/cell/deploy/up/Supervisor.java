@@ -1,5 +1,9 @@
 package io.lockstep.cell.deploy.up;
 
+import io.lockstep.edge.view.FillLog;
+import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.logging.Transition;
+import org.agrona.CloseHelper;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
@@ -23,9 +27,10 @@ final class Supervisor implements AutoCloseable {
     private static final long MAX_LOG_LENGTH = 64 << 20;
 
     private final FileChannel lock;
+private final Path stopMarker;
     private final Map<DeployedProcess, SupervisedProcess> children = new LinkedHashMap<>();
 
-    Supervisor(Launcher launcher, boolean hasSeparateRunner, Consumer<String> lines) throws IOException {
+    Supervisor(Launcher launcher, boolean hasSeparateRunner, UpOutput output) throws IOException {
         final Deployment deployment = launcher.deployment();
         final Path run = Files.createDirectories(PidFile.directory(deployment));
         final Path logs = Files.createDirectories(deployment.dataDir().resolve("logs"));
@@ -35,8 +40,11 @@ final class Supervisor implements AutoCloseable {
         if (lock.tryLock() == null) {
             lock.close();
             throw new IOException(
-                    "lockstep up is already running for " + deployment.dataDir() + ": see lockstep status");
-        }
+                    "lockstep up is already running for " + deployment.dataDir() + ": see lockstep status, or stop it with lockstep down");
+}
+CloseHelper.quietClose(() -> pidFile(deployment).write(ProcessHandle.current())); // a full disk must not prevent the start
+stopMarker = run.resolve("stopping");
+Files.deleteIfExists(stopMarker);
         for (final DeployedProcess process : launcher.services()) {
             if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) {
                 continue;
@@ -45,17 +53,36 @@ final class Supervisor implements AutoCloseable {
             final ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(launcher.workingDirectory().toFile());
             builder.environment().putAll(launcher.environment());
+builder.environment().put(Transition.VARIABLE, stopMarker.toString());
+if (output.isQuiet()) {
+builder.environment().put(FillLog.VARIABLE, "1");
+}
+if (deployment.environment() != Mode.PAPER) { // writing an archive would delay a restart: see wheel.sh
+builder.environment().remove("LOCKSTEP_CLASS_ARCHIVES");
+}
+if (new LocalCell(deployment).running(process).isEmpty()) {
+Files.deleteIfExists(PidFile.of(deployment, process).path());
+}
             children.put(
                     process,
                     new SupervisedProcess(
                             builder,
                             PidFile.of(deployment, process),
-                            new LogFile(logs.resolve(deployment.serviceOf(process) + ".log"), MAX_LOG_LENGTH),
-                            line -> lines.accept("%-9s | %s".formatted(launcher.nameOf(process), line))));
+                            new LogFile(UpOutput.logFile(deployment, deployment.serviceOf(process)), MAX_LOG_LENGTH),
+                            line -> output.echo(launcher.nameOf(process), line),
+line -> output.event(launcher.nameOf(process), line)));
         }
     }
 
-    /** @return false if no process is left to run */
+    static PidFile pidFile(Deployment deployment) {
+return new PidFile(PidFile.directory(deployment).resolve("supervisor"));
+}
+
+boolean isAnyFailing() {
+return children.values().stream().anyMatch(SupervisedProcess::isFailing);
+}
+
+/** @return false if no process is left to run */
     boolean poll() {
         children.values().forEach(child -> child.poll(System.nanoTime()));
         return !children.values().stream().allMatch(SupervisedProcess::hasGivenUp);
@@ -63,7 +90,8 @@ final class Supervisor implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        ProcessKind.stopInOrder(
+        CloseHelper.quietClose(() -> Files.writeString(stopMarker, ""));
+ProcessKind.stopInOrder(
                 children.entrySet(),
                 child -> child.getKey().kind(),
                 child -> child.getValue().stop());

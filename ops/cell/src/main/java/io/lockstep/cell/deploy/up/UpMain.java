@@ -1,5 +1,9 @@
 package io.lockstep.cell.deploy.up;
 
+import java.nio.file.Files;
+import java.time.Instant;
+import java.nio.file.Path;
+import io.lockstep.cell.deploy.Prompt;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.GitIgnore;
 import io.lockstep.cell.deploy.Shell;
@@ -37,12 +41,13 @@ import picocli.CommandLine.Option;
         version = Release.NAME,
         description = {
             "Runs the processes that the deployment file places on this machine, and restarts any that exits, until it is"
-                    + " stopped (SIGTERM, Ctrl-C). Their data is kept.",
+                    + " stopped (lockstep down, SIGTERM, Ctrl-C). Their data is kept.",
+"At a terminal it shows progress, the sign-in link, fills and problems; lockstep logs has the rest.",
             "A new cell also gets its shards and strategies, on the paper venue or after go-live."
         },
         footer = {
             "",
-            "Exit codes: 0 stopped on request (143 or 130 by a signal), or with --systemd the services were started; 1 they"
+            "Exit codes: 0 stopped on request (143 or 130 by a signal), or with --detach or --systemd the processes were started; 1 they"
                     + " could not be started; 2 invalid options or settings, or a failed check.",
             "More: ops/docs/operations/deployment.md"
         })
@@ -50,7 +55,21 @@ public final class UpMain extends DeploymentCommand {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Duration SYSTEMD_TIMEOUT = Duration.ofMinutes(10);
 
-    @Option(
+    /** How long --detach waits. Other machines may be started only after it has returned. */
+private static final Duration DETACH_TIMEOUT = Duration.ofMinutes(5);
+
+private static final Duration OTHER_MACHINES_TIMEOUT = Duration.ofSeconds(30);
+
+@Option(names = {"-d", "--detach"}, description = "Return once the cell has started, and keep it running in the background until lockstep down or a reboot.")
+private boolean detaches;
+
+@Option(names = BackgroundUp.OPTION, hidden = true)
+private boolean isInBackground;
+
+@Option(names = "--verbose", description = "Print every log line, as to a pipe.")
+private boolean isVerbose;
+
+@Option(
             names = "--systemd",
             description = "Install, enable and start a systemd service for each process instead. Needs root.")
     private boolean usesSystemd;
@@ -79,7 +98,9 @@ public final class UpMain extends DeploymentCommand {
     protected int run() throws IOException {
         if (user != null && !usesSystemd) {
             throw new IllegalArgumentException("--user applies only with --systemd");
-        }
+        } else if (detaches && usesSystemd) {
+throw new IllegalArgumentException("--systemd already runs in the background: leave out --detach");
+}
         final List<Deployment> all = cells();
         LocalTunnel.start(all.getFirst(), machine, usesSystemd, this::print);
         final List<Deployment> cells =
@@ -95,7 +116,13 @@ public final class UpMain extends DeploymentCommand {
         }
         cells.forEach(GitIgnore::protect);
         KnownProjects.remember(cells.getFirst());
-        final Findings findings = Doctor.examine(cells, false);
+        for (final Deployment cell : cells) {
+requireStartable(cell);
+}
+if (detaches) {
+return detach(all, cells);
+}
+final Findings findings = Doctor.examine(cells, false);
         findings.print(Findings.Level.WARN, this::print);
         if (findings.hasFailure()) {
             throw new IllegalArgumentException("nothing was started, because a check failed");
@@ -106,7 +133,39 @@ public final class UpMain extends DeploymentCommand {
         return usesSystemd ? install(launchers) : supervise(launchers, watch);
     }
 
-    private void announce(Deployment cell) {
+    private void requireStartable(Deployment cell) throws IOException {
+if (!usesSystemd && SystemdUnits.isAny("is-active", SystemdUnits.installed(cell, SystemdUnits.DIRECTORY), Shell.withTimeout(SYSTEMD_TIMEOUT))) {
+throw new IOException("systemd already runs this cell: see lockstep status and lockstep logs, or stop it with lockstep down");
+}
+final Instant deadline = cell.createBefore();
+if (cell.mode() == Mode.PAPER && cell.hosts().size() == 1 && deadline != null && Instant.now().isAfter(deadline)
+&& cell.all(ProcessKind.MEMBER).stream().map(member -> ConfigFiles.load("node", cell.file(), List.of("id=" + member.id())).getString("data-dir")).map(cell.file()::resolveSibling).allMatch(Files::notExists)) {
+throw new IllegalArgumentException("the dry run has no log in " + cell.dataDir() + ", and could be created only before " + deadline + ". To start a new one, run lockstep reset");
+}
+}
+
+private int detach(List<Deployment> all, List<Deployment> local) throws IOException {
+if (local.size() == 1 && LocalProcess.isUnderUp(local.getFirst())) {
+print("lockstep up is already running: see lockstep status. After an edit, run lockstep apply");
+return 0;
+}
+final Path file = all.getFirst().file();
+final List<String> options = new ArrayList<>(List.of("--config", (all.size() == 1 ? file : FirmFile.withoutCell(file)).toString()));
+options.addAll(machine == null ? List.of() : List.of("--machine=" + machine));
+options.addAll(separateRunner.isSet() ? List.of("--separate-runner=true") : List.of());
+options.addAll(isVerbose ? List.of("--verbose") : List.of());
+return BackgroundUp.start(options, this::print);
+}
+
+private boolean isAtTerminal() {
+return Prompt.standard(this::print).isTerminal();
+}
+
+private UpOutput outputOf(Launcher launcher) {
+return new UpOutput(launcher.deployment(), !isVerbose && (isInBackground || isAtTerminal()), this::print);
+}
+
+private void announce(Deployment cell) {
         final Mode mode = cell.environment();
         final boolean sharesKeys = mode != Mode.PAPER
                 && !usesSystemd
@@ -126,7 +185,7 @@ public final class UpMain extends DeploymentCommand {
             print("starting " + cell.name() + " in " + cell.banner(mode));
         }
         if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) {
-            print("to keep it running after a logout or reboot: sudo \"$(command -v lockstep)\" up --systemd");
+            print("to keep it running after a logout or reboot: " + SystemdUnits.INSTALL_COMMAND);
         }
     }
 
@@ -140,7 +199,7 @@ public final class UpMain extends DeploymentCommand {
     private int install(List<Launcher> launchers) throws IOException {
         for (final Launcher launcher : launchers) {
             if (LocalProcess.isUnderUp(launcher.deployment())) {
-                throw new IOException("lockstep up is running: stop it first");
+                throw new IOException("lockstep up is running: stop it first, with lockstep down");
             }
             new SystemdUnits(launcher, user == null ? SystemdUnits.defaultUser(launcher.deployment()) : user)
                     .install(SystemdUnits.DIRECTORY, Shell.withTimeout(SYSTEMD_TIMEOUT), this::print);
@@ -148,7 +207,7 @@ public final class UpMain extends DeploymentCommand {
         print("waiting for all machines. Ctrl-C ends the wait, and the services keep running");
         final long deadlineNs = System.nanoTime() + SYSTEMD_TIMEOUT.toNanos();
         for (final Launcher launcher : launchers) {
-            if (!new CellStartup(launcher, this::print).await(() -> System.nanoTime() - deadlineNs > 0)) {
+            if (!new CellStartup(launcher, outputOf(launcher)).await(() -> System.nanoTime() - deadlineNs > 0)) {
                 print("the cell is not ready yet. Run this command again once all machines are started");
             }
         }
@@ -160,21 +219,53 @@ public final class UpMain extends DeploymentCommand {
         final List<Supervisor> supervisors = new ArrayList<>();
         try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isStopping.set(true));
                 Closeable _ = () -> CloseHelper.closeAll(supervisors)) {
-            for (final Launcher launcher : launchers) {
-                supervisors.add(new Supervisor(launcher, separateRunner.isSet(), this::print));
-                Thread.ofPlatform().daemon().start(() -> new CellStartup(launcher, this::print).await(isStopping::get));
-            }
-            while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
-                LockSupport.parkNanos(POLL_NS);
-            }
+            final List<Thread> startups = new ArrayList<>();
+for (final Launcher launcher : launchers) {
+final UpOutput output = outputOf(launcher);
+supervisors.add(new Supervisor(launcher, separateRunner.isSet(), output));
+startups.add(Thread.ofPlatform().daemon().start(() -> new CellStartup(launcher, output).await(isStopping::get)));
+}
+if (isAtTerminal()) {
+print("Ctrl-C stops the processes, which suspends the stops of open positions. To run in the background: lockstep up --detach");
+}
+final long startNs = System.nanoTime();
+boolean isAwaited = isInBackground;
+while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
+isAwaited = isAwaited && !reportsStart(launchers, supervisors, startups, Duration.ofNanos(System.nanoTime() - startNs));
+LockSupport.parkNanos(POLL_NS);
+}
+if (isAtTerminal()) {
+print("stopping");
+launchers.forEach(each -> StopNotice.of(each.deployment(), DeployedProcess::isLocal).forEach(this::print));
+}
             if (isStopping.get() || !watch.isReplaced()) {
                 return isStopping.get() ? 0 : 2;
             }
             isStopping.set(true);
             print("go-live has replaced the cell: stopping the old one");
         }
-        return run();
-    }
+        try {
+return run();
+} catch (IOException | RuntimeException e) { // in the background, nobody reads the output
+Files.createDirectories(UpOutput.logFile(deployment(), UpOutput.NAME).getParent());
+outputOf(new Launcher(deployment())).record("cannot start: " + e.getMessage() + ". Run lockstep up");
+throw e;
+}
+}
+
+/** Lets {@code up --detach} return, if the start has a result. */
+private boolean reportsStart(List<Launcher> launchers, List<Supervisor> supervisors, List<Thread> startups, Duration waited) {
+final List<String> others = launchers.stream().flatMap(each -> new LocalCell(each.deployment()).otherHosts().stream()).distinct().toList();
+final boolean hasFailed = supervisors.stream().anyMatch(Supervisor::isAnyFailing) || waited.compareTo(DETACH_TIMEOUT) > 0;
+if (!hasFailed && startups.stream().anyMatch(Thread::isAlive)) {
+if (others.isEmpty() || waited.compareTo(OTHER_MACHINES_TIMEOUT) < 0) {
+return false;
+}
+print("the cell is not ready yet. It also needs lockstep up on " + String.join(", ", others));
+}
+print(BackgroundUp.result(!hasFailed));
+return true;
+}
 
     /** @return false if no process is left to run */
     private static boolean pollAll(List<Supervisor> supervisors) {

@@ -1,5 +1,7 @@
 package io.lockstep.cell.deploy.upgrade;
 
+import io.lockstep.cell.deploy.Prompt;
+import io.lockstep.cell.deploy.up.StopNotice;
 import io.lockstep.cell.demo.Durations;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
@@ -118,7 +120,8 @@ public final class UpgradeMain extends DeploymentCommand {
         try (ProcessProbe client = new ProcessProbe(deployment)) {
             final Machines machines = new Machines(deployment, client, shell, restartCommand, restartsAll);
             final StartProgress before = StartProgress.query(deployment, client, CellStatus.query(deployment, client));
-            final int count = upgrade(machines) + restartUnlisted(shell);
+            announceSuspendedStops(deployment, machines);
+final int count = upgrade(machines) + restartUnlisted(shell);
             if (!isDryRun) {
                 restartUnlistedElsewhere(deployment, shell);
                 machines.versionWarnings().forEach(this::print);
@@ -167,7 +170,14 @@ public final class UpgradeMain extends DeploymentCommand {
         return new KubernetesRelease(shell, kubectl, release == null ? "lockstep" : release);
     }
 
-    private int upgrade(Platform platform) throws IOException {
+    /** Processes restart one at a time, so only those without a second of their kind suspend stops. */
+private void announceSuspendedStops(Deployment deployment, Machines machines) throws IOException {
+if (Prompt.standard(this::print).isTerminal() && machines.units().stream().anyMatch(Platform.Unit::isOutdated)) {
+StopNotice.of(deployment, process -> deployment.all(process.kind()).size() == 1).forEach(this::print);
+}
+}
+
+private int upgrade(Platform platform) throws IOException {
         final RollingUpgrade upgrade = new RollingUpgrade(platform, timeout, POLL_INTERVAL, this::print);
         if (isDryRun) {
             upgrade.plan().forEach(unit -> print("would restart " + unit.name()));
