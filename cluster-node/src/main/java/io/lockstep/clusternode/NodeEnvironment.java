@@ -1,12 +1,12 @@
 package io.lockstep.clusternode;
 
-import io.lockstep.process.logging.Transition;
 import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.FreeSpace;
 import io.lockstep.process.driver.PacketCheck;
+import io.lockstep.process.logging.Transition;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,13 +61,15 @@ public interface NodeEnvironment {
     /** Of the errors. */
     final class Log {
         private static final Logger AERON = LoggerFactory.getLogger(Node.class);
-        private static final ErrorLines ERRORS = new ErrorLines(line -> AERON.atLevel(Transition.level(isExpected(line))).log("aeron: {}", line));
+        private static final ErrorLines ERRORS = new ErrorLines(
+                line -> AERON.atLevel(Transition.level(isExpected(line))).log("aeron: {}", line));
 
-private Log() {}
+        private Log() {}
 
-/** A restarted leader's quorum position is 0 until the members have reported theirs. */
-private static boolean isExpected(String line) {
-return line.contains("Event: WARN") && (Transition.isStopping() || (Transition.isStarting() && line.contains("quorumPosition=0")));
-}
+        /** A restarted leader's quorum position is 0 until the members have reported theirs. */
+        private static boolean isExpected(String line) {
+            return line.contains("Event: WARN")
+                    && (Transition.isStopping() || (Transition.isStarting() && line.contains("quorumPosition=0")));
+        }
     }
 }

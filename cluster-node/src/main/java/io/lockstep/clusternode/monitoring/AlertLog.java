@@ -1,6 +1,5 @@
 package io.lockstep.clusternode.monitoring;
 
-import io.lockstep.process.logging.Transition;
 import io.lockstep.codecs.outbox.AnomalyDecoder;
 import io.lockstep.codecs.outbox.AnomalyKind;
 import io.lockstep.codecs.outbox.AttemptChangedDecoder;
@@ -9,6 +8,7 @@ import io.lockstep.codecs.outbox.EnvironmentChangedDecoder;
 import io.lockstep.codecs.outbox.MarketOriginChangedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
+import io.lockstep.process.logging.Transition;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
@@ -87,7 +87,8 @@ public final class AlertLog implements OutputSink {
                 final List<Integer> key = List.of(position.shardId(), position.strategyId());
                 final Outage known =
                         before.getOrDefault(key, new Outage(current.clock().nowNs(), StopState.NONE));
-                final boolean isDue = current.clock().nowNs() - known.sinceNs >= StopState.ALERT_DELAY_NS && !isExpected(position.state());
+                final boolean isDue = current.clock().nowNs() - known.sinceNs >= StopState.ALERT_DELAY_NS
+                        && !isExpected(position.state());
                 unprotected.put(key, isDue ? new Outage(known.sinceNs, position.state()) : known);
                 if (isDue && known.reported != position.state()) {
                     log.warn(
@@ -99,10 +100,10 @@ public final class AlertLog implements OutputSink {
     }
 
     private static boolean isExpected(StopState stop) {
-return (stop == StopState.NO_GATEWAY || stop == StopState.NO_PRICES) && Transition.isUnderWay();
-}
+        return (stop == StopState.NO_GATEWAY || stop == StopState.NO_PRICES) && Transition.isUnderWay();
+    }
 
-public boolean isReplaying() {
+    public boolean isReplaying() {
         return state == null;
     }
 

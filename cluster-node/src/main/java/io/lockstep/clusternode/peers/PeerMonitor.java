@@ -1,6 +1,5 @@
 package io.lockstep.clusternode.peers;
 
-import io.lockstep.process.logging.Transition;
 import io.lockstep.clusternode.NodeConfig;
 import io.lockstep.clusternode.NodeState;
 import io.lockstep.clusternode.access.PrincipalsFile;
@@ -13,6 +12,7 @@ import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.log.CellPin;
 import io.lockstep.process.log.DifferentCellException;
+import io.lockstep.process.logging.Transition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -120,8 +120,10 @@ public final class PeerMonitor implements AutoCloseable {
             }
             if (System.nanoTime() - warningNs > 0) {
                 warningNs = System.nanoTime() + JOINING_WARNING_INTERVAL_NS;
-                LOG.atLevel(Transition.level(Transition.isStarting())).log("a new cell is created only when all members run, and {} do not respond. Start them, or check that the firewall allows UDP",
-                        comparison.silent());
+                LOG.atLevel(Transition.level(Transition.isStarting()))
+                        .log(
+                                "a new cell is created only when all members run, and {} do not respond. Start them, or check that the firewall allows UDP",
+                                comparison.silent());
             }
             LockSupport.parkNanos(PEER_POLL_NS);
         }

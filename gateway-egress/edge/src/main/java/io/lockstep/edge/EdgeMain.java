@@ -1,8 +1,6 @@
 package io.lockstep.edge;
 
-import java.io.Closeable;
 import io.lockstep.codecs.FileErrors;
-import java.util.Optional;
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.desk.ClusterDesk;
 import io.lockstep.edge.people.People;
@@ -19,6 +17,7 @@ import io.lockstep.process.discovery.ServiceKind;
 import io.lockstep.process.options.SettingsOptions;
 import io.lockstep.process.status.ProcessInfo;
 import io.lockstep.process.status.StatusJson;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -84,9 +84,9 @@ public final class EdgeMain implements Callable<Integer> {
         return settings.runRegistered(ServiceKind.EDGE, (file, all) -> {
             final SequencedMap<FirmDirectory.Entry, EdgeConfig> cells = cells(file, all);
             if (printsOnlyLink(cells.firstEntry().getValue())) {
-return () -> 0;
-}
-return () -> WorkLoop.run("edge", () -> {
+                return () -> 0;
+            }
+            return () -> WorkLoop.run("edge", () -> {
                 final UsersReplication replication =
                         file == null || !SettingsFile.read(file).isDeployment()
                                 ? null
@@ -103,21 +103,21 @@ return () -> WorkLoop.run("edge", () -> {
     }
 
     private boolean printsOnlyLink(EdgeConfig config) {
-if (linkFor == null || resetSecondFactor != null) {
-return false;
-}
-try {
-final Optional<RunningEdge> running = RunningEdge.find(Objects.requireNonNull(config.people()));
-if (running.isPresent()) {
-System.out.println(running.get().invite(linkFor));
-}
-return running.isPresent();
-} catch (IOException e) {
-throw new IllegalArgumentException(FileErrors.text(e), e);
-}
-}
+        if (linkFor == null || resetSecondFactor != null) {
+            return false;
+        }
+        try {
+            final Optional<RunningEdge> running = RunningEdge.find(Objects.requireNonNull(config.people()));
+            if (running.isPresent()) {
+                System.out.println(running.get().invite(linkFor));
+            }
+            return running.isPresent();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(FileErrors.text(e), e);
+        }
+    }
 
-private static void publishInfo(Path file) {
+    private static void publishInfo(Path file) {
         try {
             Files.writeString(file, StatusJson.write(ProcessInfo.now()));
         } catch (IOException e) {
@@ -201,7 +201,7 @@ private static void publishInfo(Path file) {
     private static final class Running implements AutoCloseable {
         private final List<LogFollower> followers = new ArrayList<>();
         private final Edge edge;
-private final @Nullable Closeable published;
+        private final @Nullable Closeable published;
 
         private Running(
                 SequencedMap<FirmDirectory.Entry, EdgeConfig> configs,
@@ -213,8 +213,8 @@ private final @Nullable Closeable published;
                         Objects.requireNonNull(configs.firstEntry().getValue().people());
                 final People people = People.in(file, FIRST);
                 if (linkFor != null) {
-RunningEdge.requireLocalUser(people, linkFor, file);
-}
+                    RunningEdge.requireLocalUser(people, linkFor, file);
+                }
                 if (resetSecondFactor != null && !people.removeSecondFactor(resetSecondFactor)) {
                     throw new IOException(resetSecondFactor + " has no second factor in " + file
                             + ": start the edge without --reset-second-factor");
@@ -225,7 +225,7 @@ RunningEdge.requireLocalUser(people, linkFor, file);
                 }
                 edge = new Edge(cells, people, null);
                 published = new RunningEdge(file, edge.publicUrl()).publish();
-System.out.println("dashboard: " + edge.address());
+                System.out.println("dashboard: " + edge.address());
                 final boolean isClosed = people.isClosedToAll(); // as at the first start
                 for (final Person person : people.all()) {
                     if ((isClosed && !people.isSingleSignOn(person.name()))

@@ -1,21 +1,21 @@
 package io.lockstep.edge;
 
-import org.agrona.CloseHelper;
-import java.io.Closeable;
-import java.util.stream.Collectors;
-import java.nio.channels.FileChannel;
 import io.lockstep.codecs.FileErrors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.InstantSource;
-import java.nio.file.NoSuchFileException;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.lockstep.edge.people.People;
 import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.SignInLinks;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** An edge as other processes of its machine see it: while it runs, it locks a file with its URL beside its users file. */
 public record RunningEdge(Path usersFile, String url) {
@@ -25,14 +25,17 @@ public record RunningEdge(Path usersFile, String url) {
     /** Empty unless an edge runs with this users file. */
     public static Optional<RunningEdge> find(Path usersFile) throws IOException {
         try (FileChannel channel = FileChannel.open(urlFile(usersFile))) {
-            return channel.tryLock(LOCKED_BYTE, 1, true) == null ? Optional.of(new RunningEdge(usersFile, Files.readString(urlFile(usersFile)))) : Optional.empty();
+            return channel.tryLock(LOCKED_BYTE, 1, true) == null
+                    ? Optional.of(new RunningEdge(usersFile, Files.readString(urlFile(usersFile))))
+                    : Optional.empty();
         } catch (NoSuchFileException _) {
             return Optional.empty();
         }
     }
 
     /** Lasts until the result is closed. Null after a failure, which must not stop the edge. */
-    @Nullable Closeable publish() {
+    @Nullable
+    Closeable publish() {
         FileChannel channel = null;
         try {
             channel = FileChannel.open(Files.writeString(urlFile(usersFile), url), StandardOpenOption.WRITE);
@@ -54,7 +57,8 @@ public record RunningEdge(Path usersFile, String url) {
     /** Returns a line with a new link. */
     public String invite(String person) throws IOException {
         requireLocalUser(people(), person, usersFile);
-        return "one-time sign-in link for " + person + ": " + url + "/" + Edge.WELCOME + new SignInLinks(usersFile, InstantSource.system()).createSaved(person);
+        return "one-time sign-in link for " + person + ": " + url + "/" + Edge.WELCOME
+                + new SignInLinks(usersFile, InstantSource.system()).createSaved(person);
     }
 
     /** Whether a user exists, and can sign in only with a link. */
@@ -70,7 +74,8 @@ public record RunningEdge(Path usersFile, String url) {
 
     static void requireLocalUser(People people, String person, Path file) throws IOException {
         if (people.find(person) == null) {
-            throw new IOException("there is no user " + person + " in " + file + ". Its users: " + people.all().stream().map(Person::name).collect(Collectors.joining(", ")));
+            throw new IOException("there is no user " + person + " in " + file + ". Its users: "
+                    + people.all().stream().map(Person::name).collect(Collectors.joining(", ")));
         } else if (people.isSingleSignOn(person)) {
             throw new IOException(person + " signs in through the identity provider: name a local user");
         }

@@ -1,11 +1,11 @@
 package io.lockstep.gatewayegress.account;
 
-import io.lockstep.process.logging.Transition;
 import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.venue.VenueSession;
+import io.lockstep.process.logging.Transition;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.ArrayDeque;
@@ -153,9 +153,11 @@ final class KillSwitch {
         });
         stopped.removeAll(killed);
         if (!stopped.isEmpty()) {
-            LOG.atLevel(Transition.level(isAllStopped)).log("cancelling {} order(s) because of {}",
-                    stopped.size(),
-                    isAllStopped ? "the shutdown" : "a kill file");
+            LOG.atLevel(Transition.level(isAllStopped))
+                    .log(
+                            "cancelling {} order(s) because of {}",
+                            stopped.size(),
+                            isAllStopped ? "the shutdown" : "a kill file");
             killed.addAll(stopped);
             stopped.forEach(cancels::cancel);
         }

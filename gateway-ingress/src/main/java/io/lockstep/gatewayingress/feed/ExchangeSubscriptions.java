@@ -1,11 +1,11 @@
 package io.lockstep.gatewayingress.feed;
 
-import io.lockstep.process.logging.WaitLog;
 import io.lockstep.codecs.log.MarketOrigin;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedProcessStatus.Unserved;
+import io.lockstep.process.logging.WaitLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -94,10 +94,11 @@ final class ExchangeSubscriptions implements AutoCloseable {
         problem = watcher.lastError().isEmpty() ? notListed() : watcher.lastError();
         final List<Unserved> unserved = unserved();
         if (unserved.isEmpty()) {
-failures.onSuccess();
-} else if (!thread.isShutdown()) {
-failures.onFailure("no market data from " + exchange.title() + " for " + unserved.stream().map(Unserved::symbol).distinct().toList() + ": " + problem);
-}
+            failures.onSuccess();
+        } else if (!thread.isShutdown()) {
+            failures.onFailure("no market data from " + exchange.title() + " for "
+                    + unserved.stream().map(Unserved::symbol).distinct().toList() + ": " + problem);
+        }
     }
 
     /** A group is replaced only once its successor has its trading rules, so that the other instruments pause briefly. */

@@ -28,21 +28,25 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class LockstepMain implements Runnable {
     private static final List<Map.Entry<String, List<String>>> EVERYDAY = List.of(
             Map.entry("Develop a strategy", List.of("demo", "data", "strategy", "backtest", "bot")),
-            Map.entry("Run a cell", List.of("init", "up", "down", "logs", "sign-in", "reset", "apply", "go-live", "status", "doctor")),
+            Map.entry(
+                    "Run a cell",
+                    List.of("init", "up", "down", "logs", "sign-in", "reset", "apply", "go-live", "status", "doctor")),
             Map.entry("Control trading", List.of("halt", "resume", "kill", "close", "command")),
             Map.entry("Review results", List.of("report")));
 
     /** For the verbs of other tools, where a similar spelling would suggest an unrelated command. */
-private static final Map<String, String> ADVICE = Map.of(
-"stop|exit|quit|shutdown", "To stop the processes: lockstep down\nTo stop a strategy, and keep its positions: lockstep strategy stop NAME\nTo close its positions too: lockstep strategy exit NAME\nTo halt all entries: lockstep halt",
-"start|run|trade", "To start the processes: lockstep up\nTo start a strategy: lockstep strategy start NAME",
-"restart|reload", "To apply an edit: lockstep apply\nTo restart the processes: lockstep down, then lockstep up",
-"pause", "To pause a strategy: lockstep strategy pause NAME\nTo halt all entries: lockstep halt",
-"login|signin|link|dashboard|open", "For a link to the dashboard: lockstep sign-in",
-"ps|ls", "To list the processes: lockstep status",
-"rm|clean", "To start a dry run over: lockstep reset");
+    private static final Map<String, String> ADVICE = Map.of(
+            "stop|exit|quit|shutdown",
+                    "To stop the processes: lockstep down\nTo stop a strategy, and keep its positions: lockstep strategy stop NAME\nTo close its positions too: lockstep strategy exit NAME\nTo halt all entries: lockstep halt",
+            "start|run|trade", "To start the processes: lockstep up\nTo start a strategy: lockstep strategy start NAME",
+            "restart|reload",
+                    "To apply an edit: lockstep apply\nTo restart the processes: lockstep down, then lockstep up",
+            "pause", "To pause a strategy: lockstep strategy pause NAME\nTo halt all entries: lockstep halt",
+            "login|signin|link|dashboard|open", "For a link to the dashboard: lockstep sign-in",
+            "ps|ls", "To list the processes: lockstep status",
+            "rm|clean", "To start a dry run over: lockstep reset");
 
-@Option(names = "--all", description = "List all commands.")
+    @Option(names = "--all", description = "List all commands.")
     private boolean listsAll;
 
     @Spec
@@ -145,7 +149,12 @@ private static final Map<String, String> ADVICE = Map.of(
                                 ? "there is no command "
                                         + unmatched.getUnmatched().getFirst()
                                 : wrong.getMessage()));
-        ADVICE.entrySet().stream().filter(each -> args.length > 0 && args[0].matches(each.getKey())).findFirst().ifPresentOrElse(each -> command.getErr().println(each.getValue()), () -> UnmatchedArgumentException.printSuggestions(wrong, command.getErr()));
+        ADVICE.entrySet().stream()
+                .filter(each -> args.length > 0 && args[0].matches(each.getKey()))
+                .findFirst()
+                .ifPresentOrElse(
+                        each -> command.getErr().println(each.getValue()),
+                        () -> UnmatchedArgumentException.printSuggestions(wrong, command.getErr()));
         command.getErr().println("Run lockstep --help for the list of commands.");
         return CommandLine.ExitCode.USAGE;
     }

@@ -50,9 +50,11 @@ final class LockstepMainTest {
     @Test
     void shouldNameAnUnknownCommandOrOption() {
         assertThat(run(2, "gatewy", "--id", "1")).contains("there is no command gatewy", "lockstep gateway");
-        assertThat(run(2, "stop")).contains("lockstep down", "strategy stop NAME").doesNotContain("lockstep top");
-assertThat(run(2, "exit", "dips")).contains("strategy exit NAME").doesNotContain("lockstep init");
-assertThat(run(2, "--verbose")).contains("--verbose", "lockstep --help");
+        assertThat(run(2, "stop"))
+                .contains("lockstep down", "strategy stop NAME")
+                .doesNotContain("lockstep top");
+        assertThat(run(2, "exit", "dips")).contains("strategy exit NAME").doesNotContain("lockstep init");
+        assertThat(run(2, "--verbose")).contains("--verbose", "lockstep --help");
     }
 
     @Test

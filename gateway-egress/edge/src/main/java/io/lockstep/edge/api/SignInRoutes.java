@@ -113,7 +113,8 @@ public final class SignInRoutes {
             final Session session = secret == null ? null : signIn.find(secret);
             if (secret == null || session == null) {
                 throw new Problem(ProblemType.NOT_SIGNED_IN, "the sign-in link was already used or has expired")
-                        .withRemedy("Get a new link with lockstep sign-in, on the edge's machine; a demo prints one by itself.");
+                        .withRemedy(
+                                "Get a new link with lockstep sign-in, on the edge's machine; a demo prints one by itself.");
             }
             final CurrentUser user = user(session);
             final String method = user.hasSecondFactor() ? "with a password and a code" : "with a password";

@@ -50,15 +50,16 @@ public final class People {
     }
 
     /** Reads a users file that another process owns. Changes are not saved. */
-public static People copyOf(Path file) throws IOException {
-return new People(null, PeopleFile.read(file));
-}
+    public static People copyOf(Path file) throws IOException {
+        return new People(null, PeopleFile.read(file));
+    }
 
-@Nullable Path file() {
-return file;
-}
+    @Nullable
+    Path file() {
+        return file;
+    }
 
-private void save() {
+    private void save() {
         try {
             if (file != null) {
                 DurableFiles.replacePrivate(file, content.text().getBytes(StandardCharsets.UTF_8));

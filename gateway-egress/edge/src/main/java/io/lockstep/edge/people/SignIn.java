@@ -14,11 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Authenticates users: one-time links, passwords, API keys and sessions. All survive a restart. */
 public final class SignIn {
-    
+
     private static final long IDLE_MILLIS = TimeUnit.HOURS.toMillis(2);
     private static final int MAX_SESSIONS = 10_000;
-
-    
 
     private record Open(StoredSession stored, long usedMillis) {}
 
@@ -40,7 +38,7 @@ public final class SignIn {
     SignIn(People people, InstantSource clock, int maxSessions) {
         this.people = people;
         this.clock = clock;
-links = new SignInLinks(people.file(), clock);
+        links = new SignInLinks(people.file(), clock);
         this.maxSessions = maxSessions;
         throttle = new LoginThrottle(this::nowNs);
         secondFactors = new SecondFactors(people, clock, new LoginThrottle(this::nowNs));
@@ -72,7 +70,7 @@ links = new SignInLinks(people.file(), clock);
     /** Uses up a sign-in link, and returns the new session's secret; null if the link is not valid. */
     public synchronized @Nullable String accept(String linkToken) {
         final String person = links.use(linkToken);
-return person == null ? null : open(person, StoredSession.NO_END);
+        return person == null ? null : open(person, StoredSession.NO_END);
     }
 
     /**

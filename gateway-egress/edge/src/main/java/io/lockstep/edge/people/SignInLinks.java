@@ -1,22 +1,22 @@
 package io.lockstep.edge.people;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.time.InstantSource;
 import java.nio.file.LinkOption;
-import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.function.Predicate;
-import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
 import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One-time sign-in links. Each is a file beside the users file, named by its token's digest, so that it survives a restart of the edge, and a
@@ -57,9 +57,12 @@ public final class SignInLinks {
             throw new IOException("there is no users file");
         }
         final String token = draw();
-        final Path file = Files.createFile(fileOf(usersFile, token), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        final Path file = Files.createFile(
+                fileOf(usersFile, token),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(file, (clock.millis() + LIFETIME_MILLIS) + " " + person, LinkOption.NOFOLLOW_LINKS);
-        Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS).setOwner(Files.getOwner(usersFile)); // under sudo
+        Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                .setOwner(Files.getOwner(usersFile)); // under sudo
         return token;
     }
 
@@ -69,15 +72,19 @@ public final class SignInLinks {
     }
 
     /** The user of a valid link. */
-    @Nullable String find(String token) {
-        final Link link = unsaved.getOrDefault(Tokens.digest(token), usersFile == null ? null : read(fileOf(usersFile, token)));
+    @Nullable
+    String find(String token) {
+        final Link link =
+                unsaved.getOrDefault(Tokens.digest(token), usersFile == null ? null : read(fileOf(usersFile, token)));
         return link == null || hasExpired(link) ? null : link.person();
     }
 
     /** Like {@link #find}, and ends the link. */
-    @Nullable String use(String token) {
+    @Nullable
+    String use(String token) {
         final String person = find(token);
-        final boolean isRemoved = unsaved.remove(Tokens.digest(token)) != null || (usersFile != null && fileOf(usersFile, token).toFile().delete());
+        final boolean isRemoved = unsaved.remove(Tokens.digest(token)) != null
+                || (usersFile != null && fileOf(usersFile, token).toFile().delete());
         return isRemoved ? person : null;
     }
 
@@ -99,7 +106,8 @@ public final class SignInLinks {
             return;
         }
         final String prefix = usersFile + ".link-";
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(usersFile.getParent(), file -> file.toString().startsWith(prefix))) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                usersFile.getParent(), file -> file.toString().startsWith(prefix))) {
             for (final Path file : files) {
                 final Link link = read(file);
                 if (link != null && condition.test(link)) {
@@ -115,7 +123,8 @@ public final class SignInLinks {
 
     private @Nullable Link read(Path file) {
         try {
-            final boolean isTrusted = Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(Objects.requireNonNull(usersFile)));
+            final boolean isTrusted = Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
+                    .equals(Files.getOwner(Objects.requireNonNull(usersFile)));
             final Matcher content = CONTENT.matcher(isTrusted ? Files.readString(file) : "");
             return content.matches() ? new Link(content.group(2), Long.parseLong(content.group(1))) : null;
         } catch (IOException _) {

@@ -163,7 +163,7 @@ final class EntryProjector {
         history.statistics()
                 .onFill(owner(fill.strategy()), instrument, ticks, lots, fill.liquidity() == Liquidity.MAKER);
         history.feeRates().onFill(fill, instrument);
-FillLog.onFill(state, fill, lots, owner(fill.strategy()));
+        FillLog.onFill(state, fill, lots, owner(fill.strategy()));
         history.market().volumes(instrument.instrumentId()).onFill(nowNs, fill.side() == Side.BUY, lots);
         history.fills()
                 .append(

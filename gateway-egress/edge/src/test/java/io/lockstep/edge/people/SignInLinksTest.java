@@ -1,15 +1,16 @@
 package io.lockstep.edge.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Duration;
-import java.nio.file.Files;
+
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SignInLinksTest {
     @Test
@@ -21,7 +22,9 @@ final class SignInLinksTest {
         final String revoked = first.createSaved("bob");
         second.revoke("bob");
 
-        assertThat(new SignInLinks(users, InstantSource.offset(InstantSource.system(), Duration.ofHours(25))).find(token)).isNull();
+        assertThat(new SignInLinks(users, InstantSource.offset(InstantSource.system(), Duration.ofHours(25)))
+                        .find(token))
+                .isNull();
         assertThat(second.use(token)).isEqualTo("ann");
         assertThat(List.of(token, revoked, "../people")).allMatch(each -> first.use(each) == null);
         assertThat(folder.toFile().list()).containsExactly("people");
@@ -30,6 +33,7 @@ final class SignInLinksTest {
     @Test
     void shouldHaveNoPunctuationThatATerminalWouldCut() {
         final SignInLinks links = new SignInLinks(null, InstantSource.system());
-        assertThat(Stream.generate(() -> links.create("ann")).limit(100)).allMatch(token -> token.matches("[A-Za-z0-9]{32}"));
+        assertThat(Stream.generate(() -> links.create("ann")).limit(100))
+                .allMatch(token -> token.matches("[A-Za-z0-9]{32}"));
     }
 }

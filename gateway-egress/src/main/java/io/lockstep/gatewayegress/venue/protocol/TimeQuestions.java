@@ -1,9 +1,9 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
-import io.lockstep.process.logging.WaitLog;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Verdict;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
+import io.lockstep.process.logging.WaitLog;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +33,7 @@ public final class TimeQuestions {
     private final VenueWire wire;
     private final FieldWatch fields;
     private final Anomalies anomalies;
-private final WaitLog failures = new WaitLog(LOG);
+    private final WaitLog failures = new WaitLog(LOG);
     private long lastId;
     private long askedNs;
     private boolean isWaiting;
@@ -74,10 +74,10 @@ private final WaitLog failures = new WaitLog(LOG);
             isWaiting = false;
             if (answer.status() == 200) {
                 failures.onSuccess();
-read(nowNs, answer.body());
-} else {
-clock.onFailure(answer.status(), answer.body());
-failures.onFailure(question.path + ": " + clock.whyUnmeasured());
+                read(nowNs, answer.body());
+            } else {
+                clock.onFailure(answer.status(), answer.body());
+                failures.onFailure(question.path + ": " + clock.whyUnmeasured());
             }
         }
         return true;

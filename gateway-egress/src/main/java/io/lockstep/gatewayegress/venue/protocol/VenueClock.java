@@ -89,15 +89,14 @@ public final class VenueClock {
     }
 
     /** A request for the time failed. The pause before the next one doubles with each HTTP error. */
-void onFailure(int status, String cause) {
+    void onFailure(int status, String cause) {
         if (status != 0) {
             backOffNs = Rejections.isBlocked(status)
                     ? Rejections.BLOCKED_PAUSE_NS
                     : Math.clamp(2 * backOffNs, MEASURE_FIRST_NS, MAX_BACK_OFF_NS);
         }
-        
+
         failure = Rejections.explain(status, cause);
-        
     }
 
     /** Keeps a current measurement valid while no request may be sent, so that orders still leave. */

@@ -1,6 +1,5 @@
 package io.lockstep.process.log;
 
-import io.lockstep.process.logging.Transition;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
@@ -13,6 +12,7 @@ import io.aeron.security.AuthenticationException;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.logging.Transition;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -62,6 +62,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
     private @Nullable RuntimeException thrown;
     private long nextTryNs;
     private long keepAliveNs;
+private boolean mayLapse;
     private String egressTermLength = "256k";
 
     /** @param aeronDirectory of a media driver that runs by itself */
@@ -110,7 +111,12 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
         egressTermLength = "4m";
     }
 
-    private Aeron openClient() {
+    /** For a client that polls only while it waits for a response. Its session times out in between, which is no warning. */
+public void allowLapses() {
+mayLapse = true;
+}
+
+private Aeron openClient() {
         return Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .epochClock(ProcessClock::epochMs)
@@ -184,8 +190,9 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
                     principal.name());
         } catch (AeronException e) {
             LOG.debug("not connected yet: {}", e.toString());
-            final String cause = Transition.isUnderWay() ? null :
-                    diagnosis.onTimeout(nowNs, connect.state() == AeronCluster.AsyncConnect.State.POLL_RESPONSE);
+            final String cause = Transition.isUnderWay()
+                    ? null
+                    : diagnosis.onTimeout(nowNs, connect.state() == AeronCluster.AsyncConnect.State.POLL_RESPONSE);
             if (cause != null) {
                 LOG.warn("{}", cause);
             }
@@ -213,7 +220,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
             throw thrown;
         }
         if (session.isClosed()) {
-            LOG.atLevel(Transition.level(Transition.isStopping())).log("session of {} closed", principal.name());
+            LOG.atLevel(Transition.level(mayLapse || Transition.isStopping())).log("session of {} closed", principal.name());
             lose(nowNs, session);
         }
         return work;

@@ -44,7 +44,7 @@ public final class ProcessLogs extends ContextAwareBase implements Configurator 
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-Transition.begin();
+        Transition.begin();
         if (System.getProperty(FILE) != null
                 || FILES.stream().anyMatch(file -> ClassLoader.getSystemResource(file) != null)) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;

@@ -1,9 +1,9 @@
 package io.lockstep.process.logging;
 
 import java.io.File;
-import org.slf4j.event.Level;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /** A supervisor starts and stops a machine's processes together. During those periods, a missing peer is expected, and is no warning. */
 public final class Transition {

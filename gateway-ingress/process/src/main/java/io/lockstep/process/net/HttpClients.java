@@ -12,15 +12,21 @@ public final class HttpClients {
     private HttpClients() {}
 
     public static HttpClient direct() {
-return builder().build();
-}
+        return builder().build();
+    }
 
-/** For status ports, which have no TLS. Loading its providers and the trust store would take longer than a command's requests. */
-public static HttpClient withoutTls() {
-return builder().sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters()).build();
-}
+    /** For status ports, which have no TLS. Loading its providers and the trust store would take longer than a command's requests. */
+    public static HttpClient withoutTls() {
+        return builder()
+                .sslContext(new SSLContext(null, null, "none") {})
+                .sslParameters(new SSLParameters())
+                .build();
+    }
 
-private static HttpClient.Builder builder() {
-return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).proxy(HttpClient.Builder.NO_PROXY);
-}
+    private static HttpClient.Builder builder() {
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .proxy(HttpClient.Builder.NO_PROXY);
+    }
 }

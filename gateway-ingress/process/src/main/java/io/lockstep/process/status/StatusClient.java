@@ -24,12 +24,12 @@ public final class StatusClient implements AutoCloseable {
 
     /** @param timeout of each request, up to the end of the response's body */
     public StatusClient(Duration timeout) {
-this(timeout, HttpClients.withoutTls());
-}
+        this(timeout, HttpClients.withoutTls());
+    }
 
-/** @param http is closed with this client */
-public StatusClient(Duration timeout, HttpClient http) {
-this.http = http;
+    /** @param http is closed with this client */
+    public StatusClient(Duration timeout, HttpClient http) {
+        this.http = http;
         this.timeout = timeout;
     }
 

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
 /** A child's log file, which the supervisor echoes and rotates. Unlike a pipe, it keeps working if the supervisor dies. */
@@ -25,18 +24,18 @@ public final class LogFile {
     }
 
     /** For a reader beside the supervisor, which never rotates the file. */
-public static LogFile readFrom(Path path, long position) throws IOException {
-final LogFile log = new LogFile(path, Long.MAX_VALUE);
-log.position = position;
-return log;
-}
+    public static LogFile readFrom(Path path, long position) throws IOException {
+        final LogFile log = new LogFile(path, Long.MAX_VALUE);
+        log.position = position;
+        return log;
+    }
 
-/** The end of the lines that were passed on. */
-public long position() {
-return position;
-}
+    /** The end of the lines that were passed on. */
+    public long position() {
+        return position;
+    }
 
-public Path path() {
+    public Path path() {
         return path;
     }
 

@@ -1,11 +1,12 @@
 package io.lockstep.process.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import org.junit.jupiter.api.Test;
+
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 final class WaitLogTest {
     @Test

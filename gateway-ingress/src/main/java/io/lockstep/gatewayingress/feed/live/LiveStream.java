@@ -1,7 +1,7 @@
 package io.lockstep.gatewayingress.feed.live;
 
-import io.lockstep.process.logging.Transition;
 import io.lockstep.process.ProcessClock;
+import io.lockstep.process.logging.Transition;
 import io.lockstep.process.net.Failure;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.VenueBodies;
@@ -239,7 +239,8 @@ public abstract class LiveStream {
             onUp(nowNs);
         }
         if (socket.isOpen && !isHeard) {
-            LOG.atLevel(Transition.level(Transition.isStopping())).log("{}: connection lost; reconnecting in {} ms", uri, TimeUnit.NANOSECONDS.toMillis(pauseNs));
+            LOG.atLevel(Transition.level(Transition.isStopping()))
+                    .log("{}: connection lost; reconnecting in {} ms", uri, TimeUnit.NANOSECONDS.toMillis(pauseNs));
             onDown(nowNs);
         }
     }

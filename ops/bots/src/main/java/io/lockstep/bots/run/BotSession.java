@@ -72,9 +72,9 @@ final class BotSession implements BotFollower.Host {
     void run() throws IOException {
         try (link) {
             final Registered registered = withRegistry(this::register);
-final List<Directory.Shard> shards = registered.shards();
-final int id = registered.id();
-final LeaseClient.Grant grant = claim(id);
+            final List<Directory.Shard> shards = registered.shards();
+            final int id = registered.id();
+            final LeaseClient.Grant grant = claim(id);
             // Only the holder of the lease changes the definition, so a standby does not disturb a running bot.
             final CellConfig.Strategy strategy = withRegistry(registry -> redefine(registry, id, shards(registry)));
             final BotFollower follower = new BotFollower(
@@ -97,13 +97,18 @@ final LeaseClient.Grant grant = claim(id);
 
     private record Registered(int id, List<Directory.Shard> shards) {}
 
-private Registered register(BotRegistry registry) throws IOException {
-final Directory.Strategy known = registry.find(definition.name());
-final List<Directory.Shard> shards = shards(registry);
-return new Registered(known != null ? known.id() : registry.define(definition.name(), definition.kind(), shards).id(), shards);
-}
+    private Registered register(BotRegistry registry) throws IOException {
+        final Directory.Strategy known = registry.find(definition.name());
+        final List<Directory.Shard> shards = shards(registry);
+        return new Registered(
+                known != null
+                        ? known.id()
+                        : registry.define(definition.name(), definition.kind(), shards)
+                                .id(),
+                shards);
+    }
 
-/** An earlier process may have ended during the warm-up, before it could start the strategy. */
+    /** An earlier process may have ended during the warm-up, before it could start the strategy. */
     private boolean isNew(BotFollower follower) throws IOException {
         if (withRegistry(this::state) != StrategyState.STOPPED) {
             return false;

@@ -41,8 +41,9 @@ record BotJvm(List<String> command, Map<String, String> environment) {
                         String.join(" ", options),
                         "LOCKSTEP_LOG",
                         System.getProperty("lockstep.log", "WARN"),
-                        "LOCKSTEP_CLASS_ARCHIVES", System.getenv().getOrDefault("LOCKSTEP_CLASS_ARCHIVES", ""),
-"LOCKSTEP_NO_BUILD",
+                        "LOCKSTEP_CLASS_ARCHIVES",
+                        System.getenv().getOrDefault("LOCKSTEP_CLASS_ARCHIVES", ""),
+                        "LOCKSTEP_NO_BUILD",
                         "1",
                         "LOCKSTEP_CONFIG",
                         "/dev/null")); // otherwise the launcher would find a deployment file

@@ -1,12 +1,12 @@
 package io.lockstep.bots.runner;
 
-import io.lockstep.process.logging.Transition;
-import io.lockstep.process.logging.WaitLog;
 import io.lockstep.bots.supervisor.EdgeClient;
 import io.lockstep.edge.bots.BotInfo;
 import io.lockstep.edge.bots.BotLogEndpoint;
 import io.lockstep.edge.bots.RunnerReport;
 import io.lockstep.process.WorkLoop;
+import io.lockstep.process.logging.Transition;
+import io.lockstep.process.logging.WaitLog;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.Trust;
 import io.lockstep.process.status.StatusServer;
@@ -37,8 +37,8 @@ final class Runner implements WorkLoop.Worker {
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_MILLIS = 200;
 
-/** The bots start as soon as there is a leader. */
-private static final long FIRST_REPORT_NS = TimeUnit.MILLISECONDS.toNanos(150);
+    /** The bots start as soon as there is a leader. */
+    private static final long FIRST_REPORT_NS = TimeUnit.MILLISECONDS.toNanos(150);
 
     /** @param problem why the last report failed; empty if it succeeded */
     record Status(String name, String problem, List<RunnerReport.Bot> bots) {}
@@ -50,7 +50,7 @@ private static final long FIRST_REPORT_NS = TimeUnit.MILLISECONDS.toNanos(150);
     private final String sourceName;
     private final Supervisor supervisor;
     private final Thread reporter;
-private final WaitLog failures = new WaitLog(LOG);
+    private final WaitLog failures = new WaitLog(LOG);
     private volatile String problem;
     private volatile boolean isReporting = true;
 
@@ -123,14 +123,18 @@ private final WaitLog failures = new WaitLog(LOG);
                 LOG.info("the runner {} is connected to {}", name, sourceName);
             }
             problem = "";
-failures.onSuccess();
+            failures.onSuccess();
         } catch (IOException | RuntimeException e) {
             if (e instanceof EdgeClient.ProblemException refusal
                     && refusal.status() == HttpURLConnection.HTTP_CONFLICT) {
                 supervisor.onReplaced();
             }
             final boolean isExpected = Transition.isUnderWay();
-failures.onFailure(isExpected ? "waiting for " + sourceName : "cannot report to " + sourceName + ", retrying every second: " + e.getMessage(), isExpected);
+            failures.onFailure(
+                    isExpected
+                            ? "waiting for " + sourceName
+                            : "cannot report to " + sourceName + ", retrying every second: " + e.getMessage(),
+                    isExpected);
             problem = String.valueOf(e.getMessage());
         }
     }

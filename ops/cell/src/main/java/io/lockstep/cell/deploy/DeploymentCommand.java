@@ -57,11 +57,11 @@ public abstract class DeploymentCommand implements Callable<Integer> {
     }
 
     /** Whether the reader has gone, as after {@code | head}. */
-protected final boolean isOutputClosed() {
-return spec.commandLine().getOut().checkError() || System.out.checkError();
-}
+    protected final boolean isOutputClosed() {
+        return spec.commandLine().getOut().checkError() || System.out.checkError();
+    }
 
-protected final void print(String line) {
+    protected final void print(String line) {
         spec.commandLine().getOut().println(line);
     }
 }

@@ -1,27 +1,27 @@
 package io.lockstep.cell.deploy.up;
 
+import io.lockstep.cell.deploy.Shell;
+import io.lockstep.cell.deploy.status.Health;
+import io.lockstep.cell.deploy.status.ProcessProbe;
+import io.lockstep.cli.LockstepMain;
 import io.lockstep.process.deployment.ConfigFiles;
-import java.util.function.Consumer;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
-import java.time.Duration;
-import java.nio.file.Files;
-import io.lockstep.cell.deploy.status.Health;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.lockstep.process.supervision.PidFile;
-import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.cell.deploy.status.ProcessProbe;
 import java.util.Set;
-import io.lockstep.cell.deploy.Shell;
-import java.util.stream.Stream;
 import java.util.concurrent.TimeUnit;
-import io.lockstep.cli.LockstepMain;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** All processes of a cell on this machine, under {@code up} or systemd, or left by an {@code up} that was killed. */
 public record LocalCell(Deployment cell) {
@@ -34,7 +34,8 @@ public record LocalCell(Deployment cell) {
         if (wasUnderUp) {
             stopSupervisor();
         }
-        final boolean hadServices = SystemdUnits.disable(SystemdUnits.installed(cell, SystemdUnits.DIRECTORY), Shell.withTimeout(TIMEOUT), lines);
+        final boolean hadServices = SystemdUnits.disable(
+                SystemdUnits.installed(cell, SystemdUnits.DIRECTORY), Shell.withTimeout(TIMEOUT), lines);
         final Map<DeployedProcess, ProcessHandle> orphans = children();
         ProcessKind.stopInOrder(orphans.entrySet(), each -> each.getKey().kind(), each -> {
             if (each.getValue().destroy()) {
@@ -47,15 +48,22 @@ public record LocalCell(Deployment cell) {
 
     /** An older {@code up} has no pid file, but is the parent of its processes. */
     private void stopSupervisor() throws IOException {
-        final Stream<ProcessHandle> parents = children().values().stream().flatMap(child -> child.parent().stream()).filter(parent -> arguments(parent).contains(LockstepMain.class.getName()));
-        final ProcessHandle up = Supervisor.pidFile(cell).running().or(parents::findFirst)
-                .orElseThrow(() -> new IOException("lockstep up is running, but its process is not visible here, as in another container: stop it there"));
+        final Stream<ProcessHandle> parents = children().values().stream()
+                .flatMap(child -> child.parent().stream())
+                .filter(parent -> arguments(parent).contains(LockstepMain.class.getName()));
+        final ProcessHandle up = Supervisor.pidFile(cell)
+                .running()
+                .or(parents::findFirst)
+                .orElseThrow(
+                        () -> new IOException(
+                                "lockstep up is running, but its process is not visible here, as in another container: stop it there"));
         if (!up.destroy()) {
             throw new IOException("cannot signal lockstep up (pid " + up.pid() + "): run this command as its user");
         }
         awaitExit(up);
         if (LocalProcess.isUnderUp(cell) && !arguments(up).isEmpty()) {
-            throw new IOException("lockstep up (pid " + up.pid() + ") did not stop within " + TIMEOUT.toSeconds() + " s: see lockstep logs. After Ctrl-Z, continue it with fg");
+            throw new IOException("lockstep up (pid " + up.pid() + ") did not stop within " + TIMEOUT.toSeconds()
+                    + " s: see lockstep logs. After Ctrl-Z, continue it with fg");
         }
     }
 
@@ -78,8 +86,17 @@ public record LocalCell(Deployment cell) {
     /** A copy of a running cell's folder has its pid files too, so the process must not belong to another folder. */
     Optional<ProcessHandle> running(DeployedProcess process) throws IOException {
         final Optional<ProcessHandle> handle = PidFile.of(cell, process).running();
-        final Optional<Path> folder = handle.stream().flatMap(each -> arguments(each).stream()).dropWhile(word -> !word.equals("--config")).skip(1).findFirst().map(file -> Path.of(file).getParent());
-        return folder.isEmpty() || (Files.exists(folder.get()) && !Files.isSameFile(folder.get(), new Launcher(cell).workingDirectory())) ? Optional.empty() : handle;
+        final Optional<Path> folder = handle.stream()
+                .flatMap(each -> arguments(each).stream())
+                .dropWhile(word -> !word.equals("--config"))
+                .skip(1)
+                .findFirst()
+                .map(file -> Path.of(file).getParent());
+        return folder.isEmpty()
+                        || (Files.exists(folder.get())
+                                && !Files.isSameFile(folder.get(), new Launcher(cell).workingDirectory()))
+                ? Optional.empty()
+                : handle;
     }
 
     private static List<String> arguments(ProcessHandle process) {
@@ -89,21 +106,34 @@ public record LocalCell(Deployment cell) {
     private void requireStopped() throws IOException {
         final Set<DeployedProcess> alive = children().keySet();
         try (ProcessProbe probe = new ProcessProbe(cell)) {
-            final List<String> left = cell.local().stream().filter(each -> alive.contains(each) || (each.kind() != ProcessKind.EDGE && probe.health(each).state() != Health.State.DOWN)).map(DeployedProcess::name).toList();
+            final List<String> left = cell.local().stream()
+                    .filter(each -> alive.contains(each)
+                            || (each.kind() != ProcessKind.EDGE
+                                    && probe.health(each).state() != Health.State.DOWN))
+                    .map(DeployedProcess::name)
+                    .toList();
             if (!left.isEmpty()) {
-                throw new IOException("still running: " + String.join(", ", left) + ". Another user, folder or supervisor has started them: stop them there");
+                throw new IOException("still running: " + String.join(", ", left)
+                        + ". Another user, folder or supervisor has started them: stop them there");
             }
         }
     }
 
     /** The other machines of the cell. */
     public List<String> otherHosts() {
-        return cell.processes().stream().filter(each -> !each.isLocal()).map(DeployedProcess::host).distinct().toList();
+        return cell.processes().stream()
+                .filter(each -> !each.isLocal())
+                .map(DeployedProcess::host)
+                .distinct()
+                .toList();
     }
 
     /** Whether every gateway trades on the deployment's paper venue. */
     public boolean isOnPaper() {
         return !cell.all(ProcessKind.VENUE).isEmpty()
-                && cell.all(ProcessKind.GATEWAY).stream().allMatch(gateway -> ConfigFiles.load("gateway", cell.file(), List.of("id=" + gateway.id())).getString("venue-environment").equals("PAPER"));
+                && cell.all(ProcessKind.GATEWAY).stream()
+                        .allMatch(gateway -> ConfigFiles.load("gateway", cell.file(), List.of("id=" + gateway.id()))
+                                .getString("venue-environment")
+                                .equals("PAPER"));
     }
 }

@@ -1,15 +1,15 @@
 package io.lockstep.cell.deploy.up;
 
-import java.util.ArrayList;
+import io.lockstep.process.supervision.LogFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import io.lockstep.process.supervision.LogFile;
-import java.util.Objects;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** Reads the end of a log file, and then what is appended. The file need not exist yet. */
 final class LogReader {
@@ -42,9 +42,14 @@ final class LogReader {
                 entries.add(new Entry(time, name, text));
             });
         } while (file.position() != before);
-        if (!entries.isEmpty()) { // a process's last words often have no time, and can be much later than the line before
+        if (!entries
+                .isEmpty()) { // a process's last words often have no time, and can be much later than the line before
             final Instant modified = Instant.ofEpochMilli(file.path().toFile().lastModified());
-            for (int i = entries.size() - 1; i >= 0 && modified.isAfter(time) && LogLine.parse(entries.get(i).text()).time() == null; i--) {
+            for (int i = entries.size() - 1;
+                    i >= 0
+                            && modified.isAfter(time)
+                            && LogLine.parse(entries.get(i).text()).time() == null;
+                    i--) {
                 entries.set(i, new Entry(modified, name, entries.get(i).text()));
             }
         }

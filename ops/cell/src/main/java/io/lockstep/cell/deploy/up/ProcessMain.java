@@ -1,6 +1,5 @@
 package io.lockstep.cell.deploy.up;
 
-import picocli.CommandLine.Option;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.ProcessProbe;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./lockstep process}. */
@@ -38,8 +38,10 @@ public final class ProcessMain extends DeploymentCommand {
     @Parameters(index = "1", paramLabel = "NAME", description = "The process, such as member-0.")
     private String name;
 
-@Option(names = {"-y", "--yes"}, description = "Do not ask for confirmation.")
-private boolean isConfirmed;
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation.")
+    private boolean isConfirmed;
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new ProcessMain())
@@ -50,13 +52,17 @@ private boolean isConfirmed;
     @Override
     protected int run() throws IOException {
         final LocalProcess process = find();
-final Deployment cell = process.deployment();
-if (cell.isShared(process.process())) {
-print(name + " shares a JVM, so this also applies to the other processes in it");
-}
-if (action != Action.START) {
-StopNotice.confirm(List.of(cell), each -> each.isLocal() && cell.serviceOf(each).equals(cell.serviceOf(process.process())), isConfirmed || action == Action.RESTART, this::print);
-}
+        final Deployment cell = process.deployment();
+        if (cell.isShared(process.process())) {
+            print(name + " shares a JVM, so this also applies to the other processes in it");
+        }
+        if (action != Action.START) {
+            StopNotice.confirm(
+                    List.of(cell),
+                    each -> each.isLocal() && cell.serviceOf(each).equals(cell.serviceOf(process.process())),
+                    isConfirmed || action == Action.RESTART,
+                    this::print);
+        }
         try (ProcessProbe client = new ProcessProbe(process.deployment())) {
             switch (action) {
                 case STOP -> process.stop();
@@ -64,7 +70,7 @@ StopNotice.confirm(List.of(cell), each -> each.isLocal() && cell.serviceOf(each)
                 case RESTART -> process.restart(client);
             }
         }
-        
+
         print(name + (action == Action.STOP ? " is stopped" : " is starting: see lockstep status --wait 2m"));
         return 0;
     }

@@ -1,17 +1,20 @@
 package io.lockstep.cell.deploy.up;
 
-import java.util.function.Consumer;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
-import java.util.regex.Pattern;
 import java.util.Set;
-import java.time.ZoneId;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Selects the lines of a cell's processes that a person needs: fills and problems. */
 final class QuietView {
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss ").withZone(ZoneId.systemDefault());
-    private static final Pattern ROUTINE = Pattern.compile("started, pid |stopped$|dashboard: |one-time sign-in link for (admin|operator): |Picked up ");
-    private static final Pattern BOT_NEWS = Pattern.compile("running as strategy|failed: |killing |rejected on |the strategy is |another copy |its pair list |the log no longer |\\S+ (WARN|ERROR) |(\\S+ )?\\w*[Ww]arning: ");
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm:ss ").withZone(ZoneId.systemDefault());
+    private static final Pattern ROUTINE = Pattern.compile(
+            "started, pid |stopped$|dashboard: |one-time sign-in link for (admin|operator): |Picked up ");
+    private static final Pattern BOT_NEWS = Pattern.compile(
+            "running as strategy|failed: |killing |rejected on |the strategy is |another copy |its pair list |the log no longer |\\S+ (WARN|ERROR) |(\\S+ )?\\w*[Ww]arning: ");
     private static final String BOT_ERROR = "lockstep bot run: ";
 
     private final boolean hasEdge;
@@ -64,6 +67,9 @@ final class QuietView {
         } else if (!text.startsWith(" ") && tracing.remove(bot)) {
             return true;
         }
-        return failed.contains(bot) || tracing.contains(bot) || BOT_NEWS.matcher(text).lookingAt() || (!hasEdge && text.startsWith("fill of order "));
+        return failed.contains(bot)
+                || tracing.contains(bot)
+                || BOT_NEWS.matcher(text).lookingAt()
+                || (!hasEdge && text.startsWith("fill of order "));
     }
 }

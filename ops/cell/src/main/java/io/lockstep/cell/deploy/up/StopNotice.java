@@ -1,19 +1,19 @@
 package io.lockstep.cell.deploy.up;
 
-import io.lockstep.statemachine.headline.TradingStatus;
+import io.lockstep.cell.deploy.Prompt;
 import io.lockstep.cell.deploy.status.CellStatus;
-import java.util.function.Consumer;
+import io.lockstep.cell.deploy.status.Health;
+import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
-import io.lockstep.cell.deploy.status.Health;
+import io.lockstep.process.deployment.Mode;
+import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.statemachine.engine.protection.StopState;
+import io.lockstep.statemachine.headline.TradingStatus;
 import java.io.IOException;
 import java.util.List;
-import io.lockstep.process.deployment.Mode;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.cell.deploy.status.ProcessProbe;
-import io.lockstep.cell.deploy.Prompt;
-import io.lockstep.statemachine.engine.protection.StopState;
 import java.util.stream.Stream;
 
 /** Tells a person which stops cannot trigger while some processes are down. */
@@ -24,25 +24,42 @@ public final class StopNotice {
     public static List<String> of(Deployment cell, Predicate<DeployedProcess> isStopped) {
         try (ProcessProbe probe = new ProcessProbe(cell)) {
             final CellStatus status = CellStatus.query(cell, probe);
-            final List<String> ready = status.processes().stream().filter(row -> row.state() == Health.State.READY).map(CellStatus.Row::name).toList();
-            final List<String> lines = status.positions().stream().filter(each -> each.stopState() != StopState.NONE).map(each -> describe(each, cell)).toList();
+            final List<String> ready = status.processes().stream()
+                    .filter(row -> row.state() == Health.State.READY)
+                    .map(CellStatus.Row::name)
+                    .toList();
+            final List<String> lines = status.positions().stream()
+                    .filter(each -> each.stopState() != StopState.NONE)
+                    .map(each -> describe(each, cell))
+                    .toList();
             return lines.isEmpty() || !suspendsStops(cell, isStopped, process -> ready.contains(process.name()))
                     ? List.of()
-                    : Stream.concat(Stream.of("This suspends stops until the processes run again. These positions stay open:"), lines.stream()).toList();
+                    : Stream.concat(
+                                    Stream.of(
+                                            "This suspends stops until the processes run again. These positions stay open:"),
+                                    lines.stream())
+                            .toList();
         }
     }
 
-    static boolean suspendsStops(Deployment cell, Predicate<DeployedProcess> isStopped, Predicate<DeployedProcess> isReady) {
-        return Stream.of(ProcessKind.MEMBER, ProcessKind.GATEWAY, ProcessKind.FEED, ProcessKind.VENUE).anyMatch(kind -> {
-            final List<DeployedProcess> all = cell.all(kind);
-            final int needed = kind == ProcessKind.MEMBER ? all.size() / 2 + 1 : 1;
-            return all.stream().anyMatch(isStopped) && all.stream().filter(isReady.and(isStopped.negate())).count() < needed;
-        });
+    static boolean suspendsStops(
+            Deployment cell, Predicate<DeployedProcess> isStopped, Predicate<DeployedProcess> isReady) {
+        return Stream.of(ProcessKind.MEMBER, ProcessKind.GATEWAY, ProcessKind.FEED, ProcessKind.VENUE)
+                .anyMatch(kind -> {
+                    final List<DeployedProcess> all = cell.all(kind);
+                    final int needed = kind == ProcessKind.MEMBER ? all.size() / 2 + 1 : 1;
+                    return all.stream().anyMatch(isStopped)
+                            && all.stream()
+                                            .filter(isReady.and(isStopped.negate()))
+                                            .count()
+                                    < needed;
+                });
     }
 
     private static String describe(TradingStatus.Position position, Deployment cell) {
         final String venue = cell.mode() == Mode.PAPER ? "the paper venue" : "the venue";
-        return "  " + position.coins() + " " + position.coin() + " on " + position.shard() + " (" + position.owner() + "): "
+        return "  " + position.coins() + " " + position.coin() + " on " + position.shard() + " (" + position.owner()
+                + "): "
                 + switch (position.backstopState()) {
                     case CONFIRMED -> "its backstop at " + position.backstop() + " stays at " + venue;
                     case PARTIAL -> "its backstop covers only a part";
@@ -51,13 +68,17 @@ public final class StopNotice {
     }
 
     /** At a terminal, prints the notice, and asks unless the answer is given. */
-    static void confirm(List<Deployment> cells, Predicate<DeployedProcess> isStopped, boolean isConfirmed, Consumer<String> out) throws IOException {
+    static void confirm(
+            List<Deployment> cells, Predicate<DeployedProcess> isStopped, boolean isConfirmed, Consumer<String> out)
+            throws IOException {
         final Prompt prompt = Prompt.standard(out);
         if (prompt.isTerminal()) {
-            final List<String> lines = cells.stream().flatMap(cell -> of(cell, isStopped).stream()).toList();
+            final List<String> lines =
+                    cells.stream().flatMap(cell -> of(cell, isStopped).stream()).toList();
             lines.forEach(out);
             if (!lines.isEmpty() && !isConfirmed && !prompt.confirms("Continue?")) {
-                throw new IOException("not confirmed, so nothing was stopped. To close a strategy's positions first: lockstep strategy exit NAME");
+                throw new IOException(
+                        "not confirmed, so nothing was stopped. To close a strategy's positions first: lockstep strategy exit NAME");
             }
         }
     }

@@ -27,19 +27,21 @@ final class SupervisedProcess implements ProcessSupervisor.Child {
     private final PidFile pidFile;
     private final LogFile log;
     private final Consumer<String> output;
-private final Consumer<String> lines;
+    private final Consumer<String> lines;
     private @Nullable ProcessHandle handle;
     private @Nullable Process child;
     private boolean hasGivenUp;
-private int exits;
+    private int exits;
 
     /** Adopts the process if an earlier supervisor has left it running. */
-    SupervisedProcess(ProcessBuilder command, PidFile pidFile, LogFile log, Consumer<String> output, Consumer<String> lines) throws IOException {
+    SupervisedProcess(
+            ProcessBuilder command, PidFile pidFile, LogFile log, Consumer<String> output, Consumer<String> lines)
+            throws IOException {
         this.command = command.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.path().toFile()));
         this.pidFile = pidFile;
         this.log = log;
-this.output = output;
+        this.output = output;
         this.lines = lines;
         Files.deleteIfExists(pidFile.stopMarker());
         handle = pidFile.running().orElse(null);
@@ -98,7 +100,7 @@ this.output = output;
         handle = null;
         child = null;
         exits++;
-hasGivenUp = code == INVALID_SETTINGS;
+        hasGivenUp = code == INVALID_SETTINGS;
         if (hasGivenUp) {
             reportingErrors(() -> Files.writeString(pidFile.stopMarker(), ""));
         }
@@ -112,11 +114,11 @@ hasGivenUp = code == INVALID_SETTINGS;
     }
 
     /** Whether waiting for its start is futile. */
-boolean isFailing() {
-return hasGivenUp || exits > 1;
-}
+    boolean isFailing() {
+        return hasGivenUp || exits > 1;
+    }
 
-boolean hasGivenUp() {
+    boolean hasGivenUp() {
         return hasGivenUp;
     }
 

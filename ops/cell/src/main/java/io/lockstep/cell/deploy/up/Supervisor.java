@@ -1,12 +1,11 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.edge.view.FillLog;
-import io.lockstep.process.deployment.Mode;
-import io.lockstep.process.logging.Transition;
-import org.agrona.CloseHelper;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.logging.Transition;
 import io.lockstep.process.supervision.LogFile;
 import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
@@ -18,7 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 
 /** Runs this machine's processes as children, and stops them in an order that lets gateways cancel their orders. */
 final class Supervisor implements AutoCloseable {
@@ -27,7 +26,7 @@ final class Supervisor implements AutoCloseable {
     private static final long MAX_LOG_LENGTH = 64 << 20;
 
     private final FileChannel lock;
-private final Path stopMarker;
+    private final Path stopMarker;
     private final Map<DeployedProcess, SupervisedProcess> children = new LinkedHashMap<>();
 
     Supervisor(Launcher launcher, boolean hasSeparateRunner, UpOutput output) throws IOException {
@@ -39,12 +38,13 @@ private final Path stopMarker;
         lock = FileChannel.open(run.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
             lock.close();
-            throw new IOException(
-                    "lockstep up is already running for " + deployment.dataDir() + ": see lockstep status, or stop it with lockstep down");
-}
-CloseHelper.quietClose(() -> pidFile(deployment).write(ProcessHandle.current())); // a full disk must not prevent the start
-stopMarker = run.resolve("stopping");
-Files.deleteIfExists(stopMarker);
+            throw new IOException("lockstep up is already running for " + deployment.dataDir()
+                    + ": see lockstep status, or stop it with lockstep down");
+        }
+        CloseHelper.quietClose(
+                () -> pidFile(deployment).write(ProcessHandle.current())); // a full disk must not prevent the start
+        stopMarker = run.resolve("stopping");
+        Files.deleteIfExists(stopMarker);
         for (final DeployedProcess process : launcher.services()) {
             if (hasSeparateRunner && process.kind() == ProcessKind.RUNNER) {
                 continue;
@@ -53,16 +53,16 @@ Files.deleteIfExists(stopMarker);
             final ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(launcher.workingDirectory().toFile());
             builder.environment().putAll(launcher.environment());
-builder.environment().put(Transition.VARIABLE, stopMarker.toString());
-if (output.isQuiet()) {
-builder.environment().put(FillLog.VARIABLE, "1");
-}
-if (deployment.environment() != Mode.PAPER) { // writing an archive would delay a restart: see wheel.sh
-builder.environment().remove("LOCKSTEP_CLASS_ARCHIVES");
-}
-if (new LocalCell(deployment).running(process).isEmpty()) {
-Files.deleteIfExists(PidFile.of(deployment, process).path());
-}
+            builder.environment().put(Transition.VARIABLE, stopMarker.toString());
+            if (output.isQuiet()) {
+                builder.environment().put(FillLog.VARIABLE, "1");
+            }
+            if (deployment.environment() != Mode.PAPER) { // writing an archive would delay a restart: see wheel.sh
+                builder.environment().remove("LOCKSTEP_CLASS_ARCHIVES");
+            }
+            if (new LocalCell(deployment).running(process).isEmpty()) {
+                Files.deleteIfExists(PidFile.of(deployment, process).path());
+            }
             children.put(
                     process,
                     new SupervisedProcess(
@@ -70,19 +70,19 @@ Files.deleteIfExists(PidFile.of(deployment, process).path());
                             PidFile.of(deployment, process),
                             new LogFile(UpOutput.logFile(deployment, deployment.serviceOf(process)), MAX_LOG_LENGTH),
                             line -> output.echo(launcher.nameOf(process), line),
-line -> output.event(launcher.nameOf(process), line)));
+                            line -> output.event(launcher.nameOf(process), line)));
         }
     }
 
     static PidFile pidFile(Deployment deployment) {
-return new PidFile(PidFile.directory(deployment).resolve("supervisor"));
-}
+        return new PidFile(PidFile.directory(deployment).resolve("supervisor"));
+    }
 
-boolean isAnyFailing() {
-return children.values().stream().anyMatch(SupervisedProcess::isFailing);
-}
+    boolean isAnyFailing() {
+        return children.values().stream().anyMatch(SupervisedProcess::isFailing);
+    }
 
-/** @return false if no process is left to run */
+    /** @return false if no process is left to run */
     boolean poll() {
         children.values().forEach(child -> child.poll(System.nanoTime()));
         return !children.values().stream().allMatch(SupervisedProcess::hasGivenUp);
@@ -91,7 +91,7 @@ return children.values().stream().anyMatch(SupervisedProcess::isFailing);
     @Override
     public void close() throws IOException {
         CloseHelper.quietClose(() -> Files.writeString(stopMarker, ""));
-ProcessKind.stopInOrder(
+        ProcessKind.stopInOrder(
                 children.entrySet(),
                 child -> child.getKey().kind(),
                 child -> child.getValue().stop());

@@ -1,6 +1,5 @@
 package io.lockstep.cell.deploy.up;
 
-import io.lockstep.process.logging.Transition;
 import io.lockstep.cell.deploy.Logout;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.tunnel.LocalTunnel;
@@ -8,6 +7,7 @@ import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.logging.Transition;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Installs and starts one systemd service for each process of this machine. */
 public final class SystemdUnits {
     static final Path DIRECTORY = Path.of("/etc/systemd/system");
-static final String INSTALL_COMMAND = "sudo \"$(command -v lockstep)\" up --systemd";
+    static final String INSTALL_COMMAND = "sudo \"$(command -v lockstep)\" up --systemd";
 
     @SuppressWarnings("InlineFormatString") // it would hide the method that fills it in
     private static final String TEMPLATE = """
@@ -90,45 +90,59 @@ static final String INSTALL_COMMAND = "sudo \"$(command -v lockstep)\" up --syst
 
     /** The names of this machine's services for a deployment; empty unless they are enabled, and for this file. */
     public static List<String> enabled(Deployment deployment) throws IOException {
-return installed(deployment, DIRECTORY.resolve("multi-user.target.wants"));
-}
+        return installed(deployment, DIRECTORY.resolve("multi-user.target.wants"));
+    }
 
-/** The same for the unit files of a directory, enabled or not. */
-static List<String> installed(Deployment deployment, Path directory) throws IOException {
-final List<String> names = deployment.local().stream().map(process -> name(deployment, process)).distinct().filter(name -> Files.exists(directory.resolve(name))).toList();
-for (final String name : names) {
-if (Files.isReadable(directory.resolve(name)) && Files.readString(directory.resolve(name)).contains(commandLine(List.of("--config", deployment.file().toString())))) {
-return names;
-}
-}
-return List.of();
-}
+    /** The same for the unit files of a directory, enabled or not. */
+    static List<String> installed(Deployment deployment, Path directory) throws IOException {
+        final List<String> names = deployment.local().stream()
+                .map(process -> name(deployment, process))
+                .distinct()
+                .filter(name -> Files.exists(directory.resolve(name)))
+                .toList();
+        for (final String name : names) {
+            if (Files.isReadable(directory.resolve(name))
+                    && Files.readString(directory.resolve(name))
+                            .contains(commandLine(
+                                    List.of("--config", deployment.file().toString())))) {
+                return names;
+            }
+        }
+        return List.of();
+    }
 
-/** Whether systemd runs the deployment, or has run it since the last {@code up}. */
-static boolean ranLast(Deployment deployment, Path directory) throws IOException {
-final List<String> units = installed(deployment, directory);
-return !units.isEmpty() && (directory.resolve(units.getFirst()).toFile().lastModified() > Supervisor.pidFile(deployment).path().toFile().lastModified() || isAny("is-active", units, Shell.withTimeout(Duration.ofMinutes(1))));
-}
+    /** Whether systemd runs the deployment, or has run it since the last {@code up}. */
+    static boolean ranLast(Deployment deployment, Path directory) throws IOException {
+        final List<String> units = installed(deployment, directory);
+        return !units.isEmpty()
+                && (directory.resolve(units.getFirst()).toFile().lastModified()
+                                > Supervisor.pidFile(deployment).path().toFile().lastModified()
+                        || isAny("is-active", units, Shell.withTimeout(Duration.ofMinutes(1))));
+    }
 
-static boolean isAny(String query, List<String> units, Shell shell) throws IOException {
-return !units.isEmpty() && shell.run(Stream.concat(Stream.of("systemctl", query), units.stream()).toList()).exitCode() == 0;
-}
+    static boolean isAny(String query, List<String> units, Shell shell) throws IOException {
+        return !units.isEmpty()
+                && shell.run(Stream.concat(Stream.of("systemctl", query), units.stream())
+                                        .toList())
+                                .exitCode()
+                        == 0;
+    }
 
-/** Stops services, also beyond a reboot. Returns false if none was active or enabled. */
-static boolean disable(List<String> units, Shell shell, Consumer<String> lines) throws IOException {
-if (!isAny("is-active", units, shell) && !isAny("is-enabled", units, shell)) {
-return false;
-}
-final List<String> command = LocalProcess.asRoot("systemctl", "disable", "--now");
-command.addAll(units);
-try {
-shell.require(command);
-} catch (IOException e) {
-throw new IOException("systemd runs this cell: repeat the command with sudo. " + e.getMessage(), e);
-}
-lines.accept("The services are stopped and disabled. To start them again: " + INSTALL_COMMAND);
-return true;
-}
+    /** Stops services, also beyond a reboot. Returns false if none was active or enabled. */
+    static boolean disable(List<String> units, Shell shell, Consumer<String> lines) throws IOException {
+        if (!isAny("is-active", units, shell) && !isAny("is-enabled", units, shell)) {
+            return false;
+        }
+        final List<String> command = LocalProcess.asRoot("systemctl", "disable", "--now");
+        command.addAll(units);
+        try {
+            shell.require(command);
+        } catch (IOException e) {
+            throw new IOException("systemd runs this cell: repeat the command with sudo. " + e.getMessage(), e);
+        }
+        lines.accept("The services are stopped and disabled. To start them again: " + INSTALL_COMMAND);
+        return true;
+    }
 
     /** The services of all deployments have the same names, so a machine's systemd can run only one. */
     static void requireNoOther(Deployment deployment, Path unitDirectory) throws IOException {
@@ -153,7 +167,7 @@ return true;
                 .collect(Collectors.joining());
         final Map<String, String> environment = new TreeMap<>(launcher.environment());
         environment.put(Transition.VARIABLE, "");
-environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
         return TEMPLATE.formatted(
                 name(deployment, process),
                 deployment.serviceOf(process),

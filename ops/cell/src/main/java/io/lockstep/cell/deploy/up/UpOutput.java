@@ -1,14 +1,14 @@
 package io.lockstep.cell.deploy.up;
 
-import java.util.function.Consumer;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
 import io.lockstep.process.deployment.ProcessKind;
-import java.nio.file.StandardOpenOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 
 /** The output of {@code up} for one cell. A pipe gets everything, and a person a {@link QuietView}. Its own lines also go to a log file. */
 final class UpOutput {

@@ -1,9 +1,8 @@
 package io.lockstep.cell.deploy.upgrade;
 
-import io.lockstep.cell.deploy.Prompt;
-import io.lockstep.cell.deploy.up.StopNotice;
 import io.lockstep.cell.demo.Durations;
 import io.lockstep.cell.deploy.DeploymentCommand;
+import io.lockstep.cell.deploy.Prompt;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
@@ -12,6 +11,7 @@ import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.cell.deploy.status.StartProgress;
 import io.lockstep.cell.deploy.up.Launcher;
 import io.lockstep.cell.deploy.up.OutdatedProcess;
+import io.lockstep.cell.deploy.up.StopNotice;
 import io.lockstep.cell.deploy.up.UnlistedRestart;
 import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
@@ -121,7 +121,7 @@ public final class UpgradeMain extends DeploymentCommand {
             final Machines machines = new Machines(deployment, client, shell, restartCommand, restartsAll);
             final StartProgress before = StartProgress.query(deployment, client, CellStatus.query(deployment, client));
             announceSuspendedStops(deployment, machines);
-final int count = upgrade(machines) + restartUnlisted(shell);
+            final int count = upgrade(machines) + restartUnlisted(shell);
             if (!isDryRun) {
                 restartUnlistedElsewhere(deployment, shell);
                 machines.versionWarnings().forEach(this::print);
@@ -171,13 +171,15 @@ final int count = upgrade(machines) + restartUnlisted(shell);
     }
 
     /** Processes restart one at a time, so only those without a second of their kind suspend stops. */
-private void announceSuspendedStops(Deployment deployment, Machines machines) throws IOException {
-if (Prompt.standard(this::print).isTerminal() && machines.units().stream().anyMatch(Platform.Unit::isOutdated)) {
-StopNotice.of(deployment, process -> deployment.all(process.kind()).size() == 1).forEach(this::print);
-}
-}
+    private void announceSuspendedStops(Deployment deployment, Machines machines) throws IOException {
+        if (Prompt.standard(this::print).isTerminal()
+                && machines.units().stream().anyMatch(Platform.Unit::isOutdated)) {
+            StopNotice.of(deployment, process -> deployment.all(process.kind()).size() == 1)
+                    .forEach(this::print);
+        }
+    }
 
-private int upgrade(Platform platform) throws IOException {
+    private int upgrade(Platform platform) throws IOException {
         final RollingUpgrade upgrade = new RollingUpgrade(platform, timeout, POLL_INTERVAL, this::print);
         if (isDryRun) {
             upgrade.plan().forEach(unit -> print("would restart " + unit.name()));

@@ -27,7 +27,8 @@ final class SupervisedProcessTest {
                 new ProcessBuilder("sh", "-c", script),
                 new PidFile(directory.resolve("pid")),
                 new LogFile(directory.resolve("log"), 1 << 20),
-                lines::add, lines::add);
+                lines::add,
+                lines::add);
     }
 
     /** Each poll advances the supervisor's clock by 10 ms. */
