@@ -10,6 +10,7 @@ import io.lockstep.process.logging.Transition;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** A member's dependencies on its machine. Tests replace the network, the clock or the engine's thread to inject faults. */
 public interface NodeEnvironment {
@@ -61,8 +62,8 @@ public interface NodeEnvironment {
     /** Of the errors. */
     final class Log {
         private static final Logger AERON = LoggerFactory.getLogger(Node.class);
-        private static final ErrorLines ERRORS = new ErrorLines(
-                line -> AERON.atLevel(Transition.level(isExpected(line))).log("aeron: {}", line));
+        private static final ErrorLines ERRORS = new ErrorLines(line ->
+                AERON.atLevel(isExpected(line) ? Level.DEBUG : Level.WARN).log("aeron: {}", line));
 
         private Log() {}
 

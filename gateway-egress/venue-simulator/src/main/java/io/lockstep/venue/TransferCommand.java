@@ -2,7 +2,6 @@ package io.lockstep.venue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import io.lockstep.process.net.HttpClients;
 import io.lockstep.codecs.Release;
 import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.ExchangeNames;
@@ -12,6 +11,7 @@ import io.lockstep.process.deployment.ListedAccounts;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.Project;
+import io.lockstep.process.net.HttpClients;
 import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.net.URI;

@@ -73,7 +73,7 @@ public final class OperatorDesk implements Desk, AutoCloseable {
         writer = new LogWriter(isBot ? Sources.BOTS : config.sourceId(), writerId, WINDOW, this::onRejection);
         link = new ClusterLink(config.cluster(), principal, directory, new Listener());
         link.allowLargeResponses();
-link.allowLapses();
+        link.allowLapses();
         if (!await(writer::isStarted)) {
             close();
             throw new IOException("no response from the cluster at "

@@ -62,7 +62,7 @@ public final class ClusterLink implements LogWriter.Ingress, AutoCloseable {
     private @Nullable RuntimeException thrown;
     private long nextTryNs;
     private long keepAliveNs;
-private boolean mayLapse;
+    private boolean mayLapse;
     private String egressTermLength = "256k";
 
     /** @param aeronDirectory of a media driver that runs by itself */
@@ -112,11 +112,11 @@ private boolean mayLapse;
     }
 
     /** For a client that polls only while it waits for a response. Its session times out in between, which is no warning. */
-public void allowLapses() {
-mayLapse = true;
-}
+    public void allowLapses() {
+        mayLapse = true;
+    }
 
-private Aeron openClient() {
+    private Aeron openClient() {
         return Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .epochClock(ProcessClock::epochMs)
@@ -220,7 +220,8 @@ private Aeron openClient() {
             throw thrown;
         }
         if (session.isClosed()) {
-            LOG.atLevel(Transition.level(mayLapse || Transition.isStopping())).log("session of {} closed", principal.name());
+            LOG.atLevel(Transition.level(mayLapse || Transition.isStopping()))
+                    .log("session of {} closed", principal.name());
             lose(nowNs, session);
         }
         return work;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
 /** {@code up --detach}: runs {@code up} in a session of its own, and relays its output until it reports the result of the start. */
 final class BackgroundUp {
@@ -44,7 +45,7 @@ final class BackgroundUp {
             }
             return Math.max(1, up.onExit().join().exitValue());
         } finally {
-            Runtime.getRuntime().removeShutdownHook(onInterrupt);
+            CloseHelper.quietClose(() -> Runtime.getRuntime().removeShutdownHook(onInterrupt));
         }
     }
 }

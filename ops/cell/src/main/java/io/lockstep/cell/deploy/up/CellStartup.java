@@ -5,17 +5,15 @@ import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.status.CellStatus;
 import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.gatewayingress.command.FirstApply;
-import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.statemachine.headline.Headline;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Waits until all processes are ready, gives a new paper cell its shards and strategies, and prints the status. */
@@ -37,10 +35,11 @@ record CellStartup(Launcher launcher, UpOutput output) {
                 return false;
             }
             if (output.isQuiet() && !launcher.deployment().all(ProcessKind.EDGE).isEmpty()) {
-output.progress(SignInMain.welcome(launcher.deployment()));
-}
-final boolean isNew = isNew(status);
-output.progress("the processes are ready: " + (isNew ? "setting up the new cell" : "starting the strategies"));
+                output.progress(SignInMain.welcome(launcher.deployment()));
+            }
+            final boolean isNew = isNew(status);
+            output.progress(
+                    "the processes are ready: " + (isNew ? "setting up the new cell" : "starting the strategies"));
             final boolean willTrade = configureIfNew(status);
             final long startNs = System.nanoTime();
             while (willTrade && isStarting(status, isNew, System.nanoTime() - startNs)) {
@@ -51,7 +50,7 @@ output.progress("the processes are ready: " + (isNew ? "setting up the new cell"
                 status = CellStatus.query(launcher.deployment(), client);
             }
             status.print(this::printStatus);
-status.headline().lines().forEach(output::progress);
+            status.headline().lines().forEach(output::progress);
             if (isNew && status.ready() && isStarting(status, true, 0)) {
                 output.print("A new bot is stopped until it has loaded its history. It then starts by itself.");
             } else if (!isNew
@@ -69,28 +68,30 @@ status.headline().lines().forEach(output::progress);
     }
 
     /** A person gets the lines about positions and problems, without the table of processes. */
-private void printStatus(String line) {
-output.detail(line);
-if (line.matches("(position|cannot trade|trading|warning|[a-z]+-[0-9]+): .*")) {
-output.progress(line);
-}
-}
+    private void printStatus(String line) {
+        output.detail(line);
+        if (line.matches("(position|cannot trade|trading|warning|[a-z]+-[0-9]+): .*")) {
+            output.progress(line);
+        }
+    }
 
-/** Apply's list of changes only repeats the file. */
-private void printApplied(String line) {
-output.detail(line);
-if (!line.matches("(to change:|applied:|deployed) .*")) {
-output.progress(line);
-}
-}
+    /** Apply's list of changes only repeats the file. */
+    private void printApplied(String line) {
+        output.detail(line);
+        if (!line.matches("(to change:|applied:|deployed) .*")) {
+            output.progress(line);
+        }
+    }
 
-/** A runner starts its bots only once the cell is ready. A new bot is stopped while it loads its history. */
+    /** A runner starts its bots only once the cell is ready. A new bot is stopped while it loads its history. */
     private boolean isStarting(CellStatus status, boolean isNew, long waitedNs) {
         if (!status.ready()) {
             return waitedNs < TRADING_TIMEOUT_NS;
         }
         return waitedNs < BOT_TIMEOUT_NS
-&& status.processes().stream().noneMatch(row -> row.kind().equals(ProcessKind.RUNNER.label()) && !row.warnings().isEmpty())
+                && status.processes().stream()
+                        .noneMatch(row -> row.kind().equals(ProcessKind.RUNNER.label())
+                                && !row.warnings().isEmpty())
                 && !launcher.deployment().all(ProcessKind.RUNNER).isEmpty()
                 && status.headline().strategies().stream()
                         .anyMatch(each -> (isNew || !each.isStopped()) && each.canTrade() == Headline.Verdict.NO);
@@ -99,6 +100,14 @@ output.progress(line);
     private CellStatus awaitProcesses(ProcessProbe client, BooleanSupplier isStopping) {
         long reportNs = System.nanoTime() + REPORT_NS;
         while (true) {
+            // One request at a time, because the whole status would take processor time from the starting processes.
+            for (final DeployedProcess process : launcher.deployment().local()) {
+                while (client.health(process).state().isFaulty()
+                        && !isStopping.getAsBoolean()
+                        && System.nanoTime() - reportNs < 0) {
+                    LockSupport.parkNanos(POLL_NS);
+                }
+            }
             final CellStatus status = CellStatus.query(launcher.deployment(), client);
             if (status.processesReady() || isStopping.getAsBoolean()) {
                 return status;
@@ -143,6 +152,4 @@ output.progress(line);
             return false;
         }
     }
-
-    
 }

@@ -4,10 +4,10 @@ import com.typesafe.config.ConfigException;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.codecs.Release;
 import io.lockstep.edge.RunningEdge;
-import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
+import io.lockstep.process.deployment.Project;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ public final class SignInMain extends DeploymentCommand {
             throw new IOException("the edge runs on " + listed.getFirst().host() + ": run lockstep sign-in there");
         }
         final Path users = cell.file()
-                .resolveSibling(ConfigFiles.load("edge", cell.file(), List.of()).getString("people"));
+                .resolveSibling(new Project(cell.file()).edgeSettings().getString("people"));
         return RunningEdge.find(users)
                 .orElseThrow(
                         () -> new IOException(

@@ -155,7 +155,7 @@ public final class SystemdUnits {
                     && Files.exists(folder)
                     && !Files.isSameFile(folder, new Launcher(deployment).workingDirectory())) {
                 throw new IOException(name(deployment, process) + " belongs to the cell in " + folder
-                        + ". Run this cell with lockstep up --detach, or first disable those services with systemctl");
+                        + ". Run this cell with lockstep up --detach, or first run lockstep down there");
             }
         }
     }

@@ -1,11 +1,8 @@
 package io.lockstep.cell.deploy.up;
 
-import java.nio.file.Files;
-import java.time.Instant;
-import java.nio.file.Path;
-import io.lockstep.cell.deploy.Prompt;
 import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.cell.deploy.GitIgnore;
+import io.lockstep.cell.deploy.Prompt;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.doctor.Doctor;
 import io.lockstep.cell.deploy.doctor.Findings;
@@ -20,7 +17,10 @@ import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
         description = {
             "Runs the processes that the deployment file places on this machine, and restarts any that exits, until it is"
                     + " stopped (lockstep down, SIGTERM, Ctrl-C). Their data is kept.",
-"At a terminal it shows progress, the sign-in link, fills and problems; lockstep logs has the rest.",
+            "At a terminal it shows progress, the sign-in link, fills and problems; lockstep logs has the rest.",
             "A new cell also gets its shards and strategies, on the paper venue or after go-live."
         },
         footer = {
@@ -56,20 +56,23 @@ public final class UpMain extends DeploymentCommand {
     private static final Duration SYSTEMD_TIMEOUT = Duration.ofMinutes(10);
 
     /** How long --detach waits. Other machines may be started only after it has returned. */
-private static final Duration DETACH_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration DETACH_TIMEOUT = Duration.ofMinutes(5);
 
-private static final Duration OTHER_MACHINES_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration OTHER_MACHINES_TIMEOUT = Duration.ofSeconds(30);
 
-@Option(names = {"-d", "--detach"}, description = "Return once the cell has started, and keep it running in the background until lockstep down or a reboot.")
-private boolean detaches;
+    @Option(
+            names = {"-d", "--detach"},
+            description =
+                    "Return once the cell has started, and keep it running in the background until lockstep down or a reboot.")
+    private boolean detaches;
 
-@Option(names = BackgroundUp.OPTION, hidden = true)
-private boolean isInBackground;
+    @Option(names = BackgroundUp.OPTION, hidden = true)
+    private boolean isInBackground;
 
-@Option(names = "--verbose", description = "Print every log line, as to a pipe.")
-private boolean isVerbose;
+    @Option(names = "--verbose", description = "Print every log line, as to a pipe.")
+    private boolean isVerbose;
 
-@Option(
+    @Option(
             names = "--systemd",
             description = "Install, enable and start a systemd service for each process instead. Needs root.")
     private boolean usesSystemd;
@@ -99,8 +102,8 @@ private boolean isVerbose;
         if (user != null && !usesSystemd) {
             throw new IllegalArgumentException("--user applies only with --systemd");
         } else if (detaches && usesSystemd) {
-throw new IllegalArgumentException("--systemd already runs in the background: leave out --detach");
-}
+            throw new IllegalArgumentException("--systemd already runs in the background: leave out --detach");
+        }
         final List<Deployment> all = cells();
         LocalTunnel.start(all.getFirst(), machine, usesSystemd, this::print);
         final List<Deployment> cells =
@@ -117,12 +120,12 @@ throw new IllegalArgumentException("--systemd already runs in the background: le
         cells.forEach(GitIgnore::protect);
         KnownProjects.remember(cells.getFirst());
         for (final Deployment cell : cells) {
-requireStartable(cell);
-}
-if (detaches) {
-return detach(all, cells);
-}
-final Findings findings = Doctor.examine(cells, false);
+            requireStartable(cell);
+        }
+        if (detaches) {
+            return detach(all, cells);
+        }
+        final Findings findings = Doctor.examine(cells, false);
         findings.print(Findings.Level.WARN, this::print);
         if (findings.hasFailure()) {
             throw new IllegalArgumentException("nothing was started, because a check failed");
@@ -134,38 +137,52 @@ final Findings findings = Doctor.examine(cells, false);
     }
 
     private void requireStartable(Deployment cell) throws IOException {
-if (!usesSystemd && SystemdUnits.isAny("is-active", SystemdUnits.installed(cell, SystemdUnits.DIRECTORY), Shell.withTimeout(SYSTEMD_TIMEOUT))) {
-throw new IOException("systemd already runs this cell: see lockstep status and lockstep logs, or stop it with lockstep down");
-}
-final Instant deadline = cell.createBefore();
-if (cell.mode() == Mode.PAPER && cell.hosts().size() == 1 && deadline != null && Instant.now().isAfter(deadline)
-&& cell.all(ProcessKind.MEMBER).stream().map(member -> ConfigFiles.load("node", cell.file(), List.of("id=" + member.id())).getString("data-dir")).map(cell.file()::resolveSibling).allMatch(Files::notExists)) {
-throw new IllegalArgumentException("the dry run has no log in " + cell.dataDir() + ", and could be created only before " + deadline + ". To start a new one, run lockstep reset");
-}
-}
+        if (!usesSystemd
+                && SystemdUnits.isAny(
+                        "is-active",
+                        SystemdUnits.installed(cell, SystemdUnits.DIRECTORY),
+                        Shell.withTimeout(SYSTEMD_TIMEOUT))) {
+            throw new IOException(
+                    "systemd already runs this cell: see lockstep status and lockstep logs, or stop it with lockstep down");
+        }
+        final Instant deadline = cell.createBefore();
+        if (cell.mode() == Mode.PAPER
+                && cell.hosts().size() == 1
+                && deadline != null
+                && Instant.now().isAfter(deadline)
+                && cell.all(ProcessKind.MEMBER).stream()
+                        .map(member -> ConfigFiles.load("node", cell.file(), List.of("id=" + member.id()))
+                                .getString("data-dir"))
+                        .map(cell.file()::resolveSibling)
+                        .allMatch(Files::notExists)) {
+            throw new IllegalArgumentException("the dry run has no log in " + cell.dataDir()
+                    + ", and could be created only before " + deadline + ". To start a new one, run lockstep reset");
+        }
+    }
 
-private int detach(List<Deployment> all, List<Deployment> local) throws IOException {
-if (local.size() == 1 && LocalProcess.isUnderUp(local.getFirst())) {
-print("lockstep up is already running: see lockstep status. After an edit, run lockstep apply");
-return 0;
-}
-final Path file = all.getFirst().file();
-final List<String> options = new ArrayList<>(List.of("--config", (all.size() == 1 ? file : FirmFile.withoutCell(file)).toString()));
-options.addAll(machine == null ? List.of() : List.of("--machine=" + machine));
-options.addAll(separateRunner.isSet() ? List.of("--separate-runner=true") : List.of());
-options.addAll(isVerbose ? List.of("--verbose") : List.of());
-return BackgroundUp.start(options, this::print);
-}
+    private int detach(List<Deployment> all, List<Deployment> local) throws IOException {
+        if (local.size() == 1 && LocalProcess.isUnderUp(local.getFirst())) {
+            print("lockstep up is already running: see lockstep status. After an edit, run lockstep apply");
+            return 0;
+        }
+        final Path file = all.getFirst().file();
+        final List<String> options =
+                new ArrayList<>(List.of("--config", (all.size() == 1 ? file : FirmFile.withoutCell(file)).toString()));
+        options.addAll(machine == null ? List.of() : List.of("--machine=" + machine));
+        options.addAll(separateRunner.isSet() ? List.of("--separate-runner=true") : List.of());
+        options.addAll(isVerbose ? List.of("--verbose") : List.of());
+        return BackgroundUp.start(options, this::print);
+    }
 
-private boolean isAtTerminal() {
-return Prompt.standard(this::print).isTerminal();
-}
+    private boolean isAtTerminal() {
+        return Prompt.standard(this::print).isTerminal();
+    }
 
-private UpOutput outputOf(Launcher launcher) {
-return new UpOutput(launcher.deployment(), !isVerbose && (isInBackground || isAtTerminal()), this::print);
-}
+    private UpOutput outputOf(Launcher launcher) {
+        return new UpOutput(launcher.deployment(), !isVerbose && (isInBackground || isAtTerminal()), this::print);
+    }
 
-private void announce(Deployment cell) {
+    private void announce(Deployment cell) {
         final Mode mode = cell.environment();
         final boolean sharesKeys = mode != Mode.PAPER
                 && !usesSystemd
@@ -220,24 +237,30 @@ private void announce(Deployment cell) {
         try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isStopping.set(true));
                 Closeable _ = () -> CloseHelper.closeAll(supervisors)) {
             final List<Thread> startups = new ArrayList<>();
-for (final Launcher launcher : launchers) {
-final UpOutput output = outputOf(launcher);
-supervisors.add(new Supervisor(launcher, separateRunner.isSet(), output));
-startups.add(Thread.ofPlatform().daemon().start(() -> new CellStartup(launcher, output).await(isStopping::get)));
-}
-if (isAtTerminal()) {
-print("Ctrl-C stops the processes, which suspends the stops of open positions. To run in the background: lockstep up --detach");
-}
-final long startNs = System.nanoTime();
-boolean isAwaited = isInBackground;
-while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
-isAwaited = isAwaited && !reportsStart(launchers, supervisors, startups, Duration.ofNanos(System.nanoTime() - startNs));
-LockSupport.parkNanos(POLL_NS);
-}
-if (isAtTerminal()) {
-print("stopping");
-launchers.forEach(each -> StopNotice.of(each.deployment(), DeployedProcess::isLocal).forEach(this::print));
-}
+            for (final Launcher launcher : launchers) {
+                final UpOutput output = outputOf(launcher);
+                supervisors.add(new Supervisor(launcher, separateRunner.isSet(), output));
+                startups.add(Thread.ofPlatform()
+                        .daemon()
+                        .start(() -> new CellStartup(launcher, output).await(isStopping::get)));
+            }
+            if (isAtTerminal()) {
+                print(
+                        "Ctrl-C stops the processes, which suspends the stops of open positions. To run in the background: lockstep up --detach");
+            }
+            final long startNs = System.nanoTime();
+            boolean isAwaited = isInBackground;
+            while (!isStopping.get() && !watch.isReplaced() && pollAll(supervisors)) {
+                isAwaited = isAwaited
+                        && !reportsStart(
+                                launchers, supervisors, startups, Duration.ofNanos(System.nanoTime() - startNs));
+                LockSupport.parkNanos(POLL_NS);
+            }
+            if (isAtTerminal()) {
+                print("stopping");
+                launchers.forEach(each -> StopNotice.of(each.deployment(), DeployedProcess::isLocal)
+                        .forEach(this::print));
+            }
             if (isStopping.get() || !watch.isReplaced()) {
                 return isStopping.get() ? 0 : 2;
             }
@@ -245,27 +268,33 @@ launchers.forEach(each -> StopNotice.of(each.deployment(), DeployedProcess::isLo
             print("go-live has replaced the cell: stopping the old one");
         }
         try {
-return run();
-} catch (IOException | RuntimeException e) { // in the background, nobody reads the output
-Files.createDirectories(UpOutput.logFile(deployment(), UpOutput.NAME).getParent());
-outputOf(new Launcher(deployment())).record("cannot start: " + e.getMessage() + ". Run lockstep up");
-throw e;
-}
-}
+            return run();
+        } catch (IOException | RuntimeException e) { // in the background, nobody reads the output
+            Files.createDirectories(
+                    UpOutput.logFile(deployment(), UpOutput.NAME).getParent());
+            outputOf(new Launcher(deployment())).record("cannot start: " + e.getMessage() + ". Run lockstep up");
+            throw e;
+        }
+    }
 
-/** Lets {@code up --detach} return, if the start has a result. */
-private boolean reportsStart(List<Launcher> launchers, List<Supervisor> supervisors, List<Thread> startups, Duration waited) {
-final List<String> others = launchers.stream().flatMap(each -> new LocalCell(each.deployment()).otherHosts().stream()).distinct().toList();
-final boolean hasFailed = supervisors.stream().anyMatch(Supervisor::isAnyFailing) || waited.compareTo(DETACH_TIMEOUT) > 0;
-if (!hasFailed && startups.stream().anyMatch(Thread::isAlive)) {
-if (others.isEmpty() || waited.compareTo(OTHER_MACHINES_TIMEOUT) < 0) {
-return false;
-}
-print("the cell is not ready yet. It also needs lockstep up on " + String.join(", ", others));
-}
-print(BackgroundUp.result(!hasFailed));
-return true;
-}
+    /** Lets {@code up --detach} return, if the start has a result. */
+    private boolean reportsStart(
+            List<Launcher> launchers, List<Supervisor> supervisors, List<Thread> startups, Duration waited) {
+        final List<String> others = launchers.stream()
+                .flatMap(each -> new LocalCell(each.deployment()).otherHosts().stream())
+                .distinct()
+                .toList();
+        final boolean hasFailed =
+                supervisors.stream().anyMatch(Supervisor::isAnyFailing) || waited.compareTo(DETACH_TIMEOUT) > 0;
+        if (!hasFailed && startups.stream().anyMatch(Thread::isAlive)) {
+            if (others.isEmpty() || waited.compareTo(OTHER_MACHINES_TIMEOUT) < 0) {
+                return false;
+            }
+            print("the cell is not ready yet. It also needs lockstep up on " + String.join(", ", others));
+        }
+        print(BackgroundUp.result(!hasFailed));
+        return true;
+    }
 
     /** @return false if no process is left to run */
     private static boolean pollAll(List<Supervisor> supervisors) {
