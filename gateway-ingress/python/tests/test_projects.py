@@ -35,7 +35,7 @@ class Hold(Bot):
 """
 # Each succeeds in the folder of a running cell, and fails in a folder that only has the same ports.
 COMMANDS = (
-    *("status", "doctor", "top --once", "account check", "venue-simulator deposit 5 USDT"),
+    *("status", "doctor", "sign-in", "top --once", "account check", "venue-simulator deposit 5 USDT"),
     *("command show", "command checkpoint", "apply"),
     *("bot list", "bot logs hold", "pnl", "report", "certify"),
     *("archive why last fill", "archive verify", "archive wire", "archive log --type FillApplied"),
@@ -96,6 +96,8 @@ def test_commands_stay_in_their_folder(folder: Folder) -> None:
         assert str(folder.file) in other.run("up", succeeds=False)
         for command in (*COMMANDS, "shadow hold hold.py", "bot push hold.py", "upgrade"):
             assert "hold can trade" not in other.run(command, succeeds=False)
+        for command in ("logs", "down", "reset --yes"):
+            assert "hold" not in other.run(command)
         assert not list(folder.path.rglob("kill.d/*"))
         assert not json.loads(folder.run("status --json"))["restrictions"]
 

@@ -8,7 +8,7 @@ import io.lockstep.codecs.outbox.EnvironmentChangedDecoder;
 import io.lockstep.codecs.outbox.MarketOriginChangedDecoder;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
 import io.lockstep.codecs.outbox.TradingStateChangedDecoder;
-import io.lockstep.process.logging.Transition;
+import io.lockstep.process.Transition;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;

@@ -5,7 +5,7 @@ import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.gatewayegress.outbox.VenueShard;
 import io.lockstep.gatewayegress.risk.KillFiles;
 import io.lockstep.gatewayegress.venue.VenueSession;
-import io.lockstep.process.logging.Transition;
+import io.lockstep.process.Transition;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.order.NotSentCause;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
 package io.lockstep.process;
 
-import io.lockstep.process.logging.WaitLog;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.BackoffIdleStrategy;

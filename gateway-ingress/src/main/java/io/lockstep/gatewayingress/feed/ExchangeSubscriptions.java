@@ -5,7 +5,7 @@ import io.lockstep.codecs.log.Venue;
 import io.lockstep.codecs.venue.Exchange;
 import io.lockstep.codecs.venue.VenueRegistry;
 import io.lockstep.gatewayingress.feed.FeedProcessStatus.Unserved;
-import io.lockstep.process.logging.WaitLog;
+import io.lockstep.process.WaitLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.lockstep.gatewayegress.venue.protocol;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Use;
 import io.lockstep.gatewayegress.venue.protocol.RequestBudget.Verdict;
 import io.lockstep.gatewayegress.venue.protocol.VenueWire.RestAnswer;
-import io.lockstep.process.logging.WaitLog;
+import io.lockstep.process.WaitLog;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -12,7 +12,7 @@ import io.aeron.security.AuthenticationException;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.ErrorLines;
 import io.lockstep.process.ProcessClock;
-import io.lockstep.process.logging.Transition;
+import io.lockstep.process.Transition;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;

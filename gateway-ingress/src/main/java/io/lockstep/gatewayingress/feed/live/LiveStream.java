@@ -1,7 +1,7 @@
 package io.lockstep.gatewayingress.feed.live;
 
 import io.lockstep.process.ProcessClock;
-import io.lockstep.process.logging.Transition;
+import io.lockstep.process.Transition;
 import io.lockstep.process.net.Failure;
 import io.lockstep.process.net.Mailbox;
 import io.lockstep.process.net.VenueBodies;

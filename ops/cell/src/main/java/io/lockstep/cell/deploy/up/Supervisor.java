@@ -1,11 +1,11 @@
 package io.lockstep.cell.deploy.up;
 
 import io.lockstep.edge.view.FillLog;
+import io.lockstep.process.Transition;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.Mode;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.logging.Transition;
 import io.lockstep.process.supervision.LogFile;
 import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;

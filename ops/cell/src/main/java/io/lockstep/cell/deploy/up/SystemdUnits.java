@@ -3,11 +3,11 @@ package io.lockstep.cell.deploy.up;
 import io.lockstep.cell.deploy.Logout;
 import io.lockstep.cell.deploy.Shell;
 import io.lockstep.cell.deploy.tunnel.LocalTunnel;
+import io.lockstep.process.Transition;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.logging.Transition;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -100,15 +100,19 @@ public final class SystemdUnits {
                 .distinct()
                 .filter(name -> Files.exists(directory.resolve(name)))
                 .toList();
+        final String ownFolder = "WorkingDirectory="
+                + new Launcher(deployment).workingDirectory().toString().replace("%", "%%") + "\n";
+        boolean namesFile = false;
         for (final String name : names) {
-            if (Files.isReadable(directory.resolve(name))
-                    && Files.readString(directory.resolve(name))
-                            .contains(commandLine(
-                                    List.of("--config", deployment.file().toString())))) {
-                return names;
+            final String text =
+                    Files.isReadable(directory.resolve(name)) ? Files.readString(directory.resolve(name)) : "";
+            if (text.contains("WorkingDirectory=/") && !text.contains(ownFolder)) {
+                return List.of(); // another folder's cell has taken over the names
             }
+            namesFile |= text.contains(
+                    commandLine(List.of("--config", deployment.file().toString())));
         }
-        return List.of();
+        return namesFile ? names : List.of();
     }
 
     /** Whether systemd runs the deployment, or has run it since the last {@code up}. */

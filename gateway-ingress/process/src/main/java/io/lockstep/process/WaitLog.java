@@ -1,4 +1,4 @@
-package io.lockstep.process.logging;
+package io.lockstep.process;
 
 import org.slf4j.Logger;
 

@@ -1,4 +1,4 @@
-package io.lockstep.process.logging;
+package io.lockstep.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

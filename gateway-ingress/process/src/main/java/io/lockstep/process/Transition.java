@@ -1,4 +1,4 @@
-package io.lockstep.process.logging;
+package io.lockstep.process;
 
 import java.io.File;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,7 @@ public final class Transition {
     private Transition() {}
 
     /** Starts the period, by initialising this class. */
-    static void begin() {}
+    public static void begin() {}
 
     /** Whether this is the first minute of a supervised process. */
     public static boolean isStarting() {
