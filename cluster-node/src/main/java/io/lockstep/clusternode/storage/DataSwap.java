@@ -1,6 +1,7 @@
 package io.lockstep.clusternode.storage;
 
 import io.lockstep.codecs.DurableFiles;
+import io.lockstep.process.status.AnnouncedRestarts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,9 @@ public final class DataSwap implements AutoCloseable {
     }
 
     private static boolean isData(String name) {
-        return !Set.of("lock", "lost+found", PREPARED, UNDER_WAY).contains(name) && !name.startsWith(KEPT);
+        return !Set.of("lock", "lost+found", PREPARED, UNDER_WAY).contains(name)
+                && !name.startsWith(KEPT)
+                && !name.startsWith(AnnouncedRestarts.MARKER_PREFIX);
     }
 
     /** Where the new data is to be made; it does not exist yet. */

@@ -202,4 +202,15 @@ final class TradingMetricsTest {
         metrics.serve(engine.state());
         assertThat(metrics.status()).isEmpty();
     }
+
+    @Test
+    void shouldWarnWhileTheEngineIsAhead() {
+        engine.advance(60 * TestEngine.SECOND_NS);
+        assertThat(TradingStatus.of(engine.state()).warnings()).isEmpty();
+        engine.advance(-60 * TestEngine.SECOND_NS);
+        assertThat(TradingStatus.of(engine.state()).warnings())
+                .singleElement()
+                .asString()
+                .contains("The lead is 60 s");
+    }
 }

@@ -79,7 +79,11 @@ final class LogAlertSource implements AlertSource {
     private void pollStatus() {
         try {
             final List<GatewayStatus> statuses = gateways.poll();
-            disconnectedAccounts = disconnectedAccounts(statuses);
+            final Set<Integer> disconnected = disconnectedAccounts(statuses);
+            if (!disconnectedAccounts.containsAll(disconnected)) {
+                restarts.refresh();
+            }
+            disconnectedAccounts = disconnected;
             accounts.update(statuses);
             peers = instances.poll();
         } catch (InterruptedException e) {

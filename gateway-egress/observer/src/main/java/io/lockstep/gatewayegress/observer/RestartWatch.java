@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Reads the members' {@link AnnouncedRestarts} at the start, and then only during an outage. The alert's delay leaves time for the
@@ -28,24 +29,30 @@ public final class RestartWatch implements PlannedOutages, AutoCloseable {
             Topic.UNPROTECTED_POSITION, List.of(ProcessKind.VENUE, ProcessKind.GATEWAY, ProcessKind.FEED),
             Topic.BOT_DOWN, List.of(ProcessKind.RUNNER));
 
-    private final ClusterAddress cluster;
-    private final StatusClient http = new StatusClient(Duration.ofSeconds(3));
+    private final List<HostPort> members;
+    private final StatusClient http = new StatusClient(Duration.ofSeconds(2));
     private final Map<HostPort, AnnouncedRestarts> byMember = new ConcurrentHashMap<>();
     private volatile long requestedNs;
 
     public RestartWatch(ClusterAddress cluster) {
-        this.cluster = cluster;
+        members = IntStream.range(0, cluster.members().size())
+                .mapToObj(id -> HostPort.parse("members", cluster.status(id)))
+                .toList();
         request();
     }
 
     private void request() {
         requestedNs = System.nanoTime();
-        for (int id = 0; id < cluster.members().size(); id++) {
-            final HostPort member = HostPort.parse("members", cluster.status(id));
-            Thread.startVirtualThread(() -> http.page(member, AnnouncedRestarts.ROUTE)
-                    .flatMap(json -> StatusJson.read(json, AnnouncedRestarts.class))
-                    .ifPresent(restarts -> byMember.put(member, restarts)));
-        }
+        Thread.startVirtualThread(this::refresh);
+    }
+
+    /** Waits for the responses. A reader that is behind the log needs this, because it passes an alert's delay in an instant. */
+    public void refresh() {
+        StatusClient.concurrently(
+                members,
+                member -> http.page(member, AnnouncedRestarts.ROUTE)
+                        .flatMap(json -> StatusJson.read(json, AnnouncedRestarts.class))
+                        .map(restarts -> byMember.put(member, restarts)));
     }
 
     @Override

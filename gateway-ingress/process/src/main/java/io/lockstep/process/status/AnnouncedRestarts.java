@@ -14,13 +14,14 @@ import java.util.TreeMap;
  */
 public record AnnouncedRestarts(Map<String, Long> epochMs) {
     public static final String ROUTE = "/restarts";
+    public static final String MARKER_PREFIX = "restarted-";
 
     public AnnouncedRestarts {
         epochMs = Map.copyOf(epochMs);
     }
 
     public static Path marker(Path memberDir, ProcessKind kind) {
-        return memberDir.resolve("restarted-" + kind.label());
+        return memberDir.resolve(MARKER_PREFIX + kind.label());
     }
 
     public static AnnouncedRestarts read(Path memberDir) {

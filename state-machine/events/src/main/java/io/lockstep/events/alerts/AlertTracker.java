@@ -23,7 +23,7 @@ final class AlertTracker {
     /** A planned restart explains an outage for this long. */
     private static final Duration RESTART_GRACE = Duration.ofMinutes(2);
 
-    /** An outage that begins later after a restart has another cause. */
+    /** An outage that begins further from a restart has another cause. It can seem to precede it while a notifier is behind the log. */
     private static final Duration RESTART_ONSET = Duration.ofMinutes(1);
 
     private final Duration delay;
@@ -85,7 +85,7 @@ final class AlertTracker {
     private boolean isPlanned(Topic topic, Instant since, Instant now) {
         return now.isBefore(since.plus(RESTART_GRACE))
                 && planned.startsOf(topic).stream()
-                        .anyMatch(start -> !now.isBefore(start) && since.isBefore(start.plus(RESTART_ONSET)));
+                        .anyMatch(start -> Duration.between(start, since).abs().compareTo(RESTART_ONSET) < 0);
     }
 
     /** Its title differs, so the original fires if the outage lasts. */

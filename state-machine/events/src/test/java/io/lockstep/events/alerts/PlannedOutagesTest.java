@@ -14,24 +14,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PlannedOutagesTest {
     private static final Alert OUTAGE = new Alert(Topic.VENUE_DOWN, "0", Severity.CRITICAL, List.of(), "Down", "");
 
-    /** All times are seconds. */
+    /** All times are seconds. The lag is that of the reader of the log. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0        | 1  | 30  | 11 FIRING WARNING, 40 RESOLVED WARNING
-            3        | 1  | 30  | 11 FIRING WARNING, 40 RESOLVED WARNING
-            0        | 1  | 200 | 11 FIRING WARNING, 121 FIRING CRITICAL, 210 RESOLVED CRITICAL
-            0 60 120 | 1  | 200 | 11 FIRING WARNING, 121 FIRING CRITICAL, 210 RESOLVED CRITICAL
-            20       | 1  | 30  | 11 FIRING CRITICAL, 40 RESOLVED CRITICAL
-            0        | 60 | 90  | 70 FIRING CRITICAL, 100 RESOLVED CRITICAL
+            0        | 1  | 30  | 0  | 11 FIRING WARNING, 40 RESOLVED WARNING
+            3        | 1  | 30  | 0  | 11 FIRING WARNING, 40 RESOLVED WARNING
+            0        | 1  | 200 | 0  | 11 FIRING WARNING, 121 FIRING CRITICAL, 210 RESOLVED CRITICAL
+            0 60 120 | 1  | 200 | 0  | 11 FIRING WARNING, 121 FIRING CRITICAL, 210 RESOLVED CRITICAL
+            20       | 1  | 30  | 0  | 11 FIRING CRITICAL, 40 RESOLVED CRITICAL
+            20       | 1  | 30  | 20 | 11 FIRING WARNING, 40 RESOLVED WARNING
+            0        | 60 | 90  | 0  | 70 FIRING CRITICAL, 100 RESOLVED CRITICAL
             """)
-    void shouldExcuseOnlyAShortOutageThatFollowsARestart(String restarts, int from, int to, String expected) {
+    void shouldExcuseOnlyAShortOutageThatFollowsARestart(String restarts, int from, int to, long lag, String expected) {
         final AlertTracker tracker = new AlertTracker(Duration.ofSeconds(10), MonitorState.startingAt(Instant.EPOCH));
-        tracker.setPlanned(_ -> Stream.of(restarts.split(" "))
-                .map(Long::valueOf)
-                .map(Instant::ofEpochSecond)
-                .toList());
+
         final List<Notification> sent = new ArrayList<>();
         for (int second = from; second < 300; second++) {
+            final long realSecond = second + lag;
+            tracker.setPlanned(_ -> Stream.of(restarts.split(" "))
+                    .map(Long::valueOf)
+                    .filter(start -> start <= realSecond)
+                    .map(Instant::ofEpochSecond)
+                    .toList());
             tracker.update(Instant.ofEpochSecond(second), second < to ? List.of(OUTAGE) : List.of(), Map.of(), sent);
         }
         assertThat(sent)

@@ -6,7 +6,6 @@ import io.lockstep.cell.deploy.DeploymentCommand;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.statemachine.headline.Headline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -88,10 +87,7 @@ public final class StatusMain extends DeploymentCommand {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
                 status = CellStatus.query(cell, client);
             }
-            // A bot may have started since the last query.
-            return readyPolls > 0 && status.headline().strategies().stream().anyMatch(Headline.Line::awaitsBot)
-                    ? CellStatus.query(cell, client)
-                    : status;
+            return status;
         }
     }
 
@@ -100,7 +96,10 @@ public final class StatusMain extends DeploymentCommand {
             return false;
         }
         final StartProgress progress = StartProgress.query(cell, client, status);
-        return !progress.isKnown()
+        final boolean isOutdated = status.headline().strategies().stream()
+                .anyMatch(line -> line.awaitsBot() && progress.able().contains(line.name()));
+        return isOutdated
+                || !progress.isKnown()
                 || !progress.starting().isEmpty()
                 || (readyPolls < POLLS_FOR_FIRST_BOT
                         && status.headline().strategies().isEmpty()
