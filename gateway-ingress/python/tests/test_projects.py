@@ -89,13 +89,14 @@ def await_fill(venue: Path) -> None:
 
 def test_commands_stay_in_their_folder(folder: Folder) -> None:
     other, base = Folder("other"), reserve_ports()
+    shift = reserve_ports() - base
     for each in (folder, other):
         each.run(f"init --bot hold.py --synthetic --base-port={base}")
     with folder.start("up"):
         await_fill(folder.path / "data/paper/venue")
         assert str(folder.file) in other.run("up", succeeds=False)
         for command in (*COMMANDS, "shadow hold hold.py", "bot push hold.py", "upgrade"):
-            assert "hold can trade" not in other.run(command, succeeds=False)
+            assert not re.search("hold can trade|Exception|restarting", other.run(command, succeeds=False))
         for command in ("logs", "down", "reset --yes"):
             assert "hold" not in other.run(command)
         assert not list(folder.path.rglob("kill.d/*"))
@@ -108,6 +109,11 @@ def test_commands_stay_in_their_folder(folder: Folder) -> None:
         assert "unlimited" in output["command show"] and "on_start was called" in output["bot logs hold"]
         folder.file.write_text("{")
         folder.run("kill")
+
+        other.file.write_text(re.sub(r"(?<=0\.1:)\d+", lambda port: str(int(port[0]) + shift), other.file.read_text()))
+        with other.start("up"):
+            await_fill(other.path / "data/paper/venue")
+            assert "RUNNING" in other.run("bot list")
 
 
 def test_apply_names_the_edits_without_effect(folder: Folder) -> None:
@@ -161,7 +167,7 @@ def test_go_live_keeps_sizes_and_secrets(folder: Folder) -> None:
             wait_for((folder.path / "secrets/testnet/account-0.key").exists, TIMEOUT_SECONDS, 0.1)
             interrupted.send_signal(signal.SIGTERM)
             interrupted.wait(60)
-        assert folder.files() - before <= {"data/paper/.gitignore"}
+        assert folder.files() == before
 
         subprocess.run(words, cwd=folder.path, input=b"key\nsecret\n\nn\ny\ny\n", timeout=TIMEOUT_SECONDS, check=True)
         with folder.start("up"):

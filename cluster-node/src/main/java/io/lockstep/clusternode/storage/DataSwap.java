@@ -1,7 +1,7 @@
 package io.lockstep.clusternode.storage;
 
 import io.lockstep.codecs.DurableFiles;
-import io.lockstep.process.status.AnnouncedRestarts;
+import io.lockstep.process.supervision.AnnouncedRestarts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,13 @@
 package io.lockstep.gatewayingress.command;
 
 import io.lockstep.process.deployment.ConfigFiles;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Project;
+import io.lockstep.process.log.DifferentCellException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
@@ -78,6 +82,15 @@ final class Dispatch {
             err.println("lockstep command: " + e.getMessage());
             return 2;
         }
-        return task.run(new Call(cell, config, out, err));
+        try {
+            return task.run(new Call(cell, config, out, err));
+        } catch (DifferentCellException e) {
+            err.println("lockstep command: "
+                    + Optional.ofNullable(cell.deploymentFile())
+                            .map(Deployment::load)
+                            .flatMap(Project::conflict)
+                            .orElse(e.getMessage()));
+            return 1;
+        }
     }
 }

@@ -70,7 +70,11 @@ record EmergencyRecipients(
             err.println(
                     "TRADING MAY CONTINUE. Correct the command, or run it on a machine of the cell as the cell's user.");
         }
-        running.forEach(each ->
-                err.println("To stop a deployment that runs on this machine: lockstep kill --config " + each.file()));
+        running.forEach(each -> err.println("To stop a deployment that runs on this machine: lockstep kill --config "
+                + forShell(each.file().toString())));
+    }
+
+    private static String forShell(String path) {
+        return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 }

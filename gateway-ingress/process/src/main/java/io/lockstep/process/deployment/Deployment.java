@@ -313,4 +313,11 @@ public record Deployment(
         return new CellOrigin(
                 CellIdentity.format(cellIdentity), FirmFile.withoutCell(file).toString());
     }
+
+    /** Whether Python code of this kind of process runs beside a gateway with real keys, and the settings do not accept that. */
+    public boolean exposesKeysTo(ProcessKind kind) {
+        return environment() != Mode.PAPER
+                && local().stream().map(DeployedProcess::kind).toList().containsAll(List.of(ProcessKind.GATEWAY, kind))
+                && !ConfigFiles.loadPartly(kind.section(), file).getBoolean("beside-gateway");
+    }
 }

@@ -28,7 +28,7 @@ final class ExchangeKeys {
                 .orElseThrow(() ->
                         new IllegalArgumentException("deployment.secrets must be a directory, to store the key in"))
                 .resolve(mode.label());
-        GitIgnore.protect(deployment);
+        GitIgnore.protectExisting(deployment);
     }
 
     /** @return entries of {@code gateway.accounts} */

@@ -19,9 +19,19 @@ public final class GitIgnore {
 
     private GitIgnore() {}
 
-    /** A read-only directory, such as a mounted secret, must not keep a cell from starting. */
+    /** Also creates the data directory. */
     public static void protect(Deployment cell) {
-        for (final Path directory : directories(cell)) {
+        writeAll(directories(cell));
+    }
+
+    /** For a command that may yet fail, and under sudo must not leave a directory that belongs to root. */
+    public static void protectExisting(Deployment cell) {
+        writeAll(directories(cell).stream().filter(Files::isDirectory).toList());
+    }
+
+    /** A read-only directory, such as a mounted secret, must not keep a cell from starting. */
+    private static void writeAll(List<Path> directories) {
+        for (final Path directory : directories) {
             try {
                 write(Files.createDirectories(directory));
             } catch (IOException _) {

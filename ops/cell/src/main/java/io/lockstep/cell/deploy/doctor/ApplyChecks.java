@@ -6,6 +6,7 @@ import io.lockstep.gatewayingress.command.CellConfig;
 import io.lockstep.gatewayingress.command.CellValues;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.OverriddenSettings;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.deployment.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,21 @@ record ApplyChecks(Deployment deployment, Findings findings) {
             report(e, deployment.hosts().size() == 1);
         } catch (RuntimeException e) {
             report(e, true);
+        }
+    }
+
+    /** @param stopped a process that runs already, as under systemd or in a container, has passed this check */
+    void keyIsolation(ProcessKind stopped) {
+        if (stopped == ProcessKind.RUNNER && deployment.exposesKeysTo(stopped)) {
+            findings.warn(
+                    SETTINGS,
+                    "a plain up refuses to start, because the bots could read the exchange keys",
+                    "use up --systemd, or accept that with runner.beside-gateway = true");
+        } else if (stopped == ProcessKind.CALC && deployment.exposesKeysTo(stopped)) {
+            findings.fail(
+                    SETTINGS,
+                    "the Python models could read the exchange keys",
+                    "move deployment.calc to another machine, or accept that with calc.beside-gateway = true");
         }
     }
 

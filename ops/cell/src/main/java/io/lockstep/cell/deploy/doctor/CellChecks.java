@@ -236,7 +236,7 @@ final class CellChecks {
             findings.warn(
                     MISMATCH, "the processes run the versions " + versions, "finish the upgrade: lockstep upgrade");
         }
-        OutdatedProcess.unlisted().forEach(each -> findings.warn(MISMATCH, each.problem(), each.remedy()));
+        OutdatedProcess.unlisted(deployment).forEach(each -> findings.warn(MISMATCH, each.problem(), each.remedy()));
         findings.otherwiseOk(
                 MISMATCH,
                 versions.isEmpty()

@@ -5,11 +5,11 @@ import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.codecs.Principals;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.PortConflict;
+import io.lockstep.process.status.StatusClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.agrona.SystemUtil;
 
 /** Runs the checks. None of them changes anything. */
@@ -35,16 +35,7 @@ public final class Doctor {
         files.instruments();
         files.addresses();
         final List<Principals.Principal> secrets = files.secrets();
-        final List<CellChecks.Observation> observations;
-        try (ProcessProbe client = new ProcessProbe(deployment)) {
-            observations = client
-                    .forAll(process -> includesCell || process.isLocal()
-                            ? Optional.of(CellChecks.Observation.of(process, client))
-                            : Optional.<CellChecks.Observation>empty())
-                    .stream()
-                    .flatMap(Optional::stream)
-                    .toList();
-        }
+        final List<CellChecks.Observation> observations = observe(deployment, includesCell);
         final PortConflict conflict = observations.stream()
                         .anyMatch(seen ->
                                 seen.isRunning() || !seen.health().warnings().isEmpty())
@@ -74,9 +65,22 @@ public final class Doctor {
             cell.feeds();
             cell.backstops();
             files.safeDefaults();
+            observations.stream()
+                    .filter(seen -> seen.process().isLocal() && !seen.isRunning())
+                    .map(seen -> seen.process().kind())
+                    .distinct()
+                    .forEach(new ApplyChecks(deployment, findings)::keyIsolation);
             cell.consistency(secrets);
         }
         return findings;
+    }
+
+    private static List<CellChecks.Observation> observe(Deployment deployment, boolean includesCell) {
+        try (ProcessProbe client = new ProcessProbe(deployment)) {
+            return StatusClient.concurrently(
+                    includesCell ? deployment.processes() : deployment.local(),
+                    process -> CellChecks.Observation.of(process, client));
+        }
     }
 
     private static void checkEdits(Deployment deployment, boolean includesStrategies, Findings findings)

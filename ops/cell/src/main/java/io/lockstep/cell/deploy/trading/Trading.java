@@ -182,6 +182,7 @@ public record Trading(Deployment deployment, Config settings, List<ListedStrateg
         if (!exchange().isEmpty()) {
             final DerivedCell derived = DerivedCell.afterLastApply(this);
             derived.requireUnambiguousBots();
+            strategies.forEach(each -> ParameterChecks.require(each, quote()));
             CellValues.require(derived.cell(), deployment.file());
         }
     }

@@ -6,7 +6,7 @@ import io.lockstep.process.PlannedRestart;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
 import io.lockstep.process.deployment.ProcessKind;
-import io.lockstep.process.status.AnnouncedRestarts;
+import io.lockstep.process.supervision.AnnouncedRestarts;
 import io.lockstep.process.supervision.PidFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,10 @@
 package io.lockstep.cell.deploy.up;
 
+import com.typesafe.config.ConfigException;
 import io.lockstep.cli.LockstepMain;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Project;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +25,8 @@ public record OutdatedProcess(long pid, String command) {
     private static final Pattern UNLISTED =
             Pattern.compile("(up|rejoin|bot run|bot runner|calc|shadow|top|record)( .*)?");
 
+    private static final Pattern CONFIG = Pattern.compile("(?m)^(?:-Dlockstep[.]config=|--config[=\n])(.+)");
+
     /** Those that no other process of Lockstep supervises. */
     public static List<OutdatedProcess> unlisted() {
         return ProcessHandle.allProcesses()
@@ -31,6 +36,30 @@ public record OutdatedProcess(long pid, String command) {
                 .flatMap(process -> of(process).stream())
                 .filter(each -> UNLISTED.matcher(each.command).matches())
                 .toList();
+    }
+
+    /** Without those that were started with another cell's deployment file. */
+    public static List<OutdatedProcess> unlisted(Deployment cell) {
+        return unlisted().stream()
+                .filter(each -> ProcessHandle.of(each.pid)
+                        .filter(process ->
+                                isForeign(read(process, "cmdline"), Path.of("/proc/" + each.pid + "/cwd"), cell))
+                        .isEmpty())
+                .toList();
+    }
+
+    static boolean isForeign(List<String> arguments, Path workingDirectory, Deployment cell) {
+        try {
+            return CONFIG.matcher(String.join("\n", arguments))
+                    .results()
+                    .reduce((_, last) -> last)
+                    .flatMap(option -> Project.find(workingDirectory.resolve(option.group(1))))
+                    .filter(project -> project.cells().stream()
+                            .allMatch(each -> each.origin().isForeignTo(cell.origin())))
+                    .isPresent();
+        } catch (ConfigException | IllegalArgumentException _) {
+            return false;
+        }
     }
 
     static Optional<OutdatedProcess> of(ProcessHandle process) {

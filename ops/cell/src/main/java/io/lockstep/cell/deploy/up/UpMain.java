@@ -117,7 +117,7 @@ public final class UpMain extends DeploymentCommand {
                                     .toList()
                             + ", and none of these is an address of this machine");
         }
-        cells.forEach(GitIgnore::protect);
+        cells.forEach(GitIgnore::protectExisting);
         KnownProjects.remember(cells.getFirst());
         for (final Deployment cell : cells) {
             requireStartable(cell);
@@ -132,6 +132,7 @@ public final class UpMain extends DeploymentCommand {
         }
         final List<Launcher> launchers = cells.stream().map(Launcher::new).toList();
         cells.forEach(this::announce);
+        cells.forEach(GitIgnore::protect);
         final ModeWatch watch = new ModeWatch(cells.getFirst());
         return usesSystemd ? install(launchers) : supervise(launchers, watch);
     }
@@ -184,17 +185,11 @@ public final class UpMain extends DeploymentCommand {
 
     private void announce(Deployment cell) {
         final Mode mode = cell.environment();
-        final boolean sharesKeys = mode != Mode.PAPER
-                && !usesSystemd
-                && !separateRunner.isSet()
-                && isBesideGateway(cell, ProcessKind.RUNNER);
-        if (sharesKeys && !ConfigFiles.loadPartly("runner", cell.file()).getBoolean("beside-gateway")) {
+        if (!usesSystemd && !separateRunner.isSet() && cell.exposesKeysTo(ProcessKind.RUNNER)) {
             throw new IllegalArgumentException(
                     "the bots would run as this user, and could read the exchange keys. Use up --systemd, or accept that with runner.beside-gateway = true");
         }
-        if (mode != Mode.PAPER
-                && isBesideGateway(cell, ProcessKind.CALC)
-                && !ConfigFiles.loadPartly("calc", cell.file()).getBoolean("beside-gateway")) {
+        if (cell.exposesKeysTo(ProcessKind.CALC)) {
             throw new IllegalArgumentException(
                     "the Python models would run as the gateway's user, and could read the exchange keys. Move deployment.calc to another machine, or accept that with calc.beside-gateway = true");
         }
@@ -204,13 +199,6 @@ public final class UpMain extends DeploymentCommand {
         if (cell.mode() != null && !usesSystemd && !separateRunner.isSet()) {
             print("to keep it running after a logout or reboot: " + SystemdUnits.INSTALL_COMMAND);
         }
-    }
-
-    private static boolean isBesideGateway(Deployment cell, ProcessKind kind) {
-        return cell.local().stream()
-                .map(DeployedProcess::kind)
-                .toList()
-                .containsAll(List.of(ProcessKind.GATEWAY, kind));
     }
 
     private int install(List<Launcher> launchers) throws IOException {

@@ -17,6 +17,7 @@ import io.lockstep.codecs.FileErrors;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Project;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,9 +110,10 @@ public final class UpgradeMain extends DeploymentCommand {
             throw new IllegalArgumentException("--release, --namespace and --context apply only with --kubernetes");
         }
         if (restartsOnlyUnlisted) {
-            return finish(restartUnlisted(shell), OutdatedProcess.unlisted());
+            return finish(restartUnlisted(shell, OutdatedProcess.unlisted()), OutdatedProcess.unlisted());
         }
         final Deployment deployment = deployment();
+        Project.requireOwnPorts(deployment);
         final Findings findings = Doctor.settings(deployment);
         if (findings.hasFailure()) {
             findings.print(Findings.Level.FAIL, this::print);
@@ -121,7 +123,7 @@ public final class UpgradeMain extends DeploymentCommand {
             final Machines machines = new Machines(deployment, client, shell, restartCommand, restartsAll);
             final StartProgress before = StartProgress.query(deployment, client, CellStatus.query(deployment, client));
             announceSuspendedStops(deployment, machines);
-            final int count = upgrade(machines) + restartUnlisted(shell);
+            final int count = upgrade(machines) + restartUnlisted(shell, OutdatedProcess.unlisted(deployment));
             if (!isDryRun) {
                 restartUnlistedElsewhere(deployment, shell);
                 machines.versionWarnings().forEach(this::print);
@@ -129,7 +131,7 @@ public final class UpgradeMain extends DeploymentCommand {
                     awaitStrategies(deployment, client, before);
                 }
             }
-            return finish(count, OutdatedProcess.unlisted());
+            return finish(count, OutdatedProcess.unlisted(deployment));
         }
     }
 
@@ -189,11 +191,10 @@ public final class UpgradeMain extends DeploymentCommand {
     }
 
     /** A process that cannot be restarted, but still runs, is only reported. */
-    private int restartUnlisted(Shell shell) throws IOException {
+    private int restartUnlisted(Shell shell, List<OutdatedProcess> outdated) throws IOException {
         int count = 0;
-        for (final OutdatedProcess each : OutdatedProcess.unlisted().stream()
-                .filter(OutdatedProcess::isRestartable)
-                .toList()) {
+        for (final OutdatedProcess each :
+                outdated.stream().filter(OutdatedProcess::isRestartable).toList()) {
             final String name = "process " + each.pid() + " (lockstep " + each.command() + ")";
             print((isDryRun ? "would restart " : "restarting ") + name);
             try {

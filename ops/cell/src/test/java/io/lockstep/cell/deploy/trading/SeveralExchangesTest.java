@@ -85,6 +85,7 @@ final class SeveralExchangesTest {
         assertThat(section("venue").getString("exchanges.okx.source")).isEqualTo("okx:http://127.0.0.1:9");
         assertThat(section("venue").getStringList("exchanges.okx.symbols"))
                 .containsExactly("usdm:BTCUSDT", "usdm:ETHUSDT");
+        Trading.load(file()).requireApplicable();
         assertThat(Doctor.settings(Deployment.load(file())).hasFailure()).isFalse();
         assertThat(gaps()).isEqualTo("[]");
         append("deployment.mode = testnet");

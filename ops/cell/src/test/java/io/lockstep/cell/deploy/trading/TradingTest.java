@@ -9,6 +9,7 @@ import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cell.deploy.GoLiveMain;
 import io.lockstep.cell.deploy.InitMain;
 import io.lockstep.cell.deploy.doctor.Doctor;
+import io.lockstep.cell.deploy.doctor.DoctorMain;
 import io.lockstep.codecs.FreePorts;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.log.Venue;
@@ -293,5 +294,19 @@ final class TradingTest {
         assertThat(settle("9000", "idle=50")).contains("could be lost without a halt");
         append("trading.strategies.m { kind = momentum, stake = 500, pairs = [\"ETH/USDT\"] }");
         assertThatThrownBy(() -> settle("520")).hasMessageContaining("idle and m would use 550 USDT");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            limits.max-order-notional = "100 EUR"      | must be an amount in USDT
+            strategies.idle.parameters.typo = 1        | idle has no parameter typo
+            strategies.idle.parameters.capital = "1,0" | the capital of idle must be
+            strategies.idle.jar = none.jar             | none.jar
+            strategies.m.parameters.cooldownNs = soon  | cooldownNs of m must be a duration
+            """)
+    void shouldFindWithoutACellWhatApplyWouldReject(String line, String message) throws IOException {
+        init("--pairs=BTC/USDT --base-port=" + FreePorts.findForCells(1)).expect(0);
+        append("trading.strategies.m { kind = momentum, stake = 500, pairs = [\"okx:ETH/USDT\"] }\ntrading." + line);
+        assertThat(Cli.run(new DoctorMain(), "--config=" + file()).expect(1)).contains(message);
     }
 }

@@ -2,12 +2,16 @@ package io.lockstep.cell.deploy.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lockstep.cell.deploy.Cli;
 import io.lockstep.cli.LockstepMain;
 import io.lockstep.codecs.Release;
+import io.lockstep.process.deployment.Deployment;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class OutdatedProcessTest {
     private static final String HOME = "/opt/lockstep";
@@ -57,5 +61,18 @@ final class OutdatedProcessTest {
                 .endsWith("systemctl", "restart", "bot@a.service");
         assertThat(UnlistedRestart.systemctl("0::/user.slice/user-1.slice/user@1.service/app.slice/bot.service\n"))
                 .containsExactly("systemctl", "--user", "restart", "bot.service");
+    }
+
+    @Test
+    void shouldRecogniseAProcessOfAnotherFolder(@TempDir Path root) throws IOException {
+        final Deployment own = Cli.init(root.resolve("own"));
+        final Path other = root.resolve("other");
+        Cli.init(other);
+        final String found = "-Dlockstep.config=lockstep.conf";
+        assertThat(OutdatedProcess.isForeign(List.of(found), other, own)).isTrue();
+        assertThat(OutdatedProcess.isForeign(
+                        List.of(found, "--config", own.file().toString()), other, own))
+                .isFalse();
+        assertThat(OutdatedProcess.isForeign(List.of(found), root, own)).isFalse();
     }
 }

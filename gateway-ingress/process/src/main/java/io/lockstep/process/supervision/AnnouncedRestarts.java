@@ -1,4 +1,4 @@
-package io.lockstep.process.status;
+package io.lockstep.process.supervision;
 
 import io.lockstep.process.ProcessClock;
 import io.lockstep.process.deployment.ProcessKind;
