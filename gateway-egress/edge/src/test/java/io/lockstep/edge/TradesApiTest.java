@@ -152,6 +152,8 @@ final class TradesApiTest {
         send("POST", "orders", "'shard': 0, 'side': 'BUY', 'quantity': 0.01");
         send("POST", "orders", "'shard': 1, 'side': 'SELL', 'quantity': 0.01");
         run(60);
+        assertThat(number(get("performance"), "/strategies/0/today"))
+                .isEqualByComparingTo(number(get("summary"), "/profit/0/profit"));
         assertThat(number(get("performance"), "/value/total").doubleValue())
                 .isCloseTo(10_000 + number(get("summary"), "/profit/0/profit").doubleValue(), within(0.001));
         assertThat(get("performance").toString().replace('"', '\''))

@@ -9,7 +9,15 @@ public record Performance(
         @Doc("Absent until a venue has reported a balance") @Nullable
         Value value,
 
-        List<Outcome> closed) {
+        List<Outcome> closed,
+        List<Profit> strategies) {
+    @Doc("A strategy's realised and unrealised PnL, after fees and funding")
+    public record Profit(
+            String strategy,
+            String asset,
+            Decimal total,
+            @Doc("Since midnight UTC") Decimal today) {}
+
     @Doc("All wallets at the mid price, plus the unrealised PnL of derivatives")
     public record Value(
             @Doc("The reporting asset, or else the first shard's settlement asset")

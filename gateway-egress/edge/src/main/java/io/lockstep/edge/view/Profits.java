@@ -3,12 +3,14 @@ package io.lockstep.edge.view;
 import io.lockstep.edge.model.DailyPnl;
 import io.lockstep.edge.model.Decimal;
 import io.lockstep.edge.model.Json;
+import io.lockstep.edge.model.Performance;
 import io.lockstep.edge.model.PnlAmounts;
 import io.lockstep.edge.model.TotalPnl;
 import io.lockstep.edge.store.HistoryStore;
 import io.lockstep.edge.store.Table;
 import io.lockstep.events.pnl.Pnl;
 import io.lockstep.events.pnl.PnlAttribution;
+import io.lockstep.events.pnl.PnlKey;
 import io.lockstep.statemachine.engine.EngineState;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -64,6 +66,25 @@ public final class Profits {
                 .thenComparing(DailyPnl::strategy)
                 .thenComparing(DailyPnl::shard));
         return rows;
+    }
+
+    List<Performance.Profit> byStrategy() {
+        final Map<String, Map<String, Long>> today = byStrategyAndAsset(attribution.totalsSince(attribution.today()));
+        final List<Performance.Profit> rows = new ArrayList<>();
+        byStrategyAndAsset(attribution.totals())
+                .forEach((strategy, assets) -> assets.forEach((asset, units) -> rows.add(new Performance.Profit(
+                        strategy,
+                        asset,
+                        Decimal.money(units),
+                        Decimal.money(today.getOrDefault(strategy, Map.of()).getOrDefault(asset, 0L))))));
+        return rows;
+    }
+
+    private static Map<String, Map<String, Long>> byStrategyAndAsset(Map<PnlKey, Pnl> rows) {
+        final Map<String, Map<String, Long>> units = new TreeMap<>();
+        rows.forEach((key, pnl) -> units.computeIfAbsent(key.strategy(), _ -> new TreeMap<>())
+                .merge(key.asset(), pnl.totalUnits(), Long::sum));
+        return units;
     }
 
     /** One row for each asset. */

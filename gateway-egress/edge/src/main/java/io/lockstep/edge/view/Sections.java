@@ -169,7 +169,8 @@ public final class Sections {
     private Performance performance(EngineState state) {
         return new Performance(
                 AccountValue.of(state).map(AccountValue::describe).orElse(null),
-                trades.totals().all());
+                trades.totals().all(),
+                profits.byStrategy());
     }
 
     public Map<String, Section<?>> byName() {

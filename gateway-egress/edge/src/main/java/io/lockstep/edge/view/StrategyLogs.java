@@ -56,7 +56,7 @@ public final class StrategyLogs implements SignalTrace {
         final Row row = row(strategyId);
         final Names names = new Names(state);
         return new StrategyDetails(
-                bot == null || bot.lease().epoch() != row.epoch
+                bot == null || areOutdated(row, bot)
                         ? List.of()
                         : row.parameters.entrySet().stream()
                                 .map(each -> new StrategyDetails.Item(each.getKey(), each.getValue()))
@@ -71,6 +71,11 @@ public final class StrategyLogs implements SignalTrace {
                                 (state.shards().find(line.shardId) == null ? "" : names.shard(line.shardId) + ": ")
                                         + ReasonText.oneLine(line.text)))
                         .toList());
+    }
+
+    /** The previous process's parameters stay until its successor has responded. */
+    private static boolean areOutdated(Row row, BotStrategy bot) {
+        return bot.lease().epoch() != row.epoch && bot.lease().sequence() > 0;
     }
 
     /** Calls no method of an exception class from a jar, because that code could change the strategy's state. */

@@ -50,6 +50,6 @@ export function CheckList({ checks }) {
     const allowed = each.allowed === 'any' ? 'no limit' : readable(each.allowed);
     const passed = 'passed' in each ? each.passed : each.isPassed;
     return html`<li class=${passed ? '' : 'down'}><span>${passed ? '✓' : '✗'} ${name}</span>
-      ${relation && each.observed && html`<small>${readable(each.observed)}, ${allowed === 'no limit' ? allowed : `${relation} ${allowed}`}</small>`}</li>`;
+      ${relation && each.observed && each.allowed !== 'yes' && html`<small>${readable(each.observed)}, ${allowed === 'no limit' ? allowed : `${relation} ${allowed}`}</small>`}</li>`;
   })}</ul>`;
 }

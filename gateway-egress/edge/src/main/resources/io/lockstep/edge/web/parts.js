@@ -130,7 +130,7 @@ export function Fills({ fills, isOneMarket = false }) {
     <tbody>${fills.map(
       (fill) => html`<tr key=${`${fill.shard}/${fill.order}/${fill.trade}`}>
         <td><a class="quiet" href="#why/${fill.order}" title="Explain order ${fill.order}">${clock(fill.time)}</a></td>
-        ${!isOneMarket && html`<td>${marketOf(fill.shard)}</td>`}<td class="wide">${accountOf(fill.shard)}</td><td><${Side} side=${fill.side} /></td>
+        ${!isOneMarket && html`<td class="wrap">${marketOf(fill.shard)}</td>`}<td class="wide">${accountOf(fill.shard)}</td><td><${Side} side=${fill.side} /></td>
         <td class="num">${inCoins(fill.quantity, fill.shard)}</td><td class="num">${exact(fill.price)}</td>
         <td class="num wide">${exact(fill.fee)} <small>${fill.feeAsset}</small></td><td class="wide dim">${sourceOf(fill.strategy)}</td>
       </tr>`,

@@ -52,5 +52,5 @@ export const readable = (text) =>
     .replace(/(?<![\w.])(\d+(?:\.\d+)?) (ppm|ppb|bp)\b/g, (_, value, unit) => withUnit(value, unit))
     .replace(/(?<![\w.])(\d{4,}) ms\b/g, (_, value) => withUnit(value, 'ms'))
     .replace(/\b([A-Z_]+)((?: (?:→|is|none\b|[01]\b))+)/g, (all, name, values) => (SWITCH_LIMITS.has(name) ? label(name) + values.replace(/none|0/g, 'off').replaceAll('1', 'on') : all))
-    .replace(/^anomaly (STRATEGY_FAULT|BOT_OFFLINE|STALE_SIGNAL) (\S+) order 0 \d+ \d+$/, (_, kind, shard) => `${label(kind)} on ${shard}`)
+    .replace(/^anomaly (STRATEGY_FAULT|BOT_OFFLINE) (\S+) order 0 \d+ \d+$/, (_, kind, shard) => `${label(kind)} on ${shard}`)
     .replace(/\b[A-Z_]+_(LOTS|UNITS|NS|PPM|PER_WINDOW|OWNERS)\b/g, (name) => label(name));

@@ -116,7 +116,9 @@ final class Dashboard {
                     [...document.querySelectorAll('.candles')].map((box) => box.querySelector('canvas')).every((canvas) =>
                       canvas?.width && canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data
                         .some((red, i, pixels) => i % 4 === 0 && Math.abs(red - pixels[i + 1]) > 50))""");
+            ask("document.querySelector('.notes').style.opacity = 0");
             page.screenshot(ROOT.resolve("ops/docs/images/dashboard-" + name + ".webp"));
+            ask("document.querySelector('.notes').style.opacity = 1");
         }
         if (!Files.exists(AXE)) {
             assertThat(System.getenv("CI")).as("check-web fetches axe-core").isNull();

@@ -7,7 +7,7 @@ import { Fetched, LogLines, Panel, State } from '../parts.js';
 import { StrategyPnl } from './results.js';
 import { Failure } from './strategy.js';
 
-export const channels = { profit: 1000 };
+export const channels = { performance: 1000 };
 
 /** @param {Api<'Bot'>} bot */
 const start = ({ name }) => command(`Start ${name}`, 'POST', `/v1/bots/${name}/start`, {});

@@ -40,8 +40,9 @@ function Row({ hedge }) {
   </tr>`;
 }
 
-export function Hedges() {
-  const hedges = cell.figures.hedges?.data ?? [];
+/** @param {{owner?: string}} props */
+export function Hedges({ owner }) {
+  const hedges = cell.figures.hedges?.data.filter((each) => !owner || each.owner === owner) ?? [];
   return hedges.length > 0 && html`<${Panel} title="Hedged positions" value=${hedges}><div class="scroll" tabindex="0"><table>
     <thead><tr><th>Strategy</th><th class="wide">Legs</th><th class="num">Position</th><th class="num">Imbalance</th>
       ${['Basis', 'Funding rate', 'Earned', 'To liquidation', 'Unhedged', 'Slippage'].map((name) => html`<th class="num wide">${name}</th>`)}</tr></thead>

@@ -4,6 +4,7 @@ import { Component, html } from '../lib.js';
 import { call, explain, note } from '../live.js';
 import { inbox, isUnread, refreshInbox } from '../notifications.js';
 import { Panel } from '../parts.js';
+import { readable } from '../units.js';
 import { NotificationPreferences } from './notification-preferences.js';
 
 export const channels = {};
@@ -18,9 +19,9 @@ function Notifications({ items = [], marksUnread = false }) {
     const isNew = marksUnread && isUnread(each);
     return html`<li key=${each.id} class=${isNew ? 'unread' : ''}>
       <span class="state ${isResolved ? 'good' : COLOURS[each.severity]}">${words((isResolved ? each.status : each.severity).toUpperCase())}</span>
-      <h3>${each.title}${isNew && html`<small>new</small>`}</h3>
+      <h3>${readable(each.title)}${isNew && html`<small>new</small>`}</h3>
       <time datetime=${each.time} title=${dateTime(each.time)}>${clock(each.time)}</time>
-      <p>${each.text}</p></li>`;
+      <p>${readable(each.text)}</p></li>`;
   })}</ol>`;
 }
 

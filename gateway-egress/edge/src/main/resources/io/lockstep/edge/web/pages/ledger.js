@@ -62,7 +62,7 @@ export function Page() {
     <${Panel} title="Balances" value=${balances} isEmpty=${balances?.length === 0} why="No balances yet." class="w6">
       <div class="scroll" tabindex="0"><table class="books">
         <thead><tr><th>Account</th><th>Asset</th><th class="num">Balance</th><th>Confirmed by exchange</th></tr></thead>
-        <tbody>${balances?.map(
+        <tbody>${balances?.toSorted((one, other) => one.account - other.account).map(
           (each) => html`<tr key=${each.account + each.asset}><td>${each.account}</td><td>${each.asset}</td>
             <td class="num">${exact(each.balance)}${sign(each.difference) !== 0 && html`<div class="down">exchange differs by ${exact(each.difference)}</div>
               ${may('risk') && html`<button class="small" onClick=${() => accept(each.account)}>Accept and resume</button>`}`}</td><td>${each.isConfirmed ? 'yes' : html`<span class="dim">no: only changes are known</span>`}</td></tr>`,
@@ -72,15 +72,15 @@ export function Page() {
     <${Earned} title="PnL by day (UTC)" by="day" rows=${rows} />
     <${Panel} title="Trial balance" value=${ledger} class="w12" isEmpty=${ledger?.accounts.length === 0} why="No postings yet."
       actions=${ledger && html`<span class="state ${isBalanced ? 'good' : 'bad'}">${isBalanced ? 'Balanced: every asset sums to 0' : 'NOT BALANCED'}</span>`}>
-      <div class="scroll tall" tabindex="0"><table class="books">
+      <div class="scroll tall" tabindex="0"><table class="books trial">
         <thead><tr><th>Ledger account</th><th>Owner</th><th>Asset</th><th class="num">Debit</th><th class="num">Credit</th></tr></thead>
         <tbody>${ledger?.accounts
           .filter((each) => sign(each.balance) !== 0)
           .map(
             (each) => html`<tr key=${each.kind + each.owner + each.asset}>
               <td title=${each.meaning}>${each.kind.toLowerCase()} <small class="wide">${each.meaning}</small></td><td>${each.owner}</td><td>${each.asset}</td>
-              <td class="num">${sign(each.balance) > 0 ? exact(each.balance) : ''}</td>
-              <td class="num">${sign(each.balance) < 0 ? exact(each.balance.slice(1)) : ''}</td></tr>`,
+              <td class="num" data-label="Debit">${sign(each.balance) > 0 ? exact(each.balance) : ''}</td>
+              <td class="num" data-label="Credit">${sign(each.balance) < 0 ? exact(each.balance.slice(1)) : ''}</td></tr>`,
           )}</tbody>
       </table></div>
     <//>

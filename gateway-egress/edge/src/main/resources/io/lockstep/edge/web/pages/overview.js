@@ -13,7 +13,7 @@ import { StrategyPnl, WinRate } from './results.js';
 import { StrategyLink } from './strategy.js';
 import { MoneyAtRisk, OpenTrades } from './trades.js';
 
-export const channels = { fills: 0, events: 0, hedges: 1000, limits: 1000, 'net-positions': 1000, performance: 1000, profit: 2000, strategies: 1000, trades: 1000 };
+export const channels = { fills: 0, events: 0, hedges: 1000, limits: 1000, 'net-positions': 1000, performance: 1000, strategies: 1000, trades: 1000 };
 
 /** @param {{profits: Api<'TotalPnl'>[]}} props */
 function Money({ profits }) {

@@ -32,7 +32,7 @@ export function Positions({ positions, limits }) {
     <tbody>${positions.map((each) => {
       const limit = tightestLimit(limits ?? [], each.shard);
       return html`<tr key=${each.shard}>
-        <td>${marketOf(each.shard)}${each.owners.some((one) => one.problem) && html`<div><strong class="state bad">Unprotected</strong></div>`}</td><td class="wide">${each.account}</td>
+        <td class="wrap">${marketOf(each.shard)}${each.owners.some((one) => one.problem) && html`<div><strong class="state bad">Unprotected</strong></div>`}</td><td class="wide">${each.account}</td>
         <td class="num" title="${each.quantity} ${each.quantityAsset}">${exact(each.coins)} <small class="wide">${each.coin}</small></td>
         ${limits && html`<td class="wide">${limit?.used ? html`<${Use} used=${limit.used} of=${limit.value} text="${label(limit.limit)}: ${limitUse(limit)}, including open orders" />
           <div><small>${Math.round(usedPercent(limit))}%</small></div>` : html`<small>${limit ? 'unknown' : 'no limit'}</small>`}</td>`}

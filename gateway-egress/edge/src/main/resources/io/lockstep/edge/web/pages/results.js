@@ -1,5 +1,4 @@
 // @ts-check
-import { sum } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
 import { Figure, Panel, Profit } from '../parts.js';
@@ -20,12 +19,10 @@ export function WinRate({ strategy }) {
   return html`<${Figure} label="Win rate" hint=${trades > 0 ? `${wins} of ${trades} closed` : 'no closed trades'}>${rate(wins, trades)}<//>`;
 }
 
-/** @param {{strategy: string, day?: string}} props without a day, of all days */
-export function StrategyPnl({ strategy, day }) {
-  const rows = (cell.figures.profit?.data ?? []).filter((row) => row.strategy === strategy && (!day || row.day === day));
-  const assets = [...new Set(rows.map((row) => row.asset))];
-  return assets.length === 0 ? '–' : assets.map((asset) => html`<div key=${asset} class="num">
-    <${Profit} value=${sum(rows.filter((row) => row.asset === asset).map((row) => row.profit))} /> <small>${asset}</small></div>`);
+/** @param {{strategy: string, period?: 'total' | 'today'}} props */
+export function StrategyPnl({ strategy, period = 'total' }) {
+  const rows = (cell.figures.performance?.data.strategies ?? []).filter((row) => row.strategy === strategy);
+  return rows.length === 0 ? '–' : rows.map((row) => html`<div key=${row.asset} class="num"><${Profit} value=${row[period]} /> <small>${row.asset}</small></div>`);
 }
 
 /** @param {{strategy: string}} props */

@@ -6,7 +6,7 @@ import { StrategyState } from '../states.js';
 import { StrategyPnl } from './results.js';
 import { Controls, Failure, isBot, Markets, Parameters, pathOf, StrategyLink, StrategyPage } from './strategy.js';
 
-export const channels = { strategies: 500, performance: 2000, profit: 1000, trades: 1000 };
+export const channels = { strategies: 500, hedges: 1000, performance: 1000, trades: 1000 };
 
 /** @param {{strategy: Api<'Strategy'>, bot?: Api<'Bot'>}} props */
 function Card({ strategy, bot }) {

@@ -6,6 +6,7 @@ import { cell, command, may } from '../live.js';
 import { Choice, Editable, Fetched, Figure, LogLines, Panel, State, Switch } from '../parts.js';
 import { StrategyState } from '../states.js';
 import { withUnit } from '../units.js';
+import { Hedges } from './hedges.js';
 import { StrategyPnl, TagResults, WinRate } from './results.js';
 import { LatestClosedTrades, OpenTrades } from './trades.js';
 
@@ -85,7 +86,7 @@ export function Failure({ details, bot }) {
 function Log({ strategy, details, bot }) {
   const choice = bot && strategy && html`<${Choice} label="log" choices=${['Output', 'Engine']} chosen=${view.log} onChoose=${(/** @type {string} */ to) => (view.log = to)} />`;
   const show = (/** @type {unknown[] | undefined} */ lines, /** @type {Problem | undefined} */ problem) => html`
-    <${Panel} title="Log" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No lines yet." class="w8" actions=${choice}><${LogLines} lines=${lines} />
+    <${Panel} title="Log" value=${lines} problem=${problem} isEmpty=${lines?.length === 0} why="No lines yet." class="w8 stretch" actions=${choice}><${LogLines} lines=${lines} />
       ${!bot && strategy && isBot(strategy) && html`<small>The cell keeps only the start of a bot's latest lines. The terminal of lockstep bot run has them all.</small>`}<//>`;
   return bot && (!strategy || view.log === 'Output') ? html`<${Fetched} path="/v1/bots/${bot.name}/logs?limit=300" every=${2000} show=${show} />` : show(details?.log, undefined);
 }
@@ -98,7 +99,7 @@ function Details({ name, strategy, details, bot }) {
     <${Failure} details=${details} bot=${bot} />
     ${obstacle && !details?.fault && html`<div class="banner care" role="status">${obstacle.text}</div>`}
     <dl class="figures">
-      <${Figure} label="PnL today" hint="since midnight UTC"><${StrategyPnl} strategy=${name} day=${cell.figures.summary?.time.slice(0, 10)} /><//>
+      <${Figure} label="PnL today" hint="since midnight UTC"><${StrategyPnl} strategy=${name} period="today" /><//>
       <${Figure} label="Total PnL" hint="after fees and funding"><${StrategyPnl} strategy=${name} /><//>
       <${WinRate} strategy=${name} />
       ${bot && html`<${Figure} label="Restarts" class=${bot.restarts > 0 ? 'bad' : ''}>${bot.restarts}
@@ -111,7 +112,7 @@ function Details({ name, strategy, details, bot }) {
           ${Boolean(details?.botParameters.length) && html`<small>To change the bot's own parameters, ${
             bot?.runner === 'all' ? 'edit lockstep.conf and run lockstep apply' : `use lockstep bot ${bot ? 'push' : 'run'} --param`}.</small>`}<//>
         ${Boolean(details?.state.length) && html`<${Panel} title="Saved state" class="card"><ul class="lines short" tabindex="0">${details?.state.map(itemRow)}</ul><//>`}
-      </div><${OpenTrades} strategy=${name} /><${TagResults} strategy=${name} /><${LatestClosedTrades} strategy=${name} />`}
+      </div><${Hedges} owner=${name} /><${OpenTrades} strategy=${name} /><${TagResults} strategy=${name} /><${LatestClosedTrades} strategy=${name} />`}
     </div>`;
 }
 

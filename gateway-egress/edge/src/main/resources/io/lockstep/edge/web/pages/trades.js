@@ -8,7 +8,7 @@ import { Steady } from '../steady.js';
 import { closedCount, WinRate } from './results.js';
 import { TradeChart } from './trade-chart.js';
 
-export const channels = { performance: 2000, trades: 1000 };
+export const channels = { hedges: 2000, performance: 2000, trades: 1000 };
 
 const PAGE_ROWS = 25;
 const PREVIEW_ROWS = 10;
@@ -58,9 +58,10 @@ const Return = ({ trade }) => html`<td class="num result">${trade.returnPercent 
   <small>${signed(trade.pnl)} ${trade.asset}</small>` : html`<${State} state="STALE" text="No prices" />`}</td>`;
 
 /** @param {{trade: Api<'OpenTrade'>}} props */
-function Stop({ trade: { stop, stopState, stopDistancePercent, problem } }) {
+function Stop({ trade: { owner, shard, stop, stopState, stopDistancePercent, problem } }) {
   if (stopState === 'NONE' || stopState === 'CANCELLED') {
-    return html`<b class="no-stop" title=${problem}>No stop</b>`;
+    const isLeg = cell.figures.hedges?.data.some((each) => each.owner === owner && [each.first.shard, each.second.shard].includes(shard));
+    return html`<b class="no-stop" title=${problem}>No stop</b>${isLeg && html`<small>hedge leg</small>`}`;
   }
   const isArmed = stopState === 'ARMED' && !isOld();
   return html`${exact(stop)}<small class=${isArmed ? '' : 'down'} title=${problem}>${
