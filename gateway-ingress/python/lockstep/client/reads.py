@@ -165,6 +165,18 @@ class Reads(Api[R]):
         """PnL over time. Options: length, limit."""
         return self._data(path("profit/{}", asset), **query)
 
+    def performance(self) -> R:
+        """The account value, each strategy's PnL, and the results of closed trades by strategy and tag."""
+        return self._data(path("performance"))
+
+    def account_value_curve(self, asset: str, **query: object) -> R:
+        """The account value over time. Options: length, which may be "all", and limit."""
+        return self._data(path("account-value/{}", asset), **query)
+
+    def strategy_details(self, strategy: Name) -> R:
+        """A strategy's log, and a bot's own parameters and state."""
+        return self._data(path("strategies/{}/details", strategy))
+
     def closing_orders(self, shard: Name) -> R:
         """The orders that `close_position` would send."""
         return self._data(path("closing-orders/{}", shard))

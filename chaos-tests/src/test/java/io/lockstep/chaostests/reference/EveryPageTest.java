@@ -170,7 +170,8 @@ final class EveryPageTest {
         tour.look("crash-bots");
         tour.expect("inbox", "It failed with .*" + error);
         tour.look("crash-inbox");
-        tour.expect("overview");
+        tour.expect("bots", "every listed\\s+[2-9]");
+        tour.expect("overview", "swing has failed \\d+ times");
         tour.look("crash-overview");
     }
 
@@ -188,6 +189,7 @@ final class EveryPageTest {
             tour.expect("overview", "Account value\\s+\\d", "Win rate\\s+\\d+%", "Hedged positions");
             tour.visitAll();
             tour.expect("strategies/" + ReferenceCell.BOT, "active\\s+1", "runner-\\d . .*running as");
+            tour.expect("strategies/" + ReferenceCell.HEDGED, "Hedged positions", "hedge leg");
             final PageTour admin = new PageTour(browser, output, "admin", "reference", trading::poll);
             admin.expect("people", "Users");
             admin.look("people");

@@ -4,7 +4,7 @@ import { amount, negated, sum } from '../format.js';
 import { html } from '../lib.js';
 import { cell } from '../live.js';
 import { inbox } from '../notifications.js';
-import { Figure, Fills, Happened, Panel, Profit, State, today } from '../parts.js';
+import { Fetched, Figure, Fills, Happened, Panel, Profit, State, today } from '../parts.js';
 import { StrategyState } from '../states.js';
 import { Steady } from '../steady.js';
 import { Hedges, NetPositions } from './hedges.js';
@@ -35,6 +35,11 @@ function Alerts() {
     ${alerts.length === 1 && html`<span>${alerts[0].text}</span>`}<a href="#inbox">All active alerts</a></div>`;
 }
 
+/** A restart resolves the alert, so a bot that keeps crashing would look healthy in between. @param {Api<'Bot'>[] | undefined} bots */
+const failingBots = (bots) => bots?.filter((each) => each.isStarted && (each.restarts > 2 || (each.failure && !each.strategyState))).map(
+  (each) => html`<div key=${each.name} class="banner care" role="status"><b>${each.name} has failed ${each.restarts === 1 ? 'once' : `${each.restarts} times`}.</b>
+    <code>${each.failure}</code><a href="#strategies/${each.name}">Its log</a></div>`);
+
 function AccountValue() {
   const value = cell.figures.performance?.data.value;
   const missing = [...(value?.unpriced ?? []), ...(value?.unconfirmed ?? []).map((id) => `account ${id}`)];
@@ -50,7 +55,7 @@ export function Page() {
   const valueAsset = cell.figures.performance?.data.value?.asset;
   const asset = summary?.profit[0]?.asset ?? valueAsset ?? 'USDT';
   return html`
-    <${Alerts} />
+    <${Alerts} /><${Fetched} path="/v1/bots" show=${failingBots} />
     <dl class="figures daily">
       <${AccountValue} />
       <${Money} profits=${summary?.profit ?? []} />
