@@ -42,7 +42,10 @@ final class QuietView {
         } else if (line.level().equals("WARN") || line.level().equals("ERROR")) {
             out.accept(time + line.level() + " " + process + ": " + line.message());
         } else if (isNews(line)) {
-            out.accept(time + line.message().replace(BOT_ERROR, ""));
+            out.accept(time
+                    + line.message()
+                            .replace(BOT_ERROR, "")
+                            .replaceFirst("^(\\S+): failed: .*", "$0. Its whole output: lockstep logs $1"));
         }
     }
 
