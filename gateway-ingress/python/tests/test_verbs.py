@@ -5,7 +5,6 @@ import os
 import pty
 import re
 import select
-import signal
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -74,7 +73,7 @@ def test_the_second_day(engine: Engine, bot: Path) -> None:
             down.expect("[y/N]")
             os.write(down.device, b"n\n")
             down.expect("nothing was stopped")
-        up.process.send_signal(signal.SIGINT)
+        up.process.terminate()  # like Ctrl-C, whose signal is ignored if the tests run in the background
         up.expect("This suspends stops")
     assert "INFO" not in up.text
 
