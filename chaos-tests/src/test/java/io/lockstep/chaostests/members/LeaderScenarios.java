@@ -100,6 +100,8 @@ final class LeaderScenarios {
 
     /** Its watchdog stops it; the others go on. */
     private static void stall(MemberCluster cluster, MemberUnderTest member) {
+        // The watchdog does not count the time in which a member waits for others.
+        cluster.await("the end of the election", () -> !member.isInElection());
         member.engineThread().hold();
         cluster.await("the watchdog of " + member, member::hasStoppedItself);
         member.stop();

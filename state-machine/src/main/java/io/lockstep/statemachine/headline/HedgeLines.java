@@ -33,7 +33,7 @@ public final class HedgeLines {
                         : ", target " + NetPosition.text(hedge.target(), hedge.coin()))
                 + ", imbalance " + NetPosition.text(hedge.imbalance(), hedge.coin())
                 + (hedge.basis() == null ? "" : ", basis " + percent(hedge.basis(), 4))
-                + ", unhedged for " + rounded(hedge.unhedgedSeconds(), 3) + " s (longest "
+                + ", unhedged for " + rounded(hedge.unhedgedSeconds(), 3) + " s in total (longest "
                 + rounded(hedge.longestUnhedgedSeconds(), 3) + " s), slippage "
                 + rounded(hedge.slippage(), 4) + " of " + rounded(hedge.hedgedValue(), 2) + " "
                 + hedge.second().asset();

@@ -1,6 +1,7 @@
 package io.lockstep.process.redundancy;
 
 import io.lockstep.process.deployment.DeployedProcess;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.redundancy.Redundancy.Cause;
 import io.lockstep.process.redundancy.Redundancy.Problem;
 import io.lockstep.process.redundancy.Redundancy.State;
@@ -20,7 +21,16 @@ final class Assessment {
     private final List<Replicas> services;
     private final Map<String, List<ProcessReport>> machines;
 
+    /** A sentence about the paper venue, which has no standby; empty without one. */
+    private final String paperVenue;
+
     Assessment(List<ProcessReport> reports) {
+        paperVenue = reports.stream()
+                .map(ProcessReport::process)
+                .filter(each -> each.kind() == ProcessKind.VENUE)
+                .map(each -> " As a dry run, it also needs the paper venue on " + each.host() + ".")
+                .findFirst()
+                .orElse("");
         services = Stream.of(Service.values())
                 .map(service -> new Replicas(service, reports))
                 .filter(each -> !each.all.isEmpty())
@@ -50,7 +60,7 @@ final class Assessment {
                     "notifier",
                     Cause.NO_NOTIFIER,
                     false,
-                    "No notifier reports a failure",
+                    "The cell has no notifier, so a failure sends no notification",
                     "Set a channel in connect.notify, and list two machines in deployment.connectors."));
         }
         final List<String> endangered = services.stream()
@@ -67,7 +77,7 @@ final class Assessment {
         return new Redundancy(
                 problems.isEmpty() ? State.REDUNDANT : State.DEGRADED,
                 "Trading survives the loss of any one machine"
-                        + (mayBeContainers ? ", if each address is a separate machine." : "."),
+                        + (mayBeContainers ? ", if each address is a separate machine." : ".") + paperVenue,
                 problems);
     }
 

@@ -1,6 +1,7 @@
 package io.lockstep.process.redundancy;
 
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.process.status.StatusClient;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ public record Redundancy(State state, String text, List<Problem> problems) {
     public static Redundancy query(Deployment deployment, StatusClient http) {
         return of(StatusClient.concurrently(
                 deployment.processes().stream()
-                        .filter(process -> Service.of(process).isPresent())
+                        .filter(process -> Service.of(process).isPresent() || process.kind() == ProcessKind.VENUE)
                         .toList(),
                 process -> ProcessReport.query(process, http)));
     }

@@ -55,7 +55,7 @@ final class RedundancyTest {
 
     @Test
     void shouldReportEachFailedProcess() {
-        expect(State.REDUNDANT);
+        assertThat(expect(State.REDUNDANT).text()).endsWith("needs the paper venue on c.");
         cell.remove("venue");
         Map.copyOf(cell).forEach((name, healthy) -> {
             final State state = name.startsWith("connect") ? State.DEGRADED : State.AT_RISK;
@@ -108,7 +108,7 @@ final class RedundancyTest {
         set("connect-2", true, NOTIFIER.replace("notify", "redis"));
         expect(State.DEGRADED, "The loss of a stops notifications");
         place(ProcessKind.CONNECT, "");
-        expect(State.DEGRADED, "No notifier reports a failure");
+        expect(State.DEGRADED, "The cell has no notifier, so a failure sends no notification");
     }
 
     @Test
