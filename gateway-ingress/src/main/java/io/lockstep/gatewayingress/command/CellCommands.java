@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -187,10 +186,11 @@ final class CellCommands {
             final List<String> plan = new CellChanges(commands, cell).plan(prune, startsStopped);
             plan.addAll(listed.changes());
             plan.forEach(line -> call.out().println("to change: " + line));
-            Stream.concat(
-                            listed.warnings().stream(),
-                            file == null || ifNew ? Stream.empty() : UnappliedEdits.of(Deployment.load(file)).stream())
-                    .forEach(line -> call.out().println("warning: " + line));
+            listed.notes().forEach(line -> call.out().println("note: " + line));
+            if (file != null && !ifNew) {
+                UnappliedEdits.of(Deployment.load(file))
+                        .forEach(line -> call.out().println("warning: " + line));
+            }
             call.out().flush();
             if (isDryRun) {
                 warn(call, Coverage::gaps);

@@ -28,7 +28,7 @@ public interface ListedStrategies {
         List<String> changes();
 
         /** What the changes will not achieve. */
-        default List<String> warnings() {
+        default List<String> notes() {
             return List.of();
         }
 

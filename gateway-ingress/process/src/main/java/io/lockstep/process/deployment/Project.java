@@ -32,7 +32,11 @@ public record Project(Path file) {
 
     public static Project require(@Nullable Path given) {
         final Path found = settingsFile(given);
-        if (found == null) {
+        if (found == null && defaultFile() != null) {
+            throw new IllegalArgumentException(
+                    defaultFile()
+                            + " has no section deployment, so there is no deployment file. Move it away and run lockstep init, or name one with --config FILE");
+        } else if (found == null) {
             throw new IllegalArgumentException("there is no deployment file. Create lockstep.conf with lockstep init,"
                     + " or name one with --config FILE or LOCKSTEP_CONFIG");
         }

@@ -29,7 +29,7 @@ final class BotChanges {
     private final List<Change> changes = new ArrayList<>();
     private final List<byte[]> packages = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final Set<String> running = new HashSet<>();
 
     BotChanges(
@@ -77,13 +77,13 @@ final class BotChanges {
             if (known != null && known.isStarted() && (strategy == null || !strategy.isStopped())) {
                 running.add(bot.name());
                 if (strategy != null && bot.code().content().defines("on_start")) {
-                    warnings.add(
+                    notes.add(
                             ("%1$s continues without a call of on_start, so what it sets there, such as the leverage, stays as it is."
                                             + " To call it: lockstep bot stop %1$s --wait && lockstep bot start %1$s")
                                     .formatted(bot.name()));
                 }
             } else if (known != null && !startsStopped) {
-                warnings.add(bot.name() + " is stopped, so its new version runs only after lockstep apply --start");
+                notes.add(bot.name() + " is stopped, so its new version runs only after lockstep apply --start");
             }
             if (strategy != null && new BotRegistry(commands).hasPosition(strategy)) {
                 lines.addAll(commands.desk()
@@ -101,8 +101,8 @@ final class BotChanges {
         return lines;
     }
 
-    List<String> warnings() {
-        return warnings;
+    List<String> notes() {
+        return notes;
     }
 
     int started() {

@@ -100,8 +100,8 @@ final class TradingPlan implements ListedStrategies.Plan {
     }
 
     @Override
-    public List<String> warnings() {
-        return bots.warnings();
+    public List<String> notes() {
+        return bots.notes();
     }
 
     @Override
