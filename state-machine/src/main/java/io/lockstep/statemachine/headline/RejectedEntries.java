@@ -24,6 +24,9 @@ public record RejectedEntries(String strategy, List<String> shards, RejectReason
     private static final long MAX_AGE_NS = TimeUnit.DAYS.toNanos(2);
     private static final int MIN_COUNT = 3;
 
+    /** A taker beside the cell's own market maker meets its quotes now and then. */
+    private static final long MIN_SELF_TRADE_NS = TimeUnit.MINUTES.toNanos(5);
+
     /** A wrong size recurs with each signal, and signals can be days apart, so the first rejection is reported. */
     private static final Set<RejectReason> WRONG_SIZES =
             Set.of(RejectReason.NOTIONAL_ABOVE_MAXIMUM, RejectReason.QUANTITY_ABOVE_MAXIMUM);
@@ -42,6 +45,7 @@ public record RejectedEntries(String strategy, List<String> shards, RejectReason
         final Map<RejectReason, List<Integer>> legs = IntStream.range(0, all.legs())
                 .filter(leg -> all.count(leg) > 0 && state.clock().nowNs() - all.latestNs(leg) < MAX_AGE_NS)
                 .filter(leg -> all.count(leg) >= MIN_COUNT || WRONG_SIZES.contains(all.reason(leg)))
+                .filter(leg -> all.reason(leg) != RejectReason.SELF_TRADE || all.durationNs(leg) >= MIN_SELF_TRADE_NS)
                 .boxed()
                 .collect(Collectors.groupingBy(all::reason, TreeMap::new, Collectors.toList()));
         return legs.entrySet().stream()

@@ -13,6 +13,7 @@ public final class EntryRejections {
     private final int strategyId;
     private final Slots<Shard> shards;
     private final long[] counts;
+    private final long[] firstNs;
     private final long[] latestNs;
     private final RejectReason[] reasons;
     private int rejectedLegs;
@@ -21,6 +22,7 @@ public final class EntryRejections {
         this.strategyId = strategyId;
         this.shards = shards;
         counts = new long[shards.end()];
+        firstNs = new long[shards.end()];
         latestNs = new long[shards.end()];
         reasons = new RejectReason[shards.end()];
     }
@@ -96,6 +98,7 @@ public final class EntryRejections {
         for (int leg = 0; leg < legs(); leg++) {
             if (shards.get(leg) == shard) {
                 rejectedLegs += counts[leg] == 0 ? 1 : 0;
+                firstNs[leg] = counts[leg] == 0 ? nowNs : firstNs[leg];
                 counts[leg]++;
                 reasons[leg] = reason;
                 latestNs[leg] = nowNs;
@@ -126,6 +129,11 @@ public final class EntryRejections {
     /** Of the latest rejection, if there is one. {@link RejectReason#NONE} stands for the venue's own reason. */
     public RejectReason reason(int leg) {
         return reasons[leg];
+    }
+
+    /** From the first rejection to the latest. */
+    public long durationNs(int leg) {
+        return latestNs[leg] - firstNs[leg];
     }
 
     public long latestNs(int leg) {

@@ -1,8 +1,8 @@
 package io.lockstep.cell.deploy.up;
 
-import com.code_intelligence.jazzer.junit.FuzzTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 
 final class LogLineFuzzTest {
