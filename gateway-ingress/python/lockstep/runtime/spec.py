@@ -52,10 +52,16 @@ _REUSABLE: tuple[str, ...] = (
     "set_leverage",
 )
 _REUSABLE += ("pair_list", "selected_symbols", "order_book", "order_book_depth", "resize", "reprice")
+# Methods that a bot calls, and that other frameworks have as settings or callbacks.
+_EXIT_METHODS = {
+    "stop_loss": "self.stop_loss(bar.symbol, 0.98 * bar.close)",
+    "take_profit": "self.take_profit(bar.symbol, 1.05 * bar.close)",
+    "trailing_stop": "self.trailing_stop(bar.symbol, 0.02)",
+}
 # Attributes of other frameworks, and what replaces them.
 _FOREIGN = {
-    "stoploss": "the method or column stop_loss",
-    "trailing_stop_positive": "the method or column trailing_stop",
+    "stoploss": f"the column stop_loss, or call {_EXIT_METHODS['stop_loss']} with the entry",
+    "trailing_stop_positive": f"the column trailing_stop, or call {_EXIT_METHODS['trailing_stop']} with the entry",
     **dict.fromkeys(("minimal_roi", "profit_targets"), "trade_rules = TradeRules(profit_targets=...)"),
     **dict.fromkeys(("max_open_trades", "max_open_positions"), "trade_rules = TradeRules(max_open_positions=...)"),
     "cooldown": "trade_rules = TradeRules(cooldown=...)",
@@ -101,6 +107,11 @@ class Spec:
     def _warn_about_unused_names(self) -> None:
         members = {name: each for cls in self.cls.__mro__ if cls is not Bot for name, each in vars(cls).items()}
         used = {name for each in members.values() if inspect.isfunction(each) for name in each.__code__.co_names}
+        for name in sorted((members.keys() & _EXIT_METHODS.keys()) - used):
+            warn(
+                f"{locate(self.cls, name)}: {name} has no effect, and hides the method of Bot: "
+                f"remove it, and call {_EXIT_METHODS[name]} with the entry"
+            )
         known = [name for name in (*_CALLBACKS, *Bot.__annotations__) if name not in members]
         for name in sorted(members.keys() - used - set(dir(Bot)) - self.params.keys()):
             if name in _FOREIGN:

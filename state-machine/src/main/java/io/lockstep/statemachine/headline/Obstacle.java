@@ -11,15 +11,13 @@ public enum Obstacle {
     BOT_STOPPED("it is stopped", "To start it: lockstep bot start %s"),
     PAUSED("it is paused", "To resume it: lockstep strategy resume %s"),
     EXITING("it is closing its positions", "To trade again afterwards: lockstep strategy start %s"),
-    FAULTED(
-            "its code has failed",
-            "Find the error in the bot's or a member's log, correct it, and start the strategy again"),
+    FAULTED("its code has failed", "lockstep logs has the error. Correct it, and run lockstep apply --start"),
     BOT_OFFLINE(
             "the bot is OFFLINE",
-            "A runner starts it within a minute; if not, read the runner's output. Without a runner, start %s with lockstep bot run"),
+            "A runner starts it within a minute; if not, see lockstep logs. Without a runner, start %s with lockstep bot run"),
     BOT_CATCHING_UP(
             "the bot is starting, or is behind the market",
-            "If this lasts, read its output: its callbacks may be too slow"),
+            "If this lasts, see lockstep logs %s: it may keep failing, or its callbacks may be too slow"),
     BOT_DRY_RUN(
             "its Freqtrade configuration has dry_run: true, so it only manages its open trades",
             "To trade real money, set it to false and run lockstep apply"),

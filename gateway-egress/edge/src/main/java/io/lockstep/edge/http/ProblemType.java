@@ -12,7 +12,9 @@ public enum ProblemType {
     MISSING_FIELD(400, "Missing field", "Add the field. GET /v1 lists the required fields of each route."),
     INVALID_VALUE(400, "Invalid value", "Correct the value and send the request again."),
     NOT_SIGNED_IN(
-            401, "Authentication required", "Sign in, or send an API key in the header Authorization: Bearer KEY."),
+            401,
+            "Authentication required",
+            "Sign in (lockstep sign-in prints a link), or send an API key in the header Authorization: Bearer KEY."),
     CODE_REQUIRED(401, "Second factor required", "Add the code from your authenticator app, or a recovery code."),
     NOT_ALLOWED(403, "Permission denied", "Ask an administrator for a role that has this right."),
     FOREIGN_PAGE(403, "Cross-origin request rejected", "Open the dashboard at the address that the edge printed."),

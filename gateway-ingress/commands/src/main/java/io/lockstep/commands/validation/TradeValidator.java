@@ -99,7 +99,9 @@ final class TradeValidator {
                 .withRemedy(
                         RejectReason.UNKNOWN_STRATEGY,
                         "Name a strategy or bot of this shard, or unassigned. A tick strategy needs behaviour level 9.")
-                .withRemedy(RejectReason.REDUCE_ONLY, "This owner has no position on the shard. Check the owner.")
+                .withRemedy(
+                        RejectReason.REDUCE_ONLY,
+                        "This owner has no position on the shard. Check the owner: lockstep status names it, in brackets.")
                 .withRemedy(
                         RejectReason.WRONG_STATE,
                         "An order is already changing this position. Wait for it, or close the whole trade.");

@@ -240,7 +240,7 @@ public final class DerivedSettings {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IllegalArgumentException(
                         "none of the members' hosts " + members
-                                + " resolves and has a route from this machine. Check the network, or set egress-host",
+                                + " resolves and has a route from this machine. Check the network, or set egress-host. A WireGuard tunnel starts with lockstep up",
                         new NotThereYetException("no DNS response or route", null));
             }
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));

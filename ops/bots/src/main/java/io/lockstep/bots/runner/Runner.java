@@ -103,7 +103,8 @@ final class Runner implements WorkLoop.Worker {
         return problem
                 + supervisor.states().stream()
                         .filter(bot -> bot.state() == BotInfo.State.BACKOFF)
-                        .map(bot -> "\n" + bot.name() + " failed (" + bot.failure() + "): see the runner's log")
+                        .map(bot ->
+                                "\n" + bot.name() + " failed (" + bot.failure() + "): see lockstep logs " + bot.name())
                         .collect(Collectors.joining());
     }
 

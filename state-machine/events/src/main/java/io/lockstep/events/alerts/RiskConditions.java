@@ -117,7 +117,7 @@ final class RiskConditions {
                                 ? "Open orders are cancelled and new orders are rejected. Positions stay open."
                                         + (stopsWork ? " Their exits still work." : " Their stops are suspended.")
                                         + positions(scope, stopsWork)
-                                : "Only orders that reduce a position are accepted.")
+                                : "Only orders that reduce a position are accepted." + positions(scope, stopsWork))
                         + (Supervision.resumesAtMidnight(state, scope)
                                 ? " Trading resumes at midnight UTC."
                                 : " \"lockstep command show\" prints the command that resumes trading."));

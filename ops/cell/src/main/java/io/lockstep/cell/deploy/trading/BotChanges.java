@@ -10,6 +10,7 @@ import io.lockstep.gatewayingress.command.OperatorConfig;
 import io.lockstep.process.log.DeployedBots;
 import io.lockstep.process.log.MemberFiles;
 import io.lockstep.process.status.StatusClient;
+import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ final class BotChanges {
                                             + " To call it: lockstep bot stop %1$s --wait && lockstep bot start %1$s")
                                     .formatted(bot.name()));
                 }
-            } else if (known != null && !startsStopped) {
+            } else if (known != null && !startsStopped && !(known.isStarted() && isFaulted(strategy))) {
                 notes.add(bot.name() + " is stopped, so its new version runs only after lockstep apply --start");
             }
             if (strategy != null && new BotRegistry(commands).hasPosition(strategy)) {
@@ -95,6 +96,11 @@ final class BotChanges {
             changes.add(new Change(DeploymentAction.START, bot.name(), ""));
             lines.add(bot.name() + ": start");
         }
+    }
+
+    /** Its runner restarts it. */
+    private static boolean isFaulted(Directory.@Nullable Strategy strategy) {
+        return strategy != null && strategy.state() == StrategyState.FAULTED;
     }
 
     List<String> lines() {

@@ -202,7 +202,7 @@ final class TradingPlan implements ListedStrategies.Plan {
             derived.write(pairLists.without(skipped));
         }
         if (deployed > 0) {
-            output.accept("deployed " + deployed + " bot(s), which the runners start now");
+            output.accept("deployed " + deployed + " bot(s)");
         }
     }
 }
