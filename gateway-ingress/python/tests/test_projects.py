@@ -41,6 +41,11 @@ COMMANDS = (
     *("archive why last fill", "archive verify", "archive wire", "archive log --type FillApplied"),
     *("bot stop hold", "halt", "close --shard 0", "kill", "resume --yes"),
 )
+# Each fails in that folder too. In the cell's own, it would run on, or stop or change the cell.
+OTHER_COMMANDS = (
+    *("shadow hold hold.py", "bot push hold.py", "bot run hold.py --offline", "strategy stop hold", "upgrade"),
+    *("process stop member-0", "process restart gateway-1", "replace --id 0", "rejoin", "shrink", "risk status"),
+)
 
 
 class Folder:
@@ -95,7 +100,7 @@ def test_commands_stay_in_their_folder(folder: Folder) -> None:
     with folder.start("up"):
         await_fill(folder.path / "data/paper/venue")
         assert str(folder.file) in other.run("up", succeeds=False)
-        for command in (*COMMANDS, "shadow hold hold.py", "bot push hold.py", "upgrade"):
+        for command in (*COMMANDS, *OTHER_COMMANDS):
             assert not re.search("hold can trade|Exception|restarting", other.run(command, succeeds=False))
         for command in ("logs", "down", "reset --yes"):
             assert "hold" not in other.run(command)

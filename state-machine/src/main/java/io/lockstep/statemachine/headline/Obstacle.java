@@ -11,7 +11,9 @@ public enum Obstacle {
     BOT_STOPPED("it is stopped", "To start it: lockstep bot start %s"),
     PAUSED("it is paused", "To resume it: lockstep strategy resume %s"),
     EXITING("it is closing its positions", "To trade again afterwards: lockstep strategy start %s"),
-    FAULTED("its code has failed", "lockstep logs has the error. Correct it, and run lockstep apply --start"),
+    FAULTED(
+            "its code has failed",
+            "lockstep logs has the error. Correct it, and run lockstep apply --start. A bot then takes some seconds to restart"),
     BOT_OFFLINE(
             "the bot is OFFLINE",
             "A runner starts it within a minute; if not, see lockstep logs. Without a runner, start %s with lockstep bot run"),

@@ -46,6 +46,10 @@ public final class NewCommand implements Callable<Integer> {
                     lockstep data sample candles
                     lockstep backtest --bot %1$s --source candles
                     lockstep demo --bot %1$s
+                    lockstep init --bot %2$s --exchange binance && lockstep up
+
+                To add it to another cell through the API:
+
                     lockstep bot push %2$s && lockstep bot start %3$s
                 """, file, folder, name).flush();
         return 0;

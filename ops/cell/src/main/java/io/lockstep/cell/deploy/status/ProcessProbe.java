@@ -113,7 +113,7 @@ public final class ProcessProbe implements AutoCloseable {
     }
 
     /** Empty if the member does not respond. The metrics stand in for a status that its release lacks, or that this one cannot read. */
-    Optional<TradingStatus> trading(DeployedProcess member) {
+    public Optional<TradingStatus> trading(DeployedProcess member) {
         return request(member, TradingStatus.ROUTE)
                 .filter(response -> response.statusCode() != HttpURLConnection.HTTP_UNAVAILABLE)
                 .flatMap(response -> StatusJson.read(response.body(), TradingStatus.class)

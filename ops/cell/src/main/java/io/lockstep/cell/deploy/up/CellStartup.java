@@ -11,6 +11,8 @@ import io.lockstep.process.deployment.ProcessKind;
 import io.lockstep.statemachine.headline.Headline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
 /** Waits until all processes are ready, gives a new paper cell its shards and strategies, and prints the status. */
 record CellStartup(Launcher launcher, UpOutput output) {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int MAX_LEADER_POLLS = 8;
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final Duration APPLY_TIMEOUT = Duration.ofMinutes(5);
 
@@ -46,7 +49,7 @@ record CellStartup(Launcher launcher, UpOutput output) {
                 if (isStopping.getAsBoolean()) {
                     return true;
                 }
-                LockSupport.parkNanos(POLL_NS);
+                awaitChange(client, status);
                 status = CellStatus.query(launcher.deployment(), client);
             }
             status.print(this::printStatus);
@@ -61,6 +64,22 @@ record CellStartup(Launcher launcher, UpOutput output) {
             }
             return true;
         }
+    }
+
+    /** Polls only the leader for a while, because the whole status would take processor time from the starting bots. */
+    private void awaitChange(ProcessProbe client, CellStatus status) {
+        final Optional<DeployedProcess> leader = launcher.deployment().all(ProcessKind.MEMBER).stream()
+                .filter(each -> each.name().equals(status.leader()))
+                .findFirst();
+        int polls = 0;
+        do {
+            LockSupport.parkNanos(POLL_NS);
+        } while (++polls < MAX_LEADER_POLLS
+                && status.ready()
+                && leader.flatMap(client::trading)
+                        .map(each -> each.headline(status.mode(), Set.of()).lines())
+                        .filter(status.headline().lines()::equals)
+                        .isPresent());
     }
 
     private boolean isNew(CellStatus status) {

@@ -6,6 +6,7 @@ import io.lockstep.cell.deploy.status.ProcessProbe;
 import io.lockstep.codecs.Release;
 import io.lockstep.process.deployment.DeployedProcess;
 import io.lockstep.process.deployment.Deployment;
+import io.lockstep.process.deployment.Project;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,9 @@ public final class ProcessMain extends DeploymentCommand {
     protected int run() throws IOException {
         final LocalProcess process = find();
         final Deployment cell = process.deployment();
+        if (!LocalProcess.isUnderUp(cell)) {
+            Project.requireOwnPorts(cell);
+        }
         if (cell.isShared(process.process())) {
             print(name + " shares a JVM, so this also applies to the other processes in it");
         }
