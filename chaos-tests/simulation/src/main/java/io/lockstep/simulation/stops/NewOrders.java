@@ -89,7 +89,12 @@ record NewOrders(CellRecord cell) {
         if (holding.isPortfolio || (role != Role.STOP && role != Role.TARGET)) {
             return;
         }
+        // A stop for the wallet can have the same trigger as the one that this order continues.
+        final boolean continuesWhole = before.filter(
+                        each -> each.walletLots == 0 && each.leavesLots == event.quantityLots())
+                .isPresent();
         if (role == Role.STOP
+                && !continuesWhole
                 && terms.parentId() == 0
                 && terms.extraLots() == 0
                 && takesOverPart(order, event.quantityLots(), view)) {
