@@ -21,6 +21,9 @@ public interface Cell {
         Cell open(long startNs, PaperCell.Settings settings, StrategyFactory strategies) throws IOException;
     }
 
+    /** Names the source of the prices that timers inside a candle meet. */
+    default void readAhead(UpcomingCandles candles) {}
+
     /** It is so late: does all that was due before. */
     void advance(long nowNs) throws IOException;
 

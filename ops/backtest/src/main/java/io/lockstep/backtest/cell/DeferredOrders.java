@@ -3,6 +3,7 @@ package io.lockstep.backtest.cell;
 import io.lockstep.codecs.outbox.OrderType;
 import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
+import io.lockstep.gatewayegress.outbox.AttemptId;
 import io.lockstep.gatewayegress.outbox.PlaceRequest;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -15,14 +16,21 @@ import io.lockstep.venue.exchange.order.OrderSide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Holds back orders that would execute at a candle price which the strategy could not have traded at: a price on the assumed path
  * within a candle, the last close during a gap, or a close that is older than a mark price or than the price of the
- * strategy's other leg.
+ * strategy's other leg. While another leg is already inside its candle, even an order that would rest waits for the close.
  */
 final class DeferredOrders {
     private static final long NO_CANDLE = 0;
+
+    @FunctionalInterface
+    interface MarketOrders {
+        /** @param side 1 for a purchase, -1 for a sale */
+        void onSent(int instrumentId, int side, long lots);
+    }
 
     private record Deferred(PlaceRequest request, Consumer<PlaceRequest> sender) {}
 
@@ -33,9 +41,21 @@ final class DeferredOrders {
     /** The first order id that is assigned during the current candle. */
     private long firstOrderId = NO_CANDLE;
 
+    private MarketOrders marketOrders = (_, _, _) -> {};
+    private boolean hasSplitCandles;
+
     DeferredOrders(EngineState engine, Slots<SimulatedInstrument> instruments) {
         this.engine = engine;
         this.instruments = instruments;
+    }
+
+    /** The listener gets the marketable orders that are sent between two parts of a candle. */
+    void listen(MarketOrders listener) {
+        marketOrders = listener;
+    }
+
+    void onSplit() {
+        hasSplitCandles = true;
     }
 
     void beginCandle() {
@@ -50,9 +70,34 @@ final class DeferredOrders {
     void send(PlaceRequest request, Consumer<PlaceRequest> sender) {
         if (mustWait(request)) {
             deferred.add(new Deferred(request, sender));
-        } else {
-            sender.accept(request);
+            return;
         }
+        final SimulatedInstrument instrument = instrument(request);
+        if (firstOrderId == NO_CANDLE && instrument.split() != null && !rests(request, instrument)) {
+            final int id = instrument.engineBook().instrument().instrumentId();
+            marketOrders.onSent(id, request.side() == Side.BUY ? 1 : -1, request.quantityLots());
+        }
+        sender.accept(request);
+    }
+
+    /** A cancellation must not overtake its order. */
+    void cancel(AttemptId id, Runnable canceller) {
+        for (int i = 0; i < deferred.size(); i++) {
+            final Deferred each = deferred.get(i);
+            if (each.request.id().equals(id)) {
+                deferred.set(i, new Deferred(each.request, each.sender.andThen(_ -> canceller.run())));
+                return;
+            }
+        }
+        canceller.run();
+    }
+
+    private SimulatedInstrument instrument(PlaceRequest request) {
+        return instrument(engine.shards().get(request.id().shardId()));
+    }
+
+    private SimulatedInstrument instrument(Shard shard) {
+        return instruments.get(shard.instrument().instrumentId());
     }
 
     /** Sends the requests that need not wait any longer. Their deadlines start again. */
@@ -84,21 +129,40 @@ final class DeferredOrders {
 
     private boolean mustWait(PlaceRequest request) {
         final Shard shard = engine.shards().get(request.id().shardId());
-        final SimulatedInstrument instrument =
-                instruments.get(shard.instrument().instrumentId());
+        final SimulatedInstrument instrument = instrument(shard);
         final SyntheticOrder order = engine.orders().find(request.id().orderId());
-        if (instrument.candleLengthNs() == 0 || order == null || rests(request, instrument)) {
+        if (instrument.candleLengthNs() == 0 || order == null) {
             return false;
         }
-        if (firstOrderId != NO_CANDLE) {
-            return !followsThePath(order);
+        final StrategySlot strategy = engine.strategies().find(order.strategyId());
+        final boolean isOnPath = firstOrderId != NO_CANDLE;
+        if (isOnPath && followsThePath(order)) {
+            return false;
+        }
+        if (hasSplitCandles && strategy != null && isBehindSplitLeg(shard, strategy.shards())) {
+            return true;
+        }
+        if (rests(request, instrument)) {
+            return false;
+        }
+        if (isOnPath || instrument.split() != null) {
+            return isOnPath;
         }
         final Book book = shard.book();
         final long pricedNs = book.updatedNs();
-        final StrategySlot strategy = engine.strategies().find(order.strategyId());
         return engine.clock().nowNs() - pricedNs >= instrument.candleLengthNs()
                 || (book.markedNs() > pricedNs && book.markTicks() != book.bidTicks())
                 || (strategy != null && hasNewerLeg(strategy.shards(), pricedNs));
+    }
+
+    /** Whether another leg has been played beyond this shard's latest price. A candle is played 1 ns before its close. */
+    private boolean isBehindSplitLeg(Shard shard, Slots<Shard> legs) {
+        if (instrument(shard).split() != null
+                || engine.clock().nowNs() - shard.book().updatedNs() <= 1) {
+            return false;
+        }
+        return IntStream.range(0, legs.end())
+                .anyMatch(i -> instrument(legs.get(i)).split() != null);
     }
 
     private static boolean hasNewerLeg(Slots<Shard> legs, long thanNs) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The prices, in the venue's ticks, at which the open orders of one instrument execute. Direction 1 is up, -1 is down. */
 final class OrderLevels {
+    /** @param side 1 for a purchase, -1 for a sale */
+    record Level(long orderId, int side, long ticks, long lots) {}
+
     private final SyntheticOrders orders;
     private final SimulatedInstrument instrument;
 
@@ -22,6 +25,10 @@ final class OrderLevels {
     /** Whether an order is a stop that reduces its shard's position. */
     static boolean isStopLoss(SyntheticOrder order) {
         return isStop(order) && reduces(order);
+    }
+
+    static boolean isFixedStopLoss(SyntheticOrder order) {
+        return isStopLoss(order) && order.terms().type() != OrderType.TRAILING_STOP;
     }
 
     private static boolean isStop(SyntheticOrder order) {
@@ -79,23 +86,26 @@ final class OrderLevels {
         return next;
     }
 
-    /** The quantity that the orders within a candle's range buy, less the quantity that they sell. */
-    long netLots(TickCandle candle) {
+    /** The quantity that limit entries and additions within a candle's range buy, less the quantity that they sell. */
+    long entryLots(TickCandle candle) {
         long lots = 0;
         for (SyntheticOrder order = first(); order != null; order = after(order)) {
-            lots += isReached(order, candle) ? order.side().sign() * order.leavesLots() : 0;
+            if (!isStop(order) && !reduces(order) && isReached(order, candle)) {
+                lots += order.side().sign() * order.leavesLots();
+            }
         }
         return lots;
     }
 
-    /** Whether a stop loss at a fixed price lies within a candle's range, in one direction. */
-    boolean reachesFixedStop(TickCandle candle, int direction) {
-        return reaches(
-                candle,
-                order -> order.isArmed()
-                        && isStopLoss(order)
-                        && order.terms().type() != OrderType.TRAILING_STOP
-                        && direction(order) == direction);
+    /** The orders within a candle's range, except stop losses, which every path is assumed to reach. */
+    List<Level> within(TickCandle candle) {
+        final List<Level> within = new ArrayList<>();
+        for (SyntheticOrder order = first(); order != null; order = after(order)) {
+            if (!isStopLoss(order) && isReached(order, candle)) {
+                within.add(new Level(order.orderId(), order.side().sign(), level(order), order.leavesLots()));
+            }
+        }
+        return within;
     }
 
     /** Whether a stop loss fires at exactly this price while a target lies within the candle's range. */
@@ -118,34 +128,28 @@ final class OrderLevels {
         return nearest;
     }
 
-    /** Of the stop entries within a candle's range, the level of the one that loses most by the close; 0 if there is none. */
-    long worstStopEntry(TickCandle candle) {
+    /**
+     * Of the stops of a kind within a candle's range, the level of the one that loses most by the close; 0 if there is none. A stop
+     * entry beyond a target does not count, because the way there would take the profit.
+     */
+    long worstStop(TickCandle candle, Predicate<SyntheticOrder> kind) {
         long worst = 0;
         long maxLoss = Long.MIN_VALUE;
         for (SyntheticOrder order = first(); order != null; order = after(order)) {
-            final long loss = direction(order) * (level(order) - candle.close());
-            if (order.isArmed() && isStop(order) && !reduces(order) && isReached(order, candle) && loss > maxLoss) {
-                worst = level(order);
-                maxLoss = loss;
+            if (order.isArmed() && isStop(order) && kind.test(order) && isReached(order, candle)) {
+                final long loss = direction(order) * (level(order) - candle.close());
+                if (loss > maxLoss && (reduces(order) || !isBeyondExit(order, candle))) {
+                    worst = level(order);
+                    maxLoss = loss;
+                }
             }
         }
         return worst;
     }
 
-    /** Whether a limit order can add to the position, and a take-profit trigger would then close the addition too. */
-    boolean mayAverageDown(TickCandle candle) {
-        return reaches(candle, order -> !isStop(order) && !reduces(order))
-                && !reaches(candle, OrderLevels::isStopLoss)
-                && hasTakeProfit();
-    }
-
-    private boolean hasTakeProfit() {
-        for (SyntheticOrder order = first(); order != null; order = after(order)) {
-            if (order.isArmed() && !isStop(order) && reduces(order)) {
-                return true;
-            }
-        }
-        return false;
+    private boolean isBeyondExit(SyntheticOrder entry, TickCandle candle) {
+        final long exitTicks = nearestExit(candle, direction(entry));
+        return exitTicks != 0 && direction(entry) * (level(entry) - exitTicks) >= 0;
     }
 
     /** The trailing stops that follow the price in one direction. */

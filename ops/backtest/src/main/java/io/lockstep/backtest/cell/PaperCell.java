@@ -92,6 +92,9 @@ public final class PaperCell implements Cell {
     private final CandleFeed candles;
     private final ClosePublisher closes;
 
+    /** The candles have been split for all timers up to this time. */
+    private long splitUntilNs;
+
     /** @throws IOException where the cell's settings are refused, with the reason */
     public PaperCell(long startNs, Settings settings, StrategyFactory strategies) throws IOException {
         this(startNs, settings, strategies, null);
@@ -114,6 +117,7 @@ public final class PaperCell implements Cell {
         exchanges = opened.values().toArray(SimulatedExchange[]::new);
         deferred = new DeferredOrders(log.state(), instruments);
         candles = new CandleFeed(log, this::suspendLatency, instruments, deferred, () -> runUntil(log.nowNs()));
+        deferred.listen(candles::onMarketOrder);
         longerBars = new LongerBars(settings.longerCandles, log.state(), instruments);
         closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);
@@ -164,6 +168,11 @@ public final class PaperCell implements Cell {
     /** Makes the venues reject the orders for which the test is true. It is called once for each order. */
     public void reject(Predicate<PlaceRequest> orders) {
         gateways.forEach(each -> each.session().reject(orders));
+    }
+
+    @Override
+    public void readAhead(UpcomingCandles upcoming) {
+        candles.readAhead(upcoming);
     }
 
     @Override
@@ -265,19 +274,38 @@ public final class PaperCell implements Cell {
             for (final SimulatedExchange exchange : exchanges) {
                 venueNs = Math.min(venueNs, exchange.venue().nextDeadlineNs());
             }
+            if (splitBeforeTimers(Math.min(venueNs, nowNs))) {
+                continue;
+            }
             final long engineNs = log.nextDeadlineNs();
             final long nextNs = Math.max(log.nowNs(), Math.min(venueNs, engineNs));
             final long stepNs = Math.min(nextNs, nowNs);
-            log.at(stepNs);
-            for (final SimulatedExchange exchange : exchanges) {
-                exchange.venue().advance(stepNs, stepNs);
-            }
+            advanceVenues(stepNs);
             if (nextNs > nowNs) {
                 return;
             }
             if (engineNs <= stepNs) {
                 log.tick();
             }
+        }
+    }
+
+    /** If an engine timer is the next thing due by a time, plays the candles up to it, and returns true. */
+    private boolean splitBeforeTimers(long untilNs) {
+        final long dueNs = log.engine().nextDueNs();
+        if (dueNs > untilNs || dueNs <= splitUntilNs || dueNs <= log.nowNs()) {
+            return false;
+        }
+        splitUntilNs = VirtualLog.heartbeatNs(dueNs);
+        advanceVenues(dueNs - 1);
+        candles.splitAtTimers(splitUntilNs);
+        return true;
+    }
+
+    private void advanceVenues(long nowNs) {
+        log.at(nowNs);
+        for (final SimulatedExchange exchange : exchanges) {
+            exchange.venue().advance(nowNs, nowNs);
         }
     }
 

@@ -210,9 +210,12 @@ final class PaperGateway {
                 || order.attempt().state().isFinal()) {
             return; // it ended with the reports that followed its acceptance
         }
-        hasWork = true;
-        gateway.poll(log.nowNs()); // the request is signed with the time of the latest poll
-        gateway.onCancel(new AttemptId(request.shardId(), request.orderId(), request.attempt()));
+        final AttemptId id = new AttemptId(request.shardId(), request.orderId(), request.attempt());
+        deferred.cancel(id, () -> {
+            hasWork = true;
+            gateway.poll(log.nowNs()); // the request is signed with the time of the latest poll
+            gateway.onCancel(id);
+        });
     }
 
     private void onShard(VenueShard shard) {

@@ -1,7 +1,5 @@
 package io.lockstep.backtest.cell;
 
-import io.lockstep.statemachine.engine.market.Instrument;
-
 /** The worst and the best price at which the rest of a candle can close a position, over all paths between its extremes. */
 record PossibleExits(long worstTicks, long bestTicks) {
     /** @param side 1 for a long position, -1 for a short one */
@@ -28,14 +26,7 @@ record PossibleExits(long worstTicks, long bestTicks) {
 
     /** @param lots the signed position that was closed at this price */
     ExitRange around(long exitTicks, long lots, TickCandle candle, SimulatedInstrument instrument) {
-        final Instrument terms = instrument.engineBook().instrument();
-        final long worse = Math.max(0, Long.signum(lots) * (exitTicks - worstTicks));
-        final long better = Math.max(0, Long.signum(lots) * (bestTicks - exitTicks));
-        return new ExitRange(
-                terms.notionalUnits(instrument.toEngine(worse), Math.abs(lots)),
-                terms.notionalUnits(instrument.toEngine(better), Math.abs(lots)),
-                candle.openNs(),
-                candle.closeNs(),
-                candle.closeNs() - candle.openNs());
+        final int side = Long.signum(lots);
+        return ExitRange.of(instrument, candle, side * (exitTicks - worstTicks), side * (bestTicks - exitTicks), lots);
     }
 }

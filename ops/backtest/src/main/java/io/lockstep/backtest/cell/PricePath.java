@@ -1,17 +1,21 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.venue.exchange.BacktestControls;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the price of one instrument through a candle: to the open, to the extreme that hurts the position, to the other extreme,
- * and to the close. It stops at each price where an order executes or an account is liquidated, and lets the engine and the venue
- * react. On the way, it pulls back to trailing stops.
+ * Moves the price of one instrument through a candle, or a part of one. It stops at each price where an order executes or an account
+ * is liquidated, and lets the engine and the venue react. On the way, it pulls back to trailing stops.
+ *
+ * <p>One rule orders the prices: whatever may have happened to a position's disadvantage does happen, and whatever may have come
+ * too early to help it does not help it. So every stop within the range is hit, and what is bought on a dip never sees the high.
  */
 final class PricePath {
     /** Within a candle the quantity is not limited, so that a stop always closes the whole position. */
@@ -27,7 +31,15 @@ final class PricePath {
     private final Runnable settle;
     private final OrderLevels levels;
     private long priceTicks;
+    private long shownTicks;
     private int firstDirection;
+
+    /** The side of a position that has grown on the way to its adverse extreme; otherwise 0. */
+    private int grownSide;
+
+    /** What limit orders could have added to the position before an exit. */
+    private long entryLots;
+
     private boolean isAmbiguous;
     private final List<Shard> shards = new ArrayList<>();
     private int knownShards;
@@ -35,13 +47,13 @@ final class PricePath {
     private ExitRange exitRange = ExitRange.NONE;
 
     /** @param settle delivers all pending requests and reports */
-    PricePath(SimulatedInstrument instrument, VirtualLog log, Runnable settle) {
+    PricePath(SimulatedInstrument instrument, OrderLevels levels, VirtualLog log, Runnable settle) {
         this.instrument = instrument;
         this.log = log;
         venue = instrument.venue();
         this.settle = settle;
         engine = log.engine().candles();
-        levels = new OrderLevels(log.state().orders(), instrument);
+        this.levels = levels;
     }
 
     SimulatedInstrument instrument() {
@@ -53,33 +65,34 @@ final class PricePath {
         final long previous = instrument.toVenue(instrument.engineBook().bidTicks(), -1);
         isAmbiguous = false;
         possibleExits = null;
+        grownSide = 0;
+        entryLots = 0;
         moveTo(candle, candle.open(), candle.open() > previous ? 1 : -1);
     }
 
-    /**
-     * With a position, the adverse extreme comes first, so a stop wins against a target. Without one, the extreme that is adverse
-     * to the entry orders comes last, so a new position is exposed to it. A stop entry fills before both extremes, because another fill could
-     * cancel it. An addition by a limit order comes after the favourable extreme, which it must not profit from.
-     */
+    /** After the stops comes the adverse extreme, unless limit orders would enter on the way there: they then fill last. */
     void toFirstExtreme(TickCandle candle) {
-        final long entryTicks = levels.worstStopEntry(candle);
-        if (entryTicks != 0 && !levels.reachesTarget(candle)) {
-            walkTo(candle, entryTicks);
-        }
+        toStops(candle, _ -> true);
         final int side = Long.signum(positionLots());
-        if (side == 0) {
-            firstDirection = levels.netLots(candle) > 0 ? 1 : -1;
-        } else {
-            firstDirection = levels.mayAverageDown(candle) && !reachesLiquidation(candle, -side) ? side : -side;
-        }
+        entryLots = side != 0 && reachesLiquidation(candle, -side) ? 0 : levels.entryLots(candle);
+        firstDirection = entryLots != 0 ? Long.signum(entryLots) : side != 0 ? -side : -1;
         walkTo(candle, candle.extreme(firstDirection));
     }
 
-    /** A stop loss that was placed after the first extreme may have been hit by it, so the price then returns there. */
+    /** A stop loss that was placed after the first extreme may have been hit by it. */
     void toSecondExtreme(TickCandle candle) {
         walkTo(candle, candle.extreme(-firstDirection));
-        if (levels.reachesFixedStop(candle, firstDirection)) {
-            walkTo(candle, candle.extreme(firstDirection));
+        toStops(candle, OrderLevels::isFixedStopLoss);
+    }
+
+    /** Each fill can place or move further stops. */
+    private void toStops(TickCandle candle, Predicate<SyntheticOrder> kind) {
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            final long ticks = levels.worstStop(candle, kind);
+            if (ticks == 0 || ticks == priceTicks) {
+                return;
+            }
+            walkTo(candle, ticks);
         }
     }
 
@@ -92,6 +105,10 @@ final class PricePath {
             }
         }
         walkTo(candle, candle.close());
+        if (grownSide != 0) { // its exits may have met the favourable extreme after all
+            exitRange = exitRange.plus(PossibleExits.of(candle, grownSide, levels)
+                    .around(candle.close(), positionLots(), candle, instrument));
+        }
     }
 
     /** Matches the orders that were placed during the candle against its close. */
@@ -174,11 +191,23 @@ final class PricePath {
             possibleExits = PossibleExits.of(candle, Long.signum(lots), levels);
         }
         moveTo(candle, ticks, direction);
-        if (possibleExits != null && positionLots() != lots) {
-            exitRange = positionLots() == 0
-                    ? exitRange.plus(possibleExits.around(ticks, lots, candle, instrument))
-                    : exitRange;
-            possibleExits = null;
+        final long newLots = positionLots();
+        if (newLots == lots) {
+            return;
+        }
+        if (possibleExits != null && newLots == 0) {
+            final long dipTicks = Long.signum(lots) * (ticks - candle.extreme(-Long.signum(lots)));
+            exitRange = exitRange
+                    .plus(possibleExits.around(ticks, lots, candle, instrument))
+                    .plus(ExitRange.of(instrument, candle, 0, dipTicks, entryLots));
+        }
+        possibleExits = null;
+        final int side = Long.signum(newLots);
+        if (side == -direction && side * (newLots - lots) > 0) {
+            grownSide = side;
+            entryLots = 0;
+        } else if (side != grownSide) {
+            grownSide = 0;
         }
     }
 
@@ -191,7 +220,10 @@ final class PricePath {
         final long bidTicks = direction > 0 ? ticks - 1 : ticks;
         venue.quote(instrument.venueBook(), candle.sequence(), bidTicks, bidTicks + 1, UNLIMITED_LOTS);
         instrument.margin().onPrice(ticks);
-        final long engineTicks = instrument.toEngine(ticks);
+        // Only the way to the close certainly came after an entry on a dip, so no exit's trigger sees a better price.
+        final long certainTicks = Math.max(grownSide * shownTicks, grownSide * candle.close());
+        shownTicks = grownSide * ticks > certainTicks ? grownSide * certainTicks : ticks;
+        final long engineTicks = instrument.toEngine(shownTicks);
         // An order that a fill releases must see this price too: it may already be past its trigger.
         for (int round = 0; round < MAX_ROUNDS; round++) {
             final long outputs = log.outputCount();

@@ -21,7 +21,7 @@ final class QuietCandles {
     private final EngineState state;
     private final CandleInputs engine;
     private final Slots<SimulatedInstrument> instruments;
-    private final Slots<OrderLevels> levels = new Slots<>();
+    private final Slots<OrderLevels> levels;
     private final @Nullable TickCandle[] byInstrument;
     private final boolean[] isActive;
     private final boolean[] hasNewHigh;
@@ -29,20 +29,16 @@ final class QuietCandles {
     private final List<TickCandle> active = new ArrayList<>();
     private boolean hasOnlyPortfolios;
 
-    QuietCandles(EngineState state, CandleInputs engine, Slots<SimulatedInstrument> instruments) {
+    QuietCandles(
+            EngineState state, CandleInputs engine, Slots<SimulatedInstrument> instruments, Slots<OrderLevels> levels) {
         this.state = state;
         this.engine = engine;
         this.instruments = instruments;
+        this.levels = levels;
         byInstrument = new @Nullable TickCandle[instruments.end()];
         isActive = new boolean[instruments.end()];
         hasNewHigh = new boolean[instruments.end()];
         hasNewLow = new boolean[instruments.end()];
-        for (int id = 0; id < instruments.end(); id++) {
-            final SimulatedInstrument instrument = instruments.find(id);
-            if (instrument != null) {
-                levels.put(id, new OrderLevels(state.orders(), instrument));
-            }
-        }
     }
 
     /** To be called after the strategies have been defined. */

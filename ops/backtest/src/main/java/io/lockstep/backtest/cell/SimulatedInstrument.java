@@ -3,6 +3,7 @@ package io.lockstep.backtest.cell;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.venue.exchange.BacktestControls;
 import io.lockstep.venue.exchange.book.PaperBook;
+import org.jspecify.annotations.Nullable;
 
 /** One instrument in a paper cell: its books at the venue and in the engine, and the conversion between their ticks. */
 final class SimulatedInstrument {
@@ -14,6 +15,7 @@ final class SimulatedInstrument {
     private final long maxVenueTicks;
     private final long priceStepTicks;
     private long candleLengthNs;
+    private @Nullable SplitCandle split;
 
     SimulatedInstrument(
             SimulatedExchange exchange, PaperBook venueBook, Book engineBook, MarginMonitor.Contract margin) {
@@ -73,5 +75,15 @@ final class SimulatedInstrument {
 
     void candleLengthNs(long lengthNs) {
         candleLengthNs = lengthNs;
+    }
+
+    /** The current candle, if a part of it has been played. */
+    @Nullable
+    SplitCandle split() {
+        return split;
+    }
+
+    void split(@Nullable SplitCandle candle) {
+        split = candle;
     }
 }

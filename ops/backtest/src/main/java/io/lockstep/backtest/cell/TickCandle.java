@@ -29,4 +29,23 @@ public record TickCandle(
     long extreme(int direction) {
         return direction > 0 ? high : low;
     }
+
+    /** This candle, with its range extended to a price. */
+    TickCandle including(long ticks) {
+        return ticks >= low && ticks <= high
+                ? this
+                : new TickCandle(
+                        instrumentId,
+                        sequence,
+                        openNs,
+                        closeNs,
+                        open,
+                        Math.max(high, ticks),
+                        Math.min(low, ticks),
+                        close,
+                        volumeLots,
+                        quoteLots,
+                        movesPrice,
+                        marks);
+    }
 }

@@ -145,8 +145,13 @@ final class VirtualLog implements OutputSink {
     /** When the engine is told the time because a timer or a bar is due; {@link Long#MAX_VALUE} is never. */
     long nextDeadlineNs() {
         final long dueNs = engine.nextDueNs();
-        final long tickNs = dueNs == Long.MAX_VALUE ? dueNs : Math.ceilDiv(dueNs, HEARTBEAT_NS) * HEARTBEAT_NS;
+        final long tickNs = dueNs == Long.MAX_VALUE ? dueNs : heartbeatNs(dueNs);
         return calculations == null ? tickNs : Math.min(tickNs, calculations.nextDueNs());
+    }
+
+    /** The first heartbeat at or after a time. */
+    static long heartbeatNs(long timeNs) {
+        return Math.ceilDiv(timeNs, HEARTBEAT_NS) * HEARTBEAT_NS;
     }
 
     void tick() {

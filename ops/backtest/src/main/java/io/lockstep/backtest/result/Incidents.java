@@ -14,6 +14,8 @@ final class Incidents {
 
     private long haltedNs;
     private long missedNs;
+    private long filledLimits;
+    private long expiredLimits;
 
     /** Only the first halt of each subject is reported. */
     void onHalt(long timeNs, String subject, String cause) {
@@ -31,6 +33,14 @@ final class Incidents {
         count(timeNs, symbol, "a position was liquidated and lost its isolated margin");
     }
 
+    void onLimitFilled() {
+        filledLimits++;
+    }
+
+    void onLimitExpired() {
+        expiredLimits++;
+    }
+
     private void count(long timeNs, String symbol, String reason) {
         firstMisses.computeIfAbsent(reason, _ -> symbol + " at " + Words.millisecond(timeNs));
         missCounts.merge(reason, 1L, Long::sum);
@@ -45,6 +55,10 @@ final class Incidents {
         final List<String> warnings = new ArrayList<>(halts.values());
         missCounts.forEach((reason, count) -> warnings.add(
                 reason + " (" + (count == 1 ? "" : count + " times, first ") + firstMisses.get(reason) + ")"));
+        if (expiredLimits > filledLimits) {
+            warnings.add(expiredLimits + " of " + (expiredLimits + filledLimits)
+                    + " limit orders expired unfilled: check their prices and timeouts");
+        }
         return warnings;
     }
 }

@@ -159,6 +159,7 @@ public final class Measurements {
         final List<String> symbols =
                 markets.stream().map(each -> each.instrument().symbol()).toList();
         final ProfitRange range = ProfitRange.of(cell, valuation, markets);
+        range.note().ifPresent(notes::add);
         final List<String> warnings = Notes.merge(
                 Stream.of(
                                 recorder.incidents().warnings(),

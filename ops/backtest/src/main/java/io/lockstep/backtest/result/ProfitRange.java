@@ -14,11 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The profit if every trade had the worst, or the best, exit that its last candle allows, in 10^-8 of the reporting asset.
+ * The profit if each order had the worst, or the best, outcome that its candle allows, in 10^-8 of the reporting asset.
  *
  * @param finerData the data that would narrow it; empty if the candles leave nothing open
+ * @param timedOrders how many orders depended on the prices before or after a timer inside their candle
  */
-public record ProfitRange(long worstUnits, long bestUnits, String finerData) {
+public record ProfitRange(long worstUnits, long bestUnits, String finerData, long timedOrders) {
     private static final int MAX_SYMBOLS = 5;
 
     static ProfitRange of(Cell cell, Valuation valuation, List<Performance.Traded> markets) {
@@ -32,7 +33,8 @@ public record ProfitRange(long worstUnits, long bestUnits, String finerData) {
                             valuation.convert(each.shardId(), own.betterUnits()),
                             own.firstNs(),
                             own.lastNs(),
-                            own.candleNs()));
+                            own.candleNs(),
+                            own.timedOrders()));
         }
         final ExitRange total = ranges.values().stream().reduce(ExitRange.NONE, ExitRange::plus);
         final List<String> symbols = ranges.entrySet().stream()
@@ -44,7 +46,8 @@ public record ProfitRange(long worstUnits, long bestUnits, String finerData) {
         return new ProfitRange(
                 profitUnits - total.worseUnits(),
                 profitUnits + total.betterUnits(),
-                symbols.isEmpty() ? "" : finerData(total, symbols));
+                symbols.isEmpty() ? "" : finerData(total, symbols),
+                total.timedOrders());
     }
 
     private static String finerData(ExitRange total, List<String> symbols) {
@@ -56,6 +59,14 @@ public record ProfitRange(long worstUnits, long bestUnits, String finerData) {
 
     public String text(String asset) {
         return Words.signed(worstUnits) + " to " + Words.money(bestUnits, asset);
+    }
+
+    Optional<String> note() {
+        return timedOrders == 0
+                ? Optional.empty()
+                : Optional.of("orders that a timer inside a candle affected: " + timedOrders
+                        + ". A candle does not show when its prices traded, so their fills are estimates: to decide them, add "
+                        + finerData + " to --source");
     }
 
     Optional<String> warning(String asset) {

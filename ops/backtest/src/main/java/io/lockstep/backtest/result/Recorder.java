@@ -46,6 +46,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         private int shardId;
         private int attempt;
         private long twiceMidTicks;
+        private boolean isLimit;
         private boolean isAccepted;
         private boolean isFilled;
     }
@@ -222,6 +223,8 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
             if (shardId != Shard.NONE
                     && (message.startsWith("target dropped: ") || message.startsWith("target not traded: "))) {
                 incidents.onMissedTarget(nowNs(), symbol(shardId), message);
+            } else if (message.startsWith("limit order not filled: ")) {
+                incidents.onLimitExpired();
             }
         }
     }
@@ -247,6 +250,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         final Sent now = new Sent();
         now.shardId = shardId;
         now.attempt = attempt;
+        now.isLimit = priceTicks > 0;
         now.twiceMidTicks = shard.book().twiceMidTicks();
         sent.put(orderId, now);
         funnel.onSent();
@@ -285,12 +289,24 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         if (filledLots > 0 && !of.isFilled) {
             of.isFilled = true;
             funnel.onFilled();
+            if (of.isLimit) {
+                incidents.onLimitFilled();
+            }
+        }
+        if (state.isFinal() && filledLots == 0 && hasExpired(orderId)) {
+            incidents.onLimitExpired();
         }
         if (state == OrderState.FILLED && isComplete(orderId)) {
             // Entries that outlive their orders would be copied by every garbage collection.
             sent.remove(orderId);
             reasons.remove(orderId);
         }
+    }
+
+    /** Whether a good-till-date order has reached its date. The timeout of a target is logged instead. */
+    private boolean hasExpired(long orderId) {
+        final SyntheticOrder order = engine.orders().find(orderId);
+        return order != null && order.hasExpired();
     }
 
     private boolean isComplete(long orderId) {

@@ -65,7 +65,8 @@ public final class Backtest {
             throws IOException {
         final List<Run> runs = new ArrayList<>();
         final Crowd crowd = new Crowd();
-        try (Playback playback = market.play(crowd)) {
+        try (Playback playback = market.play(crowd);
+                CandleLookahead lookahead = new CandleLookahead(market)) {
             long steps = 0;
             while (playback.next() && playback.timeNs() < span.toNs) {
                 final long nowNs = playback.timeNs();
@@ -73,13 +74,15 @@ public final class Backtest {
                     for (final Plan plan : plans) {
                         runs.add(new Run(nowNs, span, market, cells, plan, trades));
                     }
+                    runs.forEach(run -> run.readAhead(lookahead));
                     crowd.set(runs.stream().map(Run::market).toList());
                 }
+                final CandleStep candles = playback.candles();
+                lookahead.onStep(nowNs, candles);
                 for (int i = 0; i < runs.size(); i++) {
                     runs.get(i).advance(nowNs);
                 }
                 playback.tell();
-                final CandleStep candles = playback.candles();
                 for (int i = 0; candles != null && i < runs.size(); i++) {
                     runs.get(i).play(candles, span.toNs);
                 }

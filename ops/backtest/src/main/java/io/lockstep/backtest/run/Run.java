@@ -4,6 +4,7 @@ import io.lockstep.archivetools.metrics.Trade;
 import io.lockstep.archivetools.text.UnitWords;
 import io.lockstep.backtest.cell.CandleStep;
 import io.lockstep.backtest.cell.Cell;
+import io.lockstep.backtest.cell.UpcomingCandles;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.result.Measurements;
 import io.lockstep.backtest.result.Result;
@@ -124,6 +125,10 @@ final class Run {
 
     MarketData market() {
         return cell.market();
+    }
+
+    void readAhead(UpcomingCandles candles) {
+        cell.readAhead(candles);
     }
 
     /** Advances the clock to the time of the next market event. */

@@ -36,6 +36,11 @@ final class CandlePropertiesTest {
         return LongStream.range(0, 12);
     }
 
+    /** In these runs, a timer splits each candle. */
+    private static boolean hasTimers(long seed) {
+        return seed % 2 == 1;
+    }
+
     private static List<Ohlc> continued(List<Ohlc> start, long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final List<Ohlc> candles = new ArrayList<>(start);
@@ -75,7 +80,8 @@ final class CandlePropertiesTest {
 
         assertThat(wins).hasSizeGreaterThan(10);
         for (final RoundTrip win : wins) {
-            for (int hour = win.entryHour; hour <= win.exitHour; hour++) {
+            // In a split candle, the stop's price may belong to the part before the entry.
+            for (int hour = win.entryHour + (hasTimers(seed) ? 1 : 0); hour <= win.exitHour; hour++) {
                 final Ohlc candle = candles.get(hour);
                 final long worst = win.sign > 0 ? candle.low : candle.high;
                 final boolean hasLeftAtTheOpen = hour == win.exitHour && opensBeyondTheTarget(win, candle);
@@ -95,8 +101,8 @@ final class CandlePropertiesTest {
     void shouldDecideTheSameWhateverComesLater(long seed) throws IOException {
         final List<Ohlc> candles = continued(List.of(), seed);
         final int kept = new SplittableRandom(seed).nextInt(50, CANDLES - 50);
-        final long untilNs =
-                closeNs(kept) - 2; // includes all decisions up to the last nanosecond of the first new candle
+        // The first new candle shows nothing before its last nanosecond, or before a timer after its first second.
+        final long untilNs = hasTimers(seed) ? closeNs(kept - 1) + 900_000_000 : closeNs(kept) - 2;
 
         final RandomTrader original = play(candles, seed);
         final RandomTrader changed = play(continued(candles.subList(0, kept), seed + 100), seed);
@@ -143,6 +149,7 @@ final class CandlePropertiesTest {
         private final List<Seen> seen = new ArrayList<>();
         private final List<RoundTrip> trips = new ArrayList<>();
         private final SplittableRandom random;
+        private final boolean hasTimers;
         private long entryId;
         private long entryTicks;
         private int entryHour;
@@ -151,6 +158,7 @@ final class CandlePropertiesTest {
         RandomTrader(StrategyContext context, long seed) {
             super(context, new ArrayList<>(), _ -> {});
             random = new SplittableRandom(~seed);
+            hasTimers = hasTimers(seed);
         }
 
         List<Seen> seenUntil(long timeNs) {
@@ -165,7 +173,9 @@ final class CandlePropertiesTest {
         @Override
         public void onBar(Bars bar) {
             see("bar " + bar.highTicks() + " " + bar.lowTicks());
-            context.schedule(random.nextLong(1, CandleRun.HOUR_MS) * 1_000_000, 0);
+            if (hasTimers) {
+                context.schedule(random.nextLong(1, CandleRun.HOUR_MS) * 1_000_000, 0);
+            }
             final SyntheticOrder waiting = context.openOrder(entryId);
             if (waiting != null) {
                 context.cancel(waiting);

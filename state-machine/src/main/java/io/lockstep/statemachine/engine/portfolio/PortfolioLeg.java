@@ -416,6 +416,11 @@ public final class PortfolioLeg {
         return portfolio;
     }
 
+    /** When its next timeout, retry or profit target by age is due; {@link Long#MAX_VALUE} is never. */
+    public long nextDueNs() {
+        return LegTimers.nextNs(this);
+    }
+
     public int strategyId() {
         return portfolio.strategyId();
     }

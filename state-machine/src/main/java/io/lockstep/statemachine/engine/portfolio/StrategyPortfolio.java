@@ -270,6 +270,11 @@ public final class StrategyPortfolio {
         agenda.expect(dueNs);
     }
 
+    /** When the strategy's own next timer is due. */
+    public long nextScheduleNs() {
+        return listener.nextScheduleNs();
+    }
+
     /** When {@link #advance} is needed next. */
     public long nextDueNs(boolean isActive) {
         long nextNs = isActive ? listener.nextScheduleNs() : Long.MAX_VALUE;
