@@ -16,9 +16,16 @@ final class ClientOrderIdTest {
         assertThat(ClientOrderId.parse("L-1-3-10-2")).isEqualTo(usual);
     }
 
+    /** Users' scripts parse these ids, so their format is a released interface. */
+    @Test
+    void shouldKeepTheReleasedFormat() {
+        assertThat(new ClientOrderId(1, 3, 36, 2, 0).text()).isEqualTo("L-1-3-10-2-0");
+        assertThat(new ClientOrderId(35, 36, 1_295, 10, 65_535).text()).isEqualTo("L-z-10-zz-a-1ekf");
+        assertThat(new ClientOrderId(1, 3, 36, 2, 65_534).text()).isEqualTo("L-1-3-10-2-1eke");
+    }
+
     @Test
     void shouldCarryEveryOwnerWithinOkxsLength() {
-        assertThat(new ClientOrderId(1, 3, 36, 2, 0).text()).isEqualTo("L-1-3-10-2-0");
         for (int owner = ClientOrderId.NO_OWNER; owner <= 65_535; owner++) {
             final ClientOrderId id = new ClientOrderId(1_295, 65_534, 1L << 53, 65_535, owner);
             assertThat(id.text()).hasSizeLessThanOrEqualTo(32);
