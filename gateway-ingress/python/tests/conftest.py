@@ -12,6 +12,14 @@ from manual import ROOT
 from user_environment import UserEnvironment, user_environment
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    group = parser.getgroup("fresh combinations of test_generated_strategies.py")
+    group.addoption("--first-seed", type=int, help="default: from the clock")
+    group.addoption("--seeds", type=int, default=500, help="the number of combinations (default: 500)")
+    group.addoption("--combination", help="runs only this combination, as a failure prints it")
+    group.addoption("--no-shrink", action="store_true", help="lists the failures without shrinking any")
+
+
 class Engine:
     launcher = ROOT / "lockstep"
 

@@ -1,0 +1,1 @@
+"""Generated strategies that test the candle model against the ticks behind the candles."""

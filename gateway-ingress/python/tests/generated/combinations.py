@@ -1,0 +1,113 @@
+"""Draws combinations of orders from seeds."""
+
+import json
+import random
+from dataclasses import asdict, dataclass, replace
+
+import pandas as pd
+
+APIS = ("python", "freqtrade", "java")
+TIME_FRAMES = (("5m", "5m"), ("1h", "1h"), ("15m", "30m"))
+# This many consecutive seeds have the same shared fields, so that they run in one backtest.
+BLOCK = 10
+BARS_PER_CYCLE = 4
+_SHARED = ("api", "walk", "candles", "candle", "bar")
+_SHARED_IN_FREQTRADE = ("leverage", "timeout", "then_market", "trailing", "activation")
+
+
+@dataclass(frozen=True)
+class Combination:
+    """A strategy that repeats a cycle of four bars, and its market. Each default is the simplest value.
+
+    At the closes of a cycle, it enters, adds, exits, and closes the rest at market. Without an addition, the exit comes
+    one bar earlier. Distances are in standard deviations of a candle. A limit is a distance from the best price of
+    the order's side; None is a market order. An exit with the distance 0 is not set.
+    """
+
+    walk: int = 0
+    """The seed of the ticks."""
+    candles: int = 1_600
+    api: str = "python"
+    candle: str = "5m"
+    bar: str = "5m"
+    side: int = 1
+    leverage: int = 1
+    """Above 1, the margin is isolated."""
+    entry_limit: float | None = None
+    addition: float = 0
+    """A multiple of the position."""
+    addition_limit: float | None = None
+    exit: float = 0
+    """A fraction of the position."""
+    exit_limit: float | None = None
+    timeout: float = 0
+    """Of limit orders, in candles; 0 is until the end of the cycle."""
+    then_market: bool = False
+    """In Freqtrade, this applies only to an exit of the whole position."""
+    reprices: bool = False
+    stop: float = 0
+    target: float = 0
+    trailing: float = 0
+    activation: float = 0
+    follows_average: bool = False
+    """Whether each entry fill sets the exits again from the average price. In Freqtrade, it always does."""
+
+    @property
+    def candle_seconds(self) -> int:
+        return int(pd.Timedelta(self.candle).total_seconds())
+
+    @property
+    def bar_seconds(self) -> int:
+        return int(pd.Timedelta(self.bar).total_seconds())
+
+    def shared(self) -> tuple[object, ...]:
+        """The values that must be equal for all combinations of one backtest."""
+        return tuple(getattr(self, name) for name in _shared_fields(self.api))
+
+    def features(self) -> dict[str, object]:
+        """The fields that differ from their defaults."""
+        return {name: value for name, value in asdict(self).items() if value != getattr(Combination, name)}
+
+    def __str__(self) -> str:
+        return json.dumps(self.features())
+
+
+def _shared_fields(api: str) -> tuple[str, ...]:
+    return _SHARED + _SHARED_IN_FREQTRADE if api == "freqtrade" else _SHARED
+
+
+def generate(seed: int) -> Combination:
+    """Three consecutive blocks cover all APIs, and nine cover each API with each time frame."""
+    block = seed // BLOCK
+    api, (candle, bar) = APIS[block % 3], TIME_FRAMES[(block + block // 3) % 3]
+    common = replace(_draw(random.Random(f"block {block}")), walk=block, api=api, candle=candle, bar=bar)
+    return replace(_draw(random.Random(seed)), **{name: getattr(common, name) for name in _shared_fields(api)})
+
+
+def _draw(source: random.Random) -> Combination:
+    pick = source.choice
+    addition, fraction, trailing = pick([0, 0, 1, 4, 4]), pick([0, 0, 0.5, 1]), pick([0, 0, 0, 0.2, 0.5, 1, 1.5])
+    timeout = pick([0, 0, 1 / 6, 0.5, 1, 1.5, 2.5])
+    return Combination(
+        side=pick([1, -1]),
+        leverage=pick([1, 1, 10, 125]),
+        entry_limit=pick([None, None, None, 0, 0.5, 1]),
+        addition=addition,
+        addition_limit=pick([None, 0, 0.5, 1]) if addition else None,
+        exit=fraction,
+        exit_limit=pick([None, 0, 0.5, 1]) if fraction else None,
+        timeout=timeout,
+        then_market=bool(timeout) and pick([False, False, True]),
+        reprices=pick([False, False, True]),
+        stop=pick([0, 0, 0, 0.5, 1, 2]),
+        target=pick([0, 0, 0, 0.5, 1, 2]),
+        trailing=trailing,
+        activation=pick([0, 0.3, 0.5, 1]) if trailing else 0,
+        follows_average=pick([False, True, True]),
+    )
+
+
+def without(combination: Combination, feature: str) -> Combination:
+    """Resets a field to its default. A bar must stay a whole number of candles, so both are reset together."""
+    names = ("candle", "bar") if feature in ("candle", "bar") else (feature,)
+    return replace(combination, **{name: getattr(Combination, name) for name in names})
