@@ -1,14 +1,13 @@
-"""The exits of bots gain nothing from the path that a backtest assumes within a candle."""
+"""On real data, the exits of bots gain nothing from the path that a backtest assumes within a candle."""
 
 from itertools import product
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 import pytest
 
 import lockstep
-from candles import fair_walk, resampled
+from candles import resampled
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::UserWarning")]
 
@@ -24,7 +23,7 @@ EXITS = [
     (0, 0, 1, 0.3),
     (3, 0.6, 0.3, 0.3),
 ]
-Rule = tuple[str, int, tuple[float, ...]]
+Rule = tuple[int, tuple[float, ...]]
 
 
 def trade(rules: list[Rule], candles: pd.DataFrame, length: str, sigma: float) -> lockstep.BacktestResult:
@@ -36,7 +35,7 @@ def trade(rules: list[Rule], candles: pd.DataFrame, length: str, sigma: float) -
         timeframe = length
 
         def on_bar(self, bar: lockstep.Bar) -> None:
-            entry, side, (stop, target, distance, activation) = by_symbol[bar.symbol]
+            side, (stop, target, distance, activation) = by_symbol[bar.symbol]
             phase, close = bar.time.timestamp() // seconds % 3, float(bar.close)
 
             def price(sigmas: float) -> float | None:
@@ -46,10 +45,7 @@ def trade(rules: list[Rule], candles: pd.DataFrame, length: str, sigma: float) -
                 self.cancel_orders(bar.symbol)
                 self.close(bar.symbol)
             elif phase == 0:
-                if entry != "limit":
-                    self.target_position(bar.symbol, side)
-                if entry != "market":
-                    (self.buy_limit if side > 0 else self.sell_limit)(bar.symbol, 1, price(-0.2))
+                self.target_position(bar.symbol, side)
                 self.stop_loss(bar.symbol, price(-stop))
                 self.take_profit(bar.symbol, price(target))
                 self.trailing_stop(bar.symbol, distance * sigma, activation=price(activation))
@@ -57,21 +53,6 @@ def trade(rules: list[Rule], candles: pd.DataFrame, length: str, sigma: float) -
     return lockstep.backtest(
         Rules, dict.fromkeys(by_symbol, candles), market="usdm", options=["--fees=0bp", "--capital=1000000"]
     )
-
-
-@pytest.mark.parametrize("rows", [450, pytest.param(9_000, marks=pytest.mark.long)])
-def test_no_rule_earns_on_a_fair_walk(engine: object, rows: int) -> None:
-    """Holding from close to close earns nothing, so the expected profit is what fills gain against their close."""
-    rules, candles = list(product(["market", "limit", "averaging"], [1, -1], EXITS)), fair_walk(1, rows)
-
-    fills = trade(rules, candles, "5m", 0.001).fills
-
-    fills = fills[fills.time.dt.second == 59].assign(candle=fills.time.dt.floor("5min"))
-    gains = (fills.candle.map(candles.close) - fills.price) * fills.quantity * np.where(fills.side == "buy", 1, -1)
-    by_rule = gains.groupby([fills.symbol, fills.candle]).sum().groupby("symbol")
-    scores = by_rule.apply(lambda each: each.sum() / np.sqrt((each**2).sum()))
-    assert len(scores) == len(rules) and by_rule.size().min() > rows / 20
-    assert {rules[int(symbol[1:-5])]: score for symbol, score in scores.items() if score > 3} == {}
 
 
 @pytest.mark.long
@@ -82,7 +63,7 @@ def test_longer_candles_earn_no_more_than_the_real_minutes_behind_them(
     pytest.importorskip("pyarrow")
     file = real_candles.parent / "candles-5m/futures-1m-2025/binance/futures/BNB_USDT_USDT-1m-futures.feather"
     minutes = pd.read_feather(file).set_index("date")
-    candles, rules = resampled(minutes, offset), list(product(["market"], [1, -1], EXITS))
+    candles, rules = resampled(minutes, offset), list(product([1, -1], EXITS))
     sigma = candles.close.pct_change().std()
 
     coarse, fine = (

@@ -35,7 +35,7 @@ def rule(combination: Combination, unit: float) -> dict[str, Any]:
         "stake": _STAKE,
         "bar_seconds": combination.bar_seconds,
         "timeout_seconds": round(combination.timeout * combination.candle_seconds),
-        "exit_phase": 2 if combination.addition else 1,
+        "exit_phase": combination.exit_phase,
     }
 
 

@@ -9,9 +9,8 @@ import pandas as pd
 APIS = ("python", "freqtrade", "java")
 TIME_FRAMES = (("5m", "5m"), ("1h", "1h"), ("15m", "30m"))
 # This many consecutive seeds have the same shared fields, so that they run in one backtest.
-BLOCK = 10
-BARS_PER_CYCLE = 4
-_SHARED = ("api", "walk", "candles", "candle", "bar")
+BLOCK = 16
+_SHARED = ("api", "candles", "candle", "bar")
 _SHARED_IN_FREQTRADE = ("leverage", "timeout", "then_market", "trailing", "activation")
 
 
@@ -24,9 +23,9 @@ class Combination:
     the order's side; None is a market order. An exit with the distance 0 is not set.
     """
 
-    walk: int = 0
-    """The seed of the ticks."""
-    candles: int = 1_600
+    seed: int = 0
+    """The seed that it was drawn from, which also selects the walk."""
+    candles: int = 1_000
     api: str = "python"
     candle: str = "5m"
     bar: str = "5m"
@@ -53,6 +52,10 @@ class Combination:
     """Whether each entry fill sets the exits again from the average price. In Freqtrade, it always does."""
 
     @property
+    def walk(self) -> int:
+        return self.seed // BLOCK
+
+    @property
     def candle_seconds(self) -> int:
         return int(pd.Timedelta(self.candle).total_seconds())
 
@@ -60,9 +63,18 @@ class Combination:
     def bar_seconds(self) -> int:
         return int(pd.Timedelta(self.bar).total_seconds())
 
+    @property
+    def cycle_seconds(self) -> int:
+        return 4 * self.bar_seconds
+
+    @property
+    def exit_phase(self) -> int:
+        """The bars between the entry and the exit."""
+        return 2 if self.addition else 1
+
     def shared(self) -> tuple[object, ...]:
         """The values that must be equal for all combinations of one backtest."""
-        return tuple(getattr(self, name) for name in _shared_fields(self.api))
+        return self.walk, *(getattr(self, name) for name in _shared_fields(self.api))
 
     def features(self) -> dict[str, object]:
         """The fields that differ from their defaults."""
@@ -80,8 +92,9 @@ def generate(seed: int) -> Combination:
     """Three consecutive blocks cover all APIs, and nine cover each API with each time frame."""
     block = seed // BLOCK
     api, (candle, bar) = APIS[block % 3], TIME_FRAMES[(block + block // 3) % 3]
-    common = replace(_draw(random.Random(f"block {block}")), walk=block, api=api, candle=candle, bar=bar)
-    return replace(_draw(random.Random(seed)), **{name: getattr(common, name) for name in _shared_fields(api)})
+    common = replace(_draw(random.Random(f"block {block}")), api=api, candle=candle, bar=bar)
+    shared = {name: getattr(common, name) for name in _shared_fields(api)}
+    return replace(_draw(random.Random(seed)), seed=seed, **shared)
 
 
 def _draw(source: random.Random) -> Combination:

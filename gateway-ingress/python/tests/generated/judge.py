@@ -5,11 +5,11 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
-from generated.combinations import BARS_PER_CYCLE, Combination
+from generated.combinations import Combination
 from generated.market import START, TICK
 
-# The difference in the count of one kind of fill, as a share of the cycles. A candle records no pullback, so it can only
-# estimate whether a trailing stop was hit, and that changes all later fills of the cycle.
+# The difference in the count of one kind of fill, as a share of the cycles. A candle records no pullback, so a model
+# can only estimate whether a trailing stop was hit, and that changes all later fills of the cycle.
 COUNT_TOLERANCE = 0.1
 TRAILING_COUNT_TOLERANCE = 0.2
 # For each unit traded: half the spread, which the candles do not record.
@@ -28,9 +28,11 @@ def score(excess: pd.Series) -> float:
     return float(excess.sum() / (np.sqrt((excess**2).sum()) or 1))
 
 
-def judge(combination: Combination, closes: pd.Series, ticks: pd.DataFrame, candles: pd.DataFrame) -> dict[str, Finding]:
+def judge(
+    combination: Combination, closes: pd.Series, ticks: pd.DataFrame, candles: pd.DataFrame
+) -> dict[str, Finding]:
     """Each cycle begins and ends without a position, so it is one independent, paired sample."""
-    cycles = range(1, combination.candles * combination.candle_seconds // combination.bar_seconds // BARS_PER_CYCLE)
+    cycles = range(1, combination.candles * combination.candle_seconds // combination.cycle_seconds)
     runs = (ticks.assign(run=-1), candles.assign(run=1))
     fills = pd.concat([_locate(each, combination, closes) for each in runs], ignore_index=True)
     fills = fills[fills.cycle.isin(cycles)]
@@ -46,7 +48,7 @@ def _locate(fills: pd.DataFrame, combination: Combination, closes: pd.Series) ->
     close, previous = (closes.reindex(each).to_numpy() for each in (candle, candle - length))
     is_prompt = (fills.time - candle < pd.Timedelta("100ms")) & (fills.liquidity == "taker")
     is_at_close = is_prompt & ((fills.price - previous).abs() < 1.5 * TICK)
-    cycle = (fills.time - START) // pd.Timedelta(seconds=BARS_PER_CYCLE * combination.bar_seconds)
+    cycle = (fills.time - START) // pd.Timedelta(seconds=combination.cycle_seconds)
     return fills.assign(cycle=cycle, candle=candle.mask(is_at_close), close=np.where(is_at_close, previous, close))
 
 

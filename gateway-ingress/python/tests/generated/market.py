@@ -7,8 +7,8 @@ import pandas as pd
 
 START = pd.Timestamp("2024-01-01", tz="UTC")
 TICK = 0.01
-_STEPS = 256
-# The lowest price for which a backtest infers this tick. A candle then moves enough to reach a liquidation price.
+_STEPS = 144
+# A low price, so that a few candles can reach a liquidation price. With fewer digits, a backtest infers a finer tick.
 _FIRST_TICKS = 10_101
 SIGMA = _STEPS**0.5 / _FIRST_TICKS
 """The standard deviation of a candle's return."""

@@ -8,7 +8,7 @@ from pathlib import Path
 from statistics import NormalDist
 
 from generated.backtests import MAX_TRADES, backtest
-from generated.combinations import BARS_PER_CYCLE, Combination, without
+from generated.combinations import Combination, without
 from generated.judge import Finding, judge
 from generated.market import SIGMA, write_walk
 
@@ -27,7 +27,8 @@ class Failure:
 
     def __str__(self) -> str:
         return (
-            f"{self.check}, {self.finding.score:.1f} standard errors beyond the tolerance: {self.finding.text}\n"
+            f"seed {self.combination.seed}: {self.check}, {self.finding.score:.1f} standard errors beyond tolerance: "
+            f"{self.finding.text}\n"
             f"    gateway-ingress/python/check pytest -k fresh_combinations --combination='{self.combination}'"
         )
 
@@ -43,8 +44,8 @@ def measure(combinations: Iterable[Combination]) -> Iterator[tuple[Combination, 
         groups[each.shared()].append(each)
     for group in groups.values():
         first = group[0]
-        # A few cycles have a second trade, when an addition fills after the stop.
-        size = max(1, int(0.8 * MAX_TRADES) * BARS_PER_CYCLE // first.candles)
+        # Some cycles have a second trade, when an addition fills after an exit.
+        size = max(1, int(0.8 * MAX_TRADES * first.cycle_seconds / (first.candles * first.candle_seconds)))
         with tempfile.TemporaryDirectory() as folder:
             files = Path(folder, "trades"), Path(folder, "candles")
             closes = write_walk(first.walk, first.candles, first.candle_seconds, *files)
@@ -55,22 +56,20 @@ def measure(combinations: Iterable[Combination]) -> Iterator[tuple[Combination, 
                     yield each, judge(each, closes, ticks, candles)
 
 
-def failures(combination: Combination, findings: dict[str, Finding], limit: float) -> list[Failure]:
-    """The checks whose score is above the limit, at once or on a longer walk."""
-    if any(_SUSPICIOUS_SCORE < each.score <= limit for each in findings.values()):
-        [(longer, repeated)] = measure([replace(combination, candles=_LONGER * combination.candles)])
-    else:
-        longer, repeated = combination, findings
-    results = [
-        Failure(combination, check, each) if each.score > limit else Failure(longer, check, repeated[check])
-        for check, each in findings.items()
-    ]
-    return [each for each in results if each.finding.score > limit]
+def failures(combinations: Iterable[Combination], limit: float) -> Iterator[Failure]:
+    """The checks whose score is above the limit, at once or on the longer walk."""
+    suspects: list[Combination] = []
+    for batch in (combinations, suspects):
+        for combination, findings in measure(batch):
+            failed = [Failure(combination, check, each) for check, each in findings.items() if each.score > limit]
+            yield from failed
+            if batch is not suspects and not failed and max(findings.values()).score > _SUSPICIOUS_SCORE:
+                suspects.append(replace(combination, candles=_LONGER * combination.candles))
 
 
 def shrink(failure: Failure, limit: float) -> Failure:
     """Removes one feature after the other, until each that remains is needed to fail the same check."""
-    needed = {"walk", "candles"}
+    needed = {"seed", "candles"}
     while features := [name for name in failure.combination.features() if name not in needed]:
         [(simpler, findings)] = measure([without(failure.combination, features[-1])])
         if findings[failure.check].score > limit:
