@@ -24,7 +24,8 @@ def verify(combinations: list[Combination], *, shrinks: bool) -> None:
 
 
 def test_fixed_combinations(pytestconfig: pytest.Config) -> None:
-    seeds = [block * BLOCK + each for block in range(3) for each in range(4)]
+    """One batch for each API. Seeds 10 and 44 found unfilled limit orders, and 30 a profit from the path."""
+    seeds = [9, 10, 11, 30, 44, 45]
     verify([generate(each) for each in seeds], shrinks=not pytestconfig.option.no_shrink)
 
 

@@ -94,7 +94,8 @@ def generate(seed: int) -> Combination:
     api, (candle, bar) = APIS[block % 3], TIME_FRAMES[(block + block // 3) % 3]
     common = replace(_draw(random.Random(f"block {block}")), api=api, candle=candle, bar=bar)
     shared = {name: getattr(common, name) for name in _shared_fields(api)}
-    return replace(_draw(random.Random(seed)), seed=seed, **shared)
+    own = _draw(random.Random(seed))
+    return replace(own, seed=seed, follows_average=own.follows_average or api == "freqtrade", **shared)
 
 
 def _draw(source: random.Random) -> Combination:

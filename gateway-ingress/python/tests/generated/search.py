@@ -15,8 +15,8 @@ from generated.market import SIGMA, write_walk
 # The probability that the profit of any of a run's combinations fails by chance.
 SIGNIFICANCE = 0.01
 # A combination with a score between this and the threshold is judged again, on another and longer walk.
-_SUSPICIOUS_SCORE = 1.5
-_LONGER = 4
+_SUSPICIOUS_SCORE = 1
+_LONGER = 8
 
 
 @dataclass(frozen=True)
@@ -71,9 +71,9 @@ def shrink(failure: Failure, limit: float) -> Failure:
     """Removes one feature after the other, until each that remains is needed to fail the same check."""
     needed = {"seed", "candles"}
     while features := [name for name in failure.combination.features() if name not in needed]:
-        [(simpler, findings)] = measure([without(failure.combination, features[-1])])
+        [(simpler, findings)] = measure([without(failure.combination, features[0])])
         if findings[failure.check].score > limit:
             failure = Failure(simpler, failure.check, findings[failure.check])
         else:
-            needed.add(features[-1])
+            needed.add(features[0])
     return failure
