@@ -42,9 +42,12 @@ Candles = pd.DataFrame | Mapping[str, pd.DataFrame] | None
 _TIMES = ("time", "entry", "exit")
 _AMOUNTS = (
     "quantity price entryPrice exitPrice profit fees fee unrealised realised position open funding turnover"
-    " winRate profitFactor expectancy buyAndHoldPart value weight returnPart leverage coins"
+    " winRate profitFactor expectancy buyAndHoldPart value weight returnPart leverage coins totalQuantity"
 )
 _INTEGERS = ("orderId", "trades", "won")
+_TEXTS = ["entryReason", "exitReason", "entryTag", "exitTag"]
+# The apostrophe that keeps a spreadsheet from reading a text as a formula or a number.
+_CSV_GUARD = r"^'(?=[\t\r\n]|\s*[-+=@]|[0-9.]+(?:[eE][-+]?[0-9]+)?$)"
 
 
 @dataclass(frozen=True, repr=False)
@@ -115,6 +118,8 @@ def backtest(
 
         def table(name: str) -> pd.DataFrame:
             frame = pd.read_csv(files / f"{name}.csv", dtype=object, keep_default_na=False)
+            for column in frame.columns.intersection(_TEXTS):
+                frame[column] = frame[column].str.replace(_CSV_GUARD, "", regex=True)
             return typed(frame, exact, (*_TIMES, "day"), _AMOUNTS.split(), _INTEGERS)
 
         equity = table("profit").set_index("time")

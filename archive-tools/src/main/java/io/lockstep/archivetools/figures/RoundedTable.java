@@ -34,7 +34,7 @@ public final class RoundedTable {
 
     private RoundedTable() {}
 
-    /** Omits the exchange if there is only one, and the coins if they equal the quantity.  */
+    /** Omits the exchange if there is only one, and the coins and the total quantity if they equal the quantity. */
     private static Table forReading(Table table) {
         final List<String> all = table.columns();
         final List<String> shown = new ArrayList<>(all);
@@ -45,6 +45,9 @@ public final class RoundedTable {
         final List<String> coins = List.of("coins", "coin");
         if (shown.removeAll(coins) && !column(table, "coins").equals(column(table, "quantity"))) {
             shown.addAll(shown.indexOf("quantity"), coins);
+        }
+        if (shown.remove("totalQuantity") && !column(table, "totalQuantity").equals(column(table, "quantity"))) {
+            shown.add(shown.indexOf("quantity") + 1, "totalQuantity");
         }
         return Tables.table(
                 String.join(" ", shown),

@@ -72,6 +72,7 @@ final class OpenTrade {
                 entry.timeNs(),
                 exitNs,
                 maxLots,
+                openedLots,
                 openedTicks / openedLots,
                 exitSumTicks / openedLots,
                 profitUnits,

@@ -6,6 +6,7 @@ package io.lockstep.archivetools.metrics;
  *
  * @param exitNs 0 while the trade is open
  * @param mostLots the largest size of the position
+ * @param totalLots the sum of all entries, to which the average prices refer
  * @param entryTicks average entry price
  * @param exitTicks average exit price; a quantity that is still open counts at the last mid price
  * @param profitUnits realised PnL, after fees and funding
@@ -20,6 +21,7 @@ public record Trade(
         long entryNs,
         long exitNs,
         long mostLots,
+        long totalLots,
         double entryTicks,
         double exitTicks,
         long profitUnits,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class TradeTables {
     private TradeTables() {}
 
-    /** The usual columns of trades, followed by their labels. */
+    /** The usual columns of trades, followed by their labels and the total quantity. */
     public static Table trades(Result result, List<Trade> trades) {
         final Table plain = Tables.trades(result, trades);
         final List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -31,11 +31,14 @@ public final class TradeTables {
                     Tables.ratio(label.leverage())));
             final Instrument instrument = result.instrument(trades.get(i).shardId());
             rows.add(Tables.withCoins(instrument, Tables.quantity(trades.get(i).mostLots(), instrument), row));
+            rows.getLast().add(Tables.quantity(trades.get(i).totalLots(), instrument));
         }
         return new Table(
                 Stream.concat(
                                 plain.columns().stream(),
-                                Stream.of(("entryTag exitTag returnPart leverage" + Tables.COIN_COLUMNS).split(" ")))
+                                Stream.of(("entryTag exitTag returnPart leverage" + Tables.COIN_COLUMNS
+                                                + " totalQuantity")
+                                        .split(" ")))
                         .toList(),
                 rows);
     }

@@ -29,6 +29,11 @@ final class Explanation {
         isComplete = true;
     }
 
+    /** Empty if the strategy gave no reason at this time. */
+    String firstName(long nowNs) {
+        return nowNs == timeNs && size > 0 ? names[0] : "";
+    }
+
     /** Appends nothing if the strategy gave no reason at this time. */
     void appendTo(StringBuilder text, long nowNs) {
         for (int i = 0; nowNs == timeNs && i < size; i++) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The events after which a backtest did not trade as its strategy intended. */
 final class Incidents {
@@ -14,12 +15,22 @@ final class Incidents {
 
     private long haltedNs;
     private long missedNs;
+    private long haltedDay = -1;
 
     /** Only the first halt of each subject is reported. */
     void onHalt(long timeNs, String subject, String cause) {
         haltedNs = haltedNs == 0 ? timeNs : haltedNs;
         halts.computeIfAbsent(
                 subject, _ -> "trading of " + subject + " was halted at " + Words.millisecond(timeNs) + ": " + cause);
+    }
+
+    /** A halt that ends at midnight is counted once a day, and does not end the backtest's trading. */
+    void onDailyHalt(long timeNs) {
+        final long day = TimeUnit.NANOSECONDS.toDays(timeNs);
+        if (day != haltedDay) {
+            haltedDay = day;
+            count(timeNs, "the cell", "cell.daily-loss was exceeded, which halted entries until midnight UTC");
+        }
     }
 
     void onMissedTarget(long timeNs, String symbol, String reason) {

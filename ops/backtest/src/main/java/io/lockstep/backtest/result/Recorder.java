@@ -22,6 +22,9 @@ import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
+import io.lockstep.statemachine.engine.risk.RiskScope;
+import io.lockstep.statemachine.engine.risk.StateCause;
+import io.lockstep.statemachine.engine.risk.Supervision;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
@@ -55,6 +58,11 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         static final Booked NOTHING = new Booked(0, 0, 0);
     }
 
+    /** Why an order was proposed: all signals with their values, and the first one's name or text. */
+    private record OrderReason(String text, String tag) {
+        static final OrderReason NONE = new OrderReason("", "");
+    }
+
     private final Funnel funnel = new Funnel();
     private final Dealing dealing = new Dealing();
     private final Incidents incidents = new Incidents();
@@ -63,7 +71,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private final MarkOuts markOuts;
     private final TradeLabels labels;
     private final Latest<Sent> sent = new Latest<>();
-    private final Latest<String> reasons = new Latest<>();
+    private final Latest<OrderReason> reasons = new Latest<>();
     private final StringBuilder text = new StringBuilder();
     private final RecentSignals signals = new RecentSignals();
     private final Slots<Explanation> explanations = new Slots<>();
@@ -144,8 +152,19 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         if (hasBegun) {
             funnel.onMarketEvent(gate);
             if (gate == RejectReason.HALTED) {
-                incidents.onHalt(nowNs(), symbol(shardId), "a risk limit or a safety check was breached");
+                onHalted(shardId);
             }
+        }
+    }
+
+    private void onHalted(int shardId) {
+        final RiskScope total = engine.scopes().total();
+        if (total.cause() != StateCause.DAILY_LOSS) {
+            incidents.onHalt(nowNs(), symbol(shardId), "a risk limit or a safety check was breached");
+        } else if (Supervision.resumesAtMidnight(engine, total)) {
+            incidents.onDailyHalt(nowNs());
+        } else {
+            incidents.onHalt(nowNs(), "the cell", "cell.daily-loss was exceeded, and cell.resume-next-day is off");
         }
     }
 
@@ -193,17 +212,19 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         }
     }
 
-    private String reasonOf(Proposal proposal, Explanation explanation) {
+    private OrderReason reasonOf(Proposal proposal, Explanation explanation) {
         text.setLength(0);
         explanation.appendTo(text, nowNs());
+        String tag = explanation.firstName(nowNs());
         if (!proposal.terms().type().isTriggered()) { // exits have no signals of their own
             final List<Signal> recent =
                     signals.of(proposal.strategyId(), proposal.shard().shardId(), nowNs());
             for (int i = 0; i < recent.size(); i++) {
-                text.append(i == 0 ? "" : ", ").append(recent.get(i).text());
+                tag = tag.isEmpty() ? recent.get(i).name() : tag;
+                text.append(text.isEmpty() ? "" : ", ").append(recent.get(i).text());
             }
         }
-        return text.toString();
+        return new OrderReason(text.toString(), tag);
     }
 
     @Override
@@ -322,6 +343,10 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         booked.put(shardId, now);
         trades.onFunding(shardId, now.fundingUnits - before.fundingUnits);
         if (fillLots != 0) {
+            final OrderReason reason = reasons.getOrDefault(fillOrderId, OrderReason.NONE);
+            if (Long.signum(positionLots - fillLots) == -Long.signum(fillLots)) {
+                labels.onReduced(shardId, reason.tag());
+            }
             record(new Fill(
                     shardId,
                     nowNs(),
@@ -333,7 +358,7 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
                     now.realisedUnits - before.realisedUnits,
                     positionLots,
                     exitType(),
-                    reasons.getOrDefault(fillOrderId, "")));
+                    reason.text()));
             fillLots = 0;
         }
     }

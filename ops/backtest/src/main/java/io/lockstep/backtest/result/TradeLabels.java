@@ -20,16 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Adds tags, leverage and return to the trades of a backtest, and groups the closed ones by their conditions. */
 public final class TradeLabels {
     /** Tags can be built at run time, without end. */
     private static final int MAX_GROUPS = 1_000;
-
-    /** What follows the first name in a list of signals. */
-    private static final Pattern VALUES = Pattern.compile("(?s)(?: -?[\\d.]+(?:[eE][-+]?\\d+)?)?(?:, .*)?$");
 
     /** @param returnPart the profit divided by the margin, which without leverage is the entry value */
     public record Label(String entryTag, String exitTag, double leverage, double returnPart) {}
@@ -72,6 +68,7 @@ public final class TradeLabels {
     private final Cell cell;
     private final Valuation valuation;
     private final Map<Integer, Entry> entries = new HashMap<>();
+    private final Map<Integer, String> exitSignals = new HashMap<>();
     private final IdentityHashMap<Trade, Label> labels = new IdentityHashMap<>();
     private final Map<Condition, Map<String, Group>> groups = new EnumMap<>(Condition.class);
     private int limit = Trades.KEPT;
@@ -98,7 +95,12 @@ public final class TradeLabels {
         }
         final byte[] text = new byte[bytes.flip().remaining()];
         bytes.get(text);
-        return new String(text, StandardCharsets.UTF_8).trim();
+        return new String(text, StandardCharsets.UTF_8).replace("\0", "");
+    }
+
+    /** @param signal the first name or text that the strategy gave as the reason for an order that reduces the position; may be empty */
+    void onReduced(int shardId, String signal) {
+        exitSignals.put(shardId, signal);
     }
 
     void onClosed(Trade trade) {
@@ -118,8 +120,9 @@ public final class TradeLabels {
         if (!own.isEmpty() && trade.exitType() != ExitType.LIQUIDATION && trade.exitType() != ExitType.DELISTING) {
             return own;
         }
-        return trade.exitType() == ExitType.SIGNAL
-                ? VALUES.matcher(trade.exitReason()).replaceFirst("")
+        final String signal = exitSignals.getOrDefault(trade.shardId(), "");
+        return trade.exitType() == ExitType.SIGNAL && !signal.isEmpty()
+                ? signal
                 : trade.exitType().label();
     }
 
