@@ -214,7 +214,8 @@ public record VenueConfig(
                 config.getDuration("response-jitter").toNanos());
     }
 
-    private static Fees fees(Config config, boolean isSpotBuyFeeInBase) {
+    /** Reads the object {@code fees-ppm}. */
+    public static Fees fees(Config config, boolean isSpotBuyFeeInBase) {
         return new Fees(
                 config.getLong("spot-maker"),
                 config.getLong("spot-taker"),
@@ -223,7 +224,8 @@ public record VenueConfig(
                 isSpotBuyFeeInBase);
     }
 
-    private static Map<String, Long> balances(Config config, boolean isCreditsMode) {
+    /** Reads the object {@code balances}. */
+    public static Map<String, Long> balances(Config config, boolean isCreditsMode) {
         final Map<String, Long> units = new TreeMap<>(Comparator.naturalOrder());
         for (final String asset : config.root().keySet()) {
             final long amount = Decimals.parse(config.getString(asset), MONEY_EXPONENT);

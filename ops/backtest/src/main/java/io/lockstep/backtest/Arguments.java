@@ -16,11 +16,14 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code ./lockstep backtest}. */
 final class Arguments {
+    @Mixin
+    final DeploymentArguments deployment = new DeploymentArguments();
+
     @Option(
             names = "--strategy",
             paramLabel = "KIND|FILE.jar",
             description =
-                    "An included strategy (market-maker, momentum, spot-perp, perp-perp) or a jar; FILE.jar:NAME selects one of several. With --cell, the jar or a folder of jars supplies the cell's strategies. Optional if --source is a cell's data directory.")
+                    "An included strategy (market-maker, momentum, spot-perp, perp-perp) or a jar; FILE.jar:NAME selects one of several. With --cell, the jar or a folder of jars supplies the cell's strategies. With --deployment, one of its strategies by name, or a jar with another version. Optional if --source is a cell's data directory.")
     @Nullable
     String strategy;
 

@@ -53,6 +53,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
+            "  lockstep backtest --deployment --from 2024-01-01",
             "  lockstep backtest --strategy my.jar --symbol BTCUSDT,ETHUSDT --from 2024-01-01",
             "  lockstep backtest --bot cross.py --source candles --param fast=20",
             "  lockstep backtest --strategy market-maker --source usdm_btcusdt_20240808.gz",
@@ -138,6 +139,7 @@ public final class BacktestMain implements Callable<Integer> {
                     split.files(spec.commandLine().getParseResult()).readAll()));
         }
         final Backtest.Span span = Setup.span(arguments);
+        arguments.deployment.apply(arguments);
         arguments.lastDay.print(span.fromNs(), span.toNs(), ChronoUnit.NANOS);
         final PairRule pairList = Setup.pairList(arguments);
         final PastMarket data =

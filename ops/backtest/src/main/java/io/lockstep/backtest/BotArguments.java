@@ -45,6 +45,17 @@ final class BotArguments {
         PastMarket open() throws IOException;
     }
 
+    /** Whether an option names the bot or its configuration, which decide its symbols. */
+    boolean isGiven() {
+        return file != null || freqtradeConfig != null;
+    }
+
+    /** Uses a deployment's files where no option names one. */
+    void orUse(DeployedCell.Bot deployed) {
+        file = file == null ? deployed.file() : file;
+        freqtradeConfig = freqtradeConfig == null ? deployed.freqtradeConfig() : freqtradeConfig;
+    }
+
     /** Null without the option. */
     @Nullable
     BotBacktest backtest() throws BotException {
@@ -76,17 +87,17 @@ final class BotArguments {
         return bot == null ? BotSpec.Freqtrade.NONE : bot.spec().freqtrade();
     }
 
-    /** Takes the symbols, capital and fees from the bot, unless options give them. */
+    /** Takes the symbols, capital and fees from the bot, unless options or a deployment give them. */
     PastMarket open(Arguments options, MarketOpener opener) throws IOException {
         if (file != null && (options.strategy != null || options.legs != null)) {
             throw new IllegalArgumentException("--bot cannot be combined with --strategy or --legs: remove one");
         }
         final BotBacktest bot = backtest();
-        if (bot != null) {
+        if (bot != null && options.deployment.selected() == null) {
             options.capital = ExchangeOption.orDeclared(
                     "--capital", options.capital, bot.spec().capital());
             options.fills.defaultFees(bot.spec().fees());
-        } else if (freqtradeConfig != null) {
+        } else if (bot == null && freqtradeConfig != null) {
             throw new IllegalArgumentException(FreqtradeConfig.OPTION + " needs --bot");
         }
         if (bot == null || !options.symbols.isEmpty() || bot.spec().symbols().isEmpty()) {

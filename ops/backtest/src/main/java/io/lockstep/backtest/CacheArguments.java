@@ -1,5 +1,6 @@
 package io.lockstep.backtest;
 
+import io.lockstep.backtest.bot.BotBacktest;
 import io.lockstep.backtest.data.DataChoice;
 import io.lockstep.backtest.data.PastMarket;
 import io.lockstep.backtest.data.Sources;
@@ -12,6 +13,7 @@ import io.lockstep.history.cache.Selection;
 import io.lockstep.history.cache.Symbol;
 import io.lockstep.history.cache.TimeRange;
 import io.lockstep.history.command.CacheOption;
+import io.lockstep.history.pairs.PairRule;
 import io.lockstep.marketfiles.text.TableKind;
 import io.lockstep.marketfiles.text.TextOptions;
 import java.io.IOException;
@@ -48,7 +50,10 @@ final class CacheArguments {
                 throw new IllegalArgumentException(
                         "--venue and --cache select from the history cache: remove them, or --source");
             }
-            return Sources.open(arguments.sources, choice, span.dataFromNs(), span.toNs(), reading);
+            return openFiles(arguments, span, choice, reading);
+        }
+        if (arguments.deployment.selected() != null) {
+            findDeployed(arguments, span);
         }
         if (arguments.symbols.isEmpty()) {
             throw new IllegalArgumentException("no market data is selected: use --symbol for the history cache (see"
@@ -74,8 +79,44 @@ final class CacheArguments {
                         selection.files(symbols, period, TimeUnit.NANOSECONDS.toMillis(lookbackNs), _ -> {}));
     }
 
+    private static PastMarket openFiles(Arguments arguments, Backtest.Span span, DataChoice choice, TextOptions reading)
+            throws IOException {
+        try {
+            return Sources.open(arguments.sources, choice, span.dataFromNs(), span.toNs(), reading);
+        } catch (IOException e) {
+            if (arguments.deployment.selected() == null
+                    || !String.valueOf(e.getMessage()).startsWith("no data for ")) {
+                throw e;
+            }
+            throw new IOException(
+                    e.getMessage() + ". --symbol replaces the deployment's pairs, and --market sets the market of"
+                            + " files that name none",
+                    e);
+        }
+    }
+
+    private void findDeployed(Arguments arguments, Backtest.Span span) throws IOException {
+        final BotBacktest bot = arguments.bot.backtest();
+        final long barNs = bot == null || bot.spec().timeframes().isEmpty()
+                ? 0
+                : bot.spec().timeframes().getLast().lengthNs();
+        final String from =
+                arguments.from == null ? "365d" : TimeRange.text(TimeUnit.NANOSECONDS.toMillis(span.dataFromNs()));
+        final String to = span.toNs() == Backtest.Span.ALL.toNs() || arguments.from == null
+                ? ""
+                : " --to " + TimeRange.text(TimeUnit.NANOSECONDS.toMillis(span.toNs()));
+        final CachedSymbols cached = new CachedSymbols(
+                cache.cache(), arguments.deployment.exchanges().getFirst(), barNs, "--from " + from + to);
+        final PairRule rule = Setup.pairList(arguments);
+        if (arguments.symbols.isEmpty() && rule != null) {
+            arguments.symbols = cached.candidates(rule);
+        }
+        cached.require(arguments.symbols.stream().map(Symbol::parse).toList());
+    }
+
     private static DataChoice choice(Arguments arguments) throws IOException {
         final Set<String> exchanges = arguments.configuredExchanges();
+        exchanges.addAll(arguments.deployment.exchanges());
         if (arguments.cell != null) {
             CellFile.read(arguments.cell)
                     .instruments()
@@ -83,7 +124,10 @@ final class CacheArguments {
                             exchanges.add(VenueRegistry.exchange(each.venue()).name()));
         }
         return new DataChoice(
-                arguments.symbols, arguments.bot.freqtrade().exchange(), exchanges, arguments.cell != null);
+                arguments.symbols,
+                arguments.bot.freqtrade().exchange(),
+                exchanges,
+                arguments.cell != null || arguments.deployment.selected() != null);
     }
 
     private static PastMarket open(Backtest.Span span, DataChoice choice, List<Path> files) throws IOException {

@@ -64,9 +64,14 @@ public final class FillArguments {
     }
 
     PerExchange<Fees> feesOr(Fees defaults) {
-        return ExchangeOption.parse("--fees", fees, PerExchange.all(defaults), FillArguments::rates)
+        return feesOr(PerExchange.all(defaults));
+    }
+
+    PerExchange<Fees> feesOr(PerExchange<Fees> defaults) {
+        return ExchangeOption.parse("--fees", fees, defaults, FillArguments::rates)
                 .combine(
-                        ExchangeOption.parse("--slippage", slippage, PerExchange.all(0L), FillArguments::slippagePpm),
+                        ExchangeOption.parse(
+                                "--slippage", slippage, defaults.map(Fees::slippagePpm), FillArguments::slippagePpm),
                         Fees::withSlippage);
     }
 

@@ -52,7 +52,10 @@ final class Setup {
             return PairRule.parse(options.pairList, "--pair-list");
         }
         final BotBacktest bot = options.bot.backtest();
-        return bot == null || bot.spec().pairList().isEmpty()
+        if (bot == null) {
+            return options.deployment.pairList();
+        }
+        return bot.spec().pairList().isEmpty()
                 ? null
                 : PairRule.parse(bot.spec().pairList(), bot.spec().symbolsLocation());
     }
@@ -60,6 +63,10 @@ final class Setup {
     /** @param parameters those that have a single value */
     static Plan plan(Arguments options, Map<String, String> parameters, PastMarket market, Consumer<String> warnings)
             throws IOException {
+        final DeployedCell deployed = options.deployment.selected();
+        if (deployed != null) {
+            return new DeployedPlan(deployed, options, market).plan(parameters);
+        }
         final BotBacktest bot = options.bot.backtest();
         if (bot != null) {
             final List<FeedInstrument> legs = inLegOrder(market.instruments(), options.symbols);
@@ -69,13 +76,14 @@ final class Setup {
                     bot,
                     options.fills.fees(),
                     options.fills.latency(),
-                    capital(options, null, market));
+                    capital(options, PerExchange.all(Map.of()), market));
         }
         final boolean hasChoice = options.strategy != null || options.cell != null;
         final LoggedCell logged = hasChoice ? null : market.cell();
         if (!hasChoice && logged == null) {
-            throw new IllegalArgumentException("no strategy is selected: use --strategy KIND, --strategy FILE.jar,"
-                    + " --bot FILE.py or --cell FILE. Only a cell's data directory brings its own strategies");
+            throw new IllegalArgumentException(
+                    "no strategy is selected: use --strategy KIND, --strategy FILE.jar,"
+                            + " --bot FILE.py, --cell FILE or --deployment. Only a cell's data directory brings its own strategies");
         }
         if (options.legs != null && (options.cell != null || logged != null)) {
             throw new IllegalArgumentException("--legs does not apply to a cell, whose strategies name their shards");
@@ -89,16 +97,15 @@ final class Setup {
                 logged == null ? choice.jars() : logged.strategies(),
                 options.fills.fees(),
                 options.fills.latency(),
-                capital(options, logged, market));
+                capital(options, logged == null ? PerExchange.all(Map.of()) : logged.capitalUnits(), market));
     }
 
-    private static PerExchange<Map<String, Long>> capital(
-            Arguments options, @Nullable LoggedCell logged, PastMarket market) {
+    /** @param ofCell the balances of a log or a deployment; may be empty */
+    static PerExchange<Map<String, Long>> capital(
+            Arguments options, PerExchange<Map<String, Long>> ofCell, PastMarket market) {
         final String asset = market.instruments().getFirst().terms().settleAsset();
         final PerExchange<Map<String, Long>> defaults =
-                logged == null || logged.capitalUnits().common().isEmpty()
-                        ? PerExchange.all(OptionText.amounts(DEFAULT_CAPITAL, asset))
-                        : logged.capitalUnits();
+                ofCell.common().isEmpty() ? PerExchange.all(OptionText.amounts(DEFAULT_CAPITAL, asset)) : ofCell;
         return ExchangeOption.parse("--capital", options.capital, defaults, text -> OptionText.amounts(text, asset));
     }
 
@@ -161,7 +168,7 @@ final class Setup {
     }
 
     /** In the order of the symbols, then spot before perpetual. */
-    private static List<FeedInstrument> inLegOrder(List<FeedInstrument> instruments, List<String> symbols) {
+    static List<FeedInstrument> inLegOrder(List<FeedInstrument> instruments, List<String> symbols) {
         final List<FeedInstrument> spotFirst = instruments.stream()
                 .sorted(Comparator.comparing(each -> each.kind() != InstrumentKind.SPOT))
                 .toList();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,14 @@ final class Parameters {
 
     private final Cell cell;
     private final List<Of> strategies;
+    private final Map<String, Map<String, Long>> stakeUnits;
     private final Set<Parameter> set = new HashSet<>();
     private final Set<String> warnings = new TreeSet<>();
     private final List<String> fitted = new ArrayList<>();
 
-    Parameters(Cell cell, List<Of> strategies) {
+    /** @param stakeUnits as in {@link Plan.Deployed} */
+    Parameters(Cell cell, List<Of> strategies, Map<String, Map<String, Long>> stakeUnits) {
+        this.stakeUnits = stakeUnits;
         this.cell = cell;
         this.strategies = strategies;
     }
@@ -102,13 +106,19 @@ final class Parameters {
     }
 
     /**
-     * Replaces a default quantity that is below the venue's minimum with about 1 % of the capital.
+     * Converts a stake to quantities at the current price. Replaces a default quantity that is below the venue's minimum with about 1 % of the capital.
      *
      * @param capitalUnits in the settlement asset
      */
     void fit(Of strategy, long capitalUnits) throws IOException {
         final Instrument instrument = strategy.context.shard().instrument();
         final long priceTicks = strategy.context.shard().book().twiceMidTicks() / 2;
+        for (final var stake : stakeUnits.getOrDefault(strategy.name, Map.of()).entrySet()) {
+            final Parameter size = find(strategy.context, stake.getKey());
+            if (size != null && set.add(size)) {
+                set(strategy, size, lots(instrument, priceTicks, stake.getValue()), instrument);
+            }
+        }
         final Parameter quantity = find(strategy.context, "quantityLots");
         if (quantity == null
                 || set.contains(quantity)

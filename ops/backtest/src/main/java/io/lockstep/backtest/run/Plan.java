@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.venue.exchange.order.Fees;
 import io.lockstep.venue.exchange.request.Latency;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,18 @@ public record Plan(
         PerExchange<Map<String, Long>> capitalUnits,
         @Nullable SampleListener samples,
         PerExchange<AccountTerms> terms,
-        @Nullable PairRule pairList) {
+        @Nullable PairRule pairList,
+        Deployed deployed) {
+    /**
+     * What a deployment adds to a plan.
+     *
+     * @param stakeUnits by strategy, the value of each quantity parameter that is set at the first price, in 10^-8 of the quote asset
+     * @param notes for the result
+     */
+    public record Deployed(Map<String, Map<String, Long>> stakeUnits, List<String> notes) {
+        static final Deployed NONE = new Deployed(Map.of(), List.of());
+    }
+
     public Plan(
             CellConfig cell,
             Map<String, String> parameters,
@@ -65,30 +77,37 @@ public record Plan(
                 capitalUnits,
                 null,
                 PerExchange.all(AccountTerms.DEFAULT),
-                null);
+                null,
+                Deployed.NONE);
     }
 
     /** The same with other parameters beside, or instead. */
     public Plan with(Map<String, String> more) {
         final Map<String, String> all = new LinkedHashMap<>(parameters);
         all.putAll(more);
-        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples, terms, pairList);
+        return new Plan(cell, all, strategies, fees, latency, capitalUnits, samples, terms, pairList, deployed);
     }
 
     public Plan with(StrategyFactory otherStrategies) {
-        return new Plan(cell, parameters, otherStrategies, fees, latency, capitalUnits, samples, terms, pairList);
+        return new Plan(
+                cell, parameters, otherStrategies, fees, latency, capitalUnits, samples, terms, pairList, deployed);
+    }
+
+    public Plan with(Deployed other) {
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, terms, pairList, other);
     }
 
     public Plan reportingTo(@Nullable SampleListener listener) {
-        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener, terms, pairList);
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, listener, terms, pairList, deployed);
     }
 
     public Plan with(PerExchange<AccountTerms> otherTerms) {
-        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, otherTerms, pairList);
+        return new Plan(
+                cell, parameters, strategies, fees, latency, capitalUnits, samples, otherTerms, pairList, deployed);
     }
 
     public Plan selectingBy(@Nullable PairRule rule) {
-        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, terms, rule);
+        return new Plan(cell, parameters, strategies, fees, latency, capitalUnits, samples, terms, rule, deployed);
     }
 
     /** The plan for a cell whose strategies are not started yet. */

@@ -41,6 +41,7 @@ final class Run {
     private final long warmUpNs;
     private final long longGapNs;
     private final Cell cell;
+    private final CellRisk risk;
     private final Parameters parameters;
     private final Measurements measurements;
     private final Delistings delistings;
@@ -72,9 +73,11 @@ final class Run {
         warmUpNs = span.warmUpNs();
         warmUpEndNs = span.fromNs() == Long.MIN_VALUE ? Long.MAX_VALUE : span.fromNs();
         longGapNs = Math.max(LONG_GAP_NS, 2 * market.pauseNs());
+        notes.addAll(plan.deployed().notes());
         notes.addAll(market.notes());
         dataWarnings = market::warnings;
         cell = cells.open(startNs, plan.settings(market), plan.strategies());
+        risk = new CellRisk(cell, plan.cell());
         final List<Parameters.Of> strategies = new ArrayList<>();
         for (final CellConfig.Strategy each : plan.cell().strategies()) {
             final StrategyContext context = Objects.requireNonNull(
@@ -98,7 +101,7 @@ final class Run {
         if (isWarmingUp) {
             cell.commands().halt();
         }
-        parameters = new Parameters(cell, strategies);
+        parameters = new Parameters(cell, strategies, plan.deployed().stakeUnits());
         for (final Map.Entry<String, String> parameter : plan.parameters().entrySet()) {
             parameters.set(parameter.getKey(), parameter.getValue());
         }
@@ -158,8 +161,10 @@ final class Run {
             } else if (selections != null) {
                 selections.onClose(step, measurements.hasBegun());
             }
+            risk.beforeClose(step);
             moveTo(Math.max(nowNs, step.closeNs()));
             cell.publish(step);
+            risk.afterClose(step);
             if (nowNs >= dataFromNs && !toStart.isEmpty()) {
                 start();
             }

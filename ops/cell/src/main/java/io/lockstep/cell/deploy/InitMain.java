@@ -341,6 +341,10 @@ public final class InitMain implements Callable<Integer> {
                                     .map(each::qualifiedName))
                             .collect(Collectors.joining(", ")));
         }
+        if (strategy != null) {
+            out.println("Backtest it with these settings: lockstep backtest --deployment"
+                    + (directory.toString().isEmpty() ? "" : " " + file));
+        }
         final String up = "lockstep up" + (directory.toString().isEmpty() ? "" : " --config " + file);
         out.println(
                 hosts.size() == 1
