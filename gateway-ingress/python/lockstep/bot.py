@@ -60,6 +60,7 @@ class Bot:
     _backtest_capital = _backtest_fees = ""
     _freqtrade_settings: Sequence[str] = ()
     _freqtrade_dry_run = False
+    _symbols_location = ""
     _lockstep_adapter: Any = None
     _first_sampled_row = 0
     _may_need_full_windows = False

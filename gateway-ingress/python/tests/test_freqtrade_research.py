@@ -230,6 +230,7 @@ PLANTED = [
     with_filter("f.close.where(f.date.dt.minute == 55).bfill() > f.close"),
     with_filter("f.high[::-1].cummax()[::-1] > 1.01 * f.close"),
     with_filter("(f.date < '2024-01-24') | (f.volume.shift(-3) == f.volume)"),
+    with_filter("f.merge(self.dp.ohlcv('A/USDT', '1h'), 'left', 'date').close_y.ffill() > f.close"),
 ]
 CORRECT = [
     with_callback("f['pivot'] = f.low.rolling(5, center=True).min()", "f['pivot'].shift(2).iloc[-1] < rate"),
@@ -260,6 +261,36 @@ def test_later_values_that_change_no_decision_pass(body: str) -> None:
 
     assert len(result.trades) > 5
     assert any("changed no decision" in each for each in result.warnings) == ("pivot" in body)
+
+
+def test_undeclared_candles_trade_like_declared_ones() -> None:
+    write("A_USDT-5m", fair_walk(3, 2_000))
+    body = """
+    def allows(self, f):
+        from freqtrade.strategy import merge_informative_pair
+        hours = self.dp.get_pair_dataframe("A/USDT", "1h")
+        hours["rises"] = hours.close > hours.high.rolling(100, min_periods=1).median()
+        return merge_informative_pair(f, hours, "5m", "1h").rises_1h.eq(True)
+
+    def confirm_trade_entry(self, pair, current_time, **kwargs):
+        last = self.dp.get_pair_dataframe(pair, "1h").iloc[-1]
+        assert 3600 <= (current_time - last.date).total_seconds() < 7200
+        return last.close > last.open
+"""
+    declared = backtest(body + "\n    def informative_pairs(self): return [('A/USDT', '1h')]")
+
+    undeclared = backtest(body)
+
+    assert len(declared.fills) > 5 and undeclared.fills.equals(declared.fills)
+    [warning] = set(undeclared.warnings) - set(declared.warnings)
+    assert "1h candles that are not in informative_pairs" in warning
+
+
+def test_a_whitelist_without_data_is_named() -> None:
+    write("A_USDT-5m", fair_walk(3, 20))
+
+    with pytest.raises(lockstep.LockstepError, match=r"config\.json: pair_whitelist: unknown symbol BUSDT\.spot"):
+        backtest("", exchange={"pair_whitelist": ["B/USDT"]})
 
 
 def test_indicators_that_need_many_informative_candles_are_no_look_ahead() -> None:

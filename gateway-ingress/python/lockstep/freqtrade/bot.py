@@ -14,6 +14,7 @@ from lockstep.errors import DefinitionError, warn
 from lockstep.events import EPOCH, Bar, Fill, Rejection, time_of
 from lockstep.freqtrade import imports, pair_lists, pairs
 from lockstep.freqtrade.analysis import DECISIONS, WINDOW, Analysis
+from lockstep.freqtrade.api import refusals
 from lockstep.freqtrade.api.helpers import RunMode
 from lockstep.freqtrade.api.partial import Unsupported
 from lockstep.freqtrade.api.provider import DataProvider, Wallets
@@ -22,8 +23,9 @@ from lockstep.freqtrade.api.trades import Book
 from lockstep.freqtrade.backtest_analyses import BacktestAnalyses
 from lockstep.freqtrade.callbacks import Callbacks
 from lockstep.freqtrade.definition import Definition
+from lockstep.freqtrade.differences import report_differences
 from lockstep.freqtrade.entry_schedule import EntrySchedule
-from lockstep.freqtrade.features import Feature, report_differences, require_support
+from lockstep.freqtrade.features import Feature, require_support
 from lockstep.freqtrade.stop_edits import StopEdits, trailing_settings
 from lockstep.freqtrade.trader import Trader
 from lockstep.signals.adapter import Adapter
@@ -106,11 +108,14 @@ class _Run(Adapter):
         self._entries = EntrySchedule({})
         self._signalled: list[str] = []
         self._closed_ns = 0
+        refusals.report(bot.definition.source.assigned_attributes, is_live=self._is_live)
         self._strategy = strategy = self._create_strategy()
-        report_differences(bot.features, self._is_live, strategy)
         self._configured_pairs = list(strategy.config["exchange"].get("pair_whitelist", []))
         self._symbols = symbols = dict[str, str]()
         self.on_symbols()
+        different = [each.name for each in bot.features if each.status == "different"]
+        different = [name for name in different if bot.param_names.get(name, name) == name]  # not only renamed
+        report_differences(different, strategy, has_callbacks=bot.definition.has_callbacks, is_live=self._is_live)
         strategy.dp = DataProvider(bot, strategy.config, symbols, self._closed_rows)
         strategy.wallets = Wallets(bot, strategy.config, symbols)
         strategy.bot_start()

@@ -63,6 +63,7 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "features": features(definition, strategy) + renamed,
         "param_names": names,
         "symbols": list(dict.fromkeys(symbols)),
+        "_symbols_location": _symbols_location(definition, traded, informative) if symbols and not pair_list else "",
         "pair_list": pair_list,
         "order_book_depth": _depth(definition),
         "timeframe": list(warmup),
@@ -76,6 +77,12 @@ def declare(definition: Definition) -> type[FreqtradeBot]:
         "_backtest_fees": f"{round(config['fee'] * 10**6)}ppm" if "fee" in config else "",
     }
     return type(definition.cls.__name__, (FreqtradeBot,), members | {names[name]: params[name] for name in params})
+
+
+def _symbols_location(definition: Definition, traded: list[str], informative: list[tuple[str, str]]) -> str:
+    """The start of the host's errors about a symbol."""
+    has_others = any(pair not in traded for pair, _ in informative)
+    return f"{definition.locate('exchange')}: pair_whitelist{' or an informative pair' * has_others}"
 
 
 def _timeout(strategy: IStrategy) -> float:

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from lockstep.errors import DefinitionError
-from lockstep.freqtrade.api.helpers import Informative, RunMode, timeframe_to_seconds
+from lockstep.freqtrade.api.helpers import TIMEFRAME, Informative, RunMode, timeframe_to_seconds
 from lockstep.freqtrade.api.parameters import Parameter
 from lockstep.freqtrade.api.strategy import IStrategy
 from lockstep.freqtrade.config import PACKAGED_NAME, read_config, read_json
@@ -39,7 +39,6 @@ _PRICE_CALLBACKS = {
     "adjust_exit_price",
     "adjust_order_price",
 }
-_TIMEFRAME = re.compile(r"[1-9][0-9]*[smhd]")
 
 _PRICING = {"price_side": "same", "use_order_book": True, "order_book_top": 1, "price_last_balance": 0}
 _DEFAULTS: dict[str, Any] = {"stake_currency": "USDT", "tradable_balance_ratio": 0.99, "bot_name": "freqtrade"}
@@ -48,8 +47,8 @@ _PRICING_RULE = (
     lambda value: value["price_side"] in ("same", "other", "bid", "ask") and 0 <= value["price_last_balance"] <= 1,
 )
 _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
-    "timeframe": ("in minutes, hours or days, such as '5m'", _TIMEFRAME.fullmatch),
-    "callback_timeframe": ("a time frame such as '1m'", lambda value: value == "" or _TIMEFRAME.fullmatch(value)),
+    "timeframe": ("in minutes, hours or days, such as '5m'", TIMEFRAME.fullmatch),
+    "callback_timeframe": ("a time frame such as '1m'", lambda value: value == "" or TIMEFRAME.fullmatch(value)),
     "startup_candle_count": ("from 0 to 99999", lambda value: 0 <= value < 100_000),
     "stoploss": ("a negative fraction, such as -0.1", lambda value: abs(value) > 0),
     "minimal_roi": (
@@ -86,7 +85,7 @@ _RULES: dict[str, tuple[str, Callable[[Any], object]]] = {
 
 def can_inform(timeframe: str, strategy: IStrategy) -> bool:
     """Whether a bot can have these candles beside those of the strategy."""
-    is_valid = _TIMEFRAME.fullmatch(timeframe) is not None
+    is_valid = TIMEFRAME.fullmatch(timeframe) is not None
     return is_valid and timeframe_to_seconds(timeframe) >= timeframe_to_seconds(strategy.timeframe)
 
 

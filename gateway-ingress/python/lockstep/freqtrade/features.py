@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
-from lockstep.errors import DefinitionError, warn
+from lockstep.errors import DefinitionError
 from lockstep.freqtrade import pair_lists, pairs, protections
 from lockstep.freqtrade.api.parameters import Parameter
 from lockstep.freqtrade.api.provider import DataProvider, Wallets
@@ -31,7 +31,7 @@ def _by_name(names_by_note: dict[str, str]) -> dict[str, str]:
     return {name: note for note, names in names_by_note.items() for name in names.split()}
 
 
-_LIMIT_SETTINGS = (
+LIMIT_SETTINGS = (
     *("order_types", "unfilledtimeout", "entry_pricing", "exit_pricing", "bid_strategy", "ask_strategy"),
     *("check_entry_timeout", "check_exit_timeout", "check_buy_timeout", "check_sell_timeout"),
 )
@@ -46,7 +46,7 @@ _SUPPORTED = {
     "HyperOpt",
     "set_leverage",
     "timeout",
-    *("user_data_dir", "custom_price_max_distance_ratio", *_LIMIT_SETTINGS),
+    *("user_data_dir", "custom_price_max_distance_ratio", *LIMIT_SETTINGS),
 }
 _DIFFERENT = _by_name(
     {
@@ -125,13 +125,6 @@ def require_support(found: list[Feature], run: Literal["all", "live"]) -> None:
         raise DefinitionError("\n".join(lines))
 
 
-def report_differences(found: list[Feature], is_live: bool, strategy: IStrategy) -> None:
-    unaffected: tuple[str, ...] = ("exchange", "dry_run") if is_live else ("exchange", "leverage", "margin_mode")
-    unaffected += _LIMIT_SETTINGS if strategy.limit_orders else ()
-    if names := [each.name for each in found if each.status == "different" and each.name not in unaffected]:
-        warn(f"these work differently than in Freqtrade: {', '.join(names)}. 'lockstep bot check' explains each")
-
-
 def _order_types(definition: Definition, strategy: IStrategy) -> Feature:
     location = definition.locate("order_types")
     if not strategy.limit_orders:
@@ -161,7 +154,7 @@ def _is_off(strategy: IStrategy, name: str) -> bool:
 
 
 def _is_unused(strategy: IStrategy, name: str) -> bool:
-    return name in _LIMIT_SETTINGS and not strategy.limit_orders
+    return name in LIMIT_SETTINGS and not strategy.limit_orders
 
 
 def _is_never_called(strategy: IStrategy, name: str) -> bool:
@@ -233,7 +226,7 @@ def _candle_types(definition: Definition, strategy: IStrategy) -> Iterator[Featu
 
 def _called(definition: Definition, strategy: IStrategy) -> Iterator[Feature]:
     source = definition.source
-    assigned = {each.name for each in source.mentions if each.kind == "assigned attribute"}
+    assigned = source.assigned_attributes
     scopes = {name for each in source.mentions for name in each.scopes}
     unused = {name for name in scopes if _is_never_called(strategy, name)}
     members, imported = dict(_MEMBERS), {}

@@ -10,7 +10,7 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any
 
-from lockstep.freqtrade.api import dimensions, helpers, order, parameters, provider, qtpylib, strategy, trades
+from lockstep.freqtrade.api import dimensions, helpers, order, parameters, provider, qtpylib, refusals, strategy, trades
 from lockstep.freqtrade.api.partial import Placeholder
 
 _MODULES = (dimensions, helpers, order, parameters, provider, strategy, trades)
@@ -56,6 +56,7 @@ def install() -> dict[str, ModuleType]:
 @contextmanager
 def installed() -> Iterator[None]:
     """For loading a strategy in any process, such as a notebook."""
+    refusals.begin_loading()
     hidden = install()
     try:
         yield

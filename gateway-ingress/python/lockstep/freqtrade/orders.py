@@ -27,10 +27,14 @@ _MAX_TAG_BYTES = 64
 _OLD_KINDS = {"entry": "buy", "exit": "sell"}
 
 
-def order_type(strategy: IStrategy, kind: str) -> str:
-    """That of an "entry", or of a signal's "exit"."""
+def declared_order_type(strategy: IStrategy, kind: str) -> str:
+    """That of an "entry", or of a signal's "exit", in Freqtrade."""
     types = strategy.order_types
-    return str(types.get(kind, types.get(_OLD_KINDS[kind], "limit"))) if strategy.limit_orders else "market"
+    return str(types.get(kind, types.get(_OLD_KINDS[kind], "limit")))
+
+
+def order_type(strategy: IStrategy, kind: str) -> str:
+    return declared_order_type(strategy, kind) if strategy.limit_orders else "market"
 
 
 class Orders:

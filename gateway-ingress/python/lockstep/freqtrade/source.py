@@ -49,6 +49,10 @@ class Source:
     def uses(self, *attributes: str) -> bool:
         return any(each.kind in ATTRIBUTES and each.name in attributes for each in self.mentions)
 
+    @property
+    def assigned_attributes(self) -> set[str]:
+        return {each.name for each in self.mentions if each.kind == "assigned attribute"}
+
     @cached_property
     def _decisive_names(self) -> set[str]:
         """The texts and attributes in the methods that make decisions, which include the columns that they read."""

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import sys
-import sysconfig
 import traceback
 from collections.abc import Sequence
-from pathlib import Path
 
 from lockstep.errors import DefinitionError, location
+from lockstep.user_code import is_users
 
-_PACKAGE = str(Path(__file__).parents[1]) + os.sep
-_LIBRARIES = tuple({sysconfig.get_path(name) + os.sep for name in ("stdlib", "purelib", "platlib")})
 _MAX_FRAMES = 10
 # The packages of common modules, where the names differ.
 _PACKAGES = {
@@ -26,13 +22,9 @@ _PACKAGES = {
 }
 
 
-def _is_users(file: str) -> bool:
-    return not file.startswith((_PACKAGE, "<frozen", "<string>", *_LIBRARIES))
-
-
 def at_stack(frames: Sequence[traceback.FrameSummary], message: str, fallback: str = "") -> str:
     """Puts the user's innermost line before the message, and the user's frames after it."""
-    own = [frame for frame in frames if _is_users(frame.filename)][-_MAX_FRAMES:]
+    own = [frame for frame in frames if is_users(frame.filename)][-_MAX_FRAMES:]
     if not own:
         return f"{fallback}: {message}" if fallback else message
     lines = [f"{location(own[-1].filename, own[-1].lineno)}: {message}"]
@@ -47,7 +39,7 @@ def describe(error: BaseException, fallback: str = "") -> str:
     """Returns `file.py:12: TypeError: ...`. `fallback` is the location if no frame is the user's."""
     if isinstance(error, DefinitionError):
         return str(error)
-    if isinstance(error, SyntaxError) and error.filename and _is_users(error.filename):
+    if isinstance(error, SyntaxError) and error.filename and is_users(error.filename):
         source = f"\n    {error.text.strip()}" if error.text else ""
         return f"{location(error.filename, error.lineno)}: {type(error).__name__}: {error.msg}{source}"
     message = f"{type(error).__name__}: {error}" if str(error) else type(error).__name__

@@ -182,7 +182,8 @@ class Spec:
         return defined
 
     def encode(self) -> bytes:
-        parts = [text(self.cls.__name__), text(locate(self.cls, "pair_list" if self.pair_list else "symbols"))]
+        where = self.cls._symbols_location or locate(self.cls, "pair_list" if self.pair_list else "symbols")
+        parts = [text(self.cls.__name__), text(where)]
         parts += [text(self.cls._backtest_capital), text(self.cls._backtest_fees)]
         parts += [words(len(self.symbols)), *map(text, self.symbols), words(len(self.timeframes))]
         parts += [words(each.length_ns, each.warmup, each.keep) for each in self.timeframes]

@@ -27,6 +27,8 @@ __all__ = [
     "timeframe_to_seconds",
 ]
 
+# The time frames that a bot can have.
+TIMEFRAME = re.compile(r"[1-9][0-9]*[smhd]")
 _SECONDS = {"s": 1, "m": 60, "h": 3_600, "d": 86_400, "w": 604_800, "M": 2_592_000}
 
 

@@ -11,9 +11,10 @@ import pandas as pd
 from lockstep.bot import Bot
 from lockstep.errors import warn
 from lockstep.freqtrade import pairs
-from lockstep.freqtrade.api.helpers import RunMode
+from lockstep.freqtrade.api.helpers import TIMEFRAME, RunMode, timeframe_to_seconds
 from lockstep.freqtrade.api.partial import Partial, Unsupported, unsupported
 from lockstep.freqtrade.api.trades import Book, Trade
+from lockstep.freqtrade.resampling import resample
 from lockstep.signals.columns import SignalColumns
 
 __all__ = ["DataProvider", "Wallets"]
@@ -45,7 +46,7 @@ class DataProvider(Partial):
         self.is_muted = False
         self.selection: list[str] | None = None
         """The pairs that a pair list has selected."""
-        self._has_warned_of_book = False
+        self._warnings: set[str] = set()
 
     @property
     def runmode(self) -> RunMode:
@@ -75,23 +76,51 @@ class DataProvider(Partial):
         if candle_type not in pairs.CANDLE_TYPES:
             unsupported(f"candle type {candle_type}")
         if timeframe and timeframe not in self._bot.timeframe:
-            raise Unsupported(
-                f"the bot has no {timeframe} candles: an informative time frame must be in informative_pairs,"
-                f" in minutes, hours or days, and at least {self._config['timeframe']}"
-            )
-        symbol = self._symbol(pair, candle_type)
-        if self.calculating:
-            frame = self.calculating.candles(symbol, timeframe)
-            frame.attrs = {}  # pandas would copy them in each operation
-        elif self.columns:
-            buffer, now_ns = self.columns.market.buffer(symbol, timeframe), int(Book.current.now.timestamp()) * 10**9
-            frame = self.columns.known(buffer, now_ns, is_window=True)
+            frame = self._undeclared_candles(pair, timeframe, candle_type)
         else:
-            history = self._bot.history(symbol, timeframe=timeframe)
-            frame = history.to_pandas().set_axis(pd.DatetimeIndex(history.open_time, tz="UTC"))
+            frame = self._candles(self._symbol(pair, candle_type), timeframe)
         return frame.reset_index(names="date")
 
     ohlcv = historic_ohlcv = get_pair_dataframe
+
+    def _candles(self, symbol: str, timeframe: str | None) -> pd.DataFrame:
+        if self.calculating:
+            frame = self.calculating.candles(symbol, timeframe)
+            frame.attrs = {}  # pandas would copy them in each operation
+            return frame
+        if self.columns:
+            buffer, now_ns = self.columns.market.buffer(symbol, timeframe), int(Book.current.now.timestamp()) * 10**9
+            return self.columns.known(buffer, now_ns, is_window=True)
+        history = self._bot.history(symbol, timeframe=timeframe)
+        return history.to_pandas().set_axis(pd.DatetimeIndex(history.open_time, tz="UTC"))
+
+    def _undeclared_candles(self, pair: str, timeframe: str, candle_type: str) -> pd.DataFrame:
+        """Freqtrade's backtest reads them from its data folder, and its live bot lacks them."""
+        own = self._config["timeframe"]
+        own_ns = timeframe_to_seconds(own) * 10**9
+        length_ns = timeframe_to_seconds(timeframe) * 10**9 if TIMEFRAME.fullmatch(timeframe) else 0
+        if self.runmode is not RunMode.BACKTEST or not length_ns or length_ns % own_ns:
+            raise Unsupported(
+                f"the bot has no {timeframe} candles: an informative time frame must be in informative_pairs,"
+                f" in minutes, hours or days, and at least {own}"
+            )
+        symbol = self._symbol(pair, candle_type)
+        self._warn_once(
+            f"the strategy reads {timeframe} candles that are not in informative_pairs. This backtest builds them from"
+            f" its {own} candles, but a live bot will not have them: add them to informative_pairs"
+        )
+        frame = self._candles(symbol, None)
+        if self.columns and len(frame):  # the window of a live bot would give too few of the longer candles
+            earlier = self.columns.known(
+                self.columns.market.buffer(symbol, None), frame.index[0].value, is_window=False
+            )
+            frame = pd.concat([earlier, frame])
+        return resample(frame, own_ns, length_ns)
+
+    def _warn_once(self, message: str) -> None:
+        if message not in self._warnings:
+            self._warnings.add(message)
+            warn(message)
 
     def get_analyzed_dataframe(self, pair: str, timeframe: str) -> tuple[pd.DataFrame, datetime]:
         is_available = not self.calculating and timeframe == self._config["timeframe"]
@@ -119,12 +148,10 @@ class DataProvider(Partial):
 
     def _book_of_last_candle(self, pair: str) -> dict[str, list[list[float]]]:
         """The look-ahead check moves the last candle, and so finds an earlier signal that depends on this book."""
-        if not self._has_warned_of_book:
-            self._has_warned_of_book = True
-            warn(
-                "candles contain no order book, so the populate methods get one level at the last close."
-                " Conditions on depth or spread can be tested only in a dry run"
-            )
+        self._warn_once(
+            "candles contain no order book, so the populate methods get one level at the last close."
+            " Conditions on depth or spread can be tested only in a dry run"
+        )
         last = self.get_pair_dataframe(pair, self._config["timeframe"]).iloc[-1]
         return {side: [[float(last["close"]), float(last["volume"])]] for side in ("bids", "asks")}
 
