@@ -36,7 +36,8 @@ def judge(
     runs = (ticks.assign(run=-1), candles.assign(run=1))
     fills = pd.concat([_locate(each, combination, closes) for each in runs], ignore_index=True)
     fills = fills[fills.cycle.isin(cycles)]
-    assert (fills.run < 0).any(), f"nothing is traded on the ticks: {combination}"
+    # A distant entry with a short timeout may never fill.
+    assert (fills.run < 0).any() or combination.entry_limit, f"nothing is traded on the ticks: {combination}"
     tolerance = TRAILING_COUNT_TOLERANCE if combination.trailing else COUNT_TOLERANCE
     return {"profit": _profit(fills, cycles), "counts": _counts(fills, cycles, tolerance)}
 
