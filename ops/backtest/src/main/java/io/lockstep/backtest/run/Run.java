@@ -277,6 +277,7 @@ final class Run {
     /** The data has ended: stops the strategies, and lets orders in flight arrive. */
     Result finish() throws IOException {
         stop();
+        cell.readAhead(UpcomingCandles.NONE); // later candles are not part of the test
         cell.advance(nowNs + SETTLED_NS);
         final List<String> warnings = new ArrayList<>(dataWarnings.get());
         notes.addAll(parameters.notes());
