@@ -128,6 +128,20 @@ def test_shorts_with_leverage_and_an_informative_pair(engine):
     }
 
 
+def test_an_entry_tag_is_not_cut_silently(engine):
+    body = """
+    def populate_entry_trend(self, frame, metadata):
+        return frame.assign(enter_long=frame.index == 0, enter_tag="x" * 65)
+
+    def populate_exit_trend(self, frame, metadata):
+        return frame
+"""
+    _, result = backtest(body, {"TAG": [100, 100.1]})
+
+    assert list(result.trades.entryTag) == ["x" * 64]
+    assert sum("is cut to 64 bytes" in each for each in result.warnings) == 1
+
+
 def test_a_trade_grows_and_shrinks(engine):
     body = """
     position_adjustment_enable = use_custom_roi = True

@@ -9,6 +9,7 @@ from typing import Any
 
 from lockstep.bot import Bot
 from lockstep.bridge.intents import Reasons
+from lockstep.errors import warn
 from lockstep.events import FilledOrder, Position
 from lockstep.freqtrade.api.order import Order
 from lockstep.freqtrade.api.strategy import IStrategy
@@ -47,6 +48,7 @@ class Orders:
         self._book = book
         self._is_backtest = bot._lockstep.is_backtest
         self._rejected: dict[str, Order] = {}
+        self._has_cut_tags = False
 
     def new(self, symbol: str, trade: Trade, kind: str, rate: float, tag: str | None) -> Order:
         """Returns an order without an amount. `rate` is the price of a market order."""
@@ -95,10 +97,18 @@ class Orders:
         if trade.amount:
             self._bot.resize(symbol, size, because=because, limit=limit)
         else:
-            tag = order.ft_order_tag and order.ft_order_tag.encode()[:_MAX_TAG_BYTES].decode(errors="ignore")
+            tag = order.ft_order_tag and self._stored(order.ft_order_tag)
             self._bot.target_position(symbol, size, because=because, tag=tag, limit=limit)
         if limit and (book_side := self._joined_side(symbol, kind, order)):
             self._bot.reprice(symbol, book_side)
+
+    def _stored(self, tag: str) -> str:
+        """The part of an entry tag that the engine can store."""
+        stored = tag.encode()[:_MAX_TAG_BYTES].decode(errors="ignore")
+        if stored != tag and not self._has_cut_tags:
+            self._has_cut_tags = True
+            warn(f"enter_tag {tag!r} is cut to {_MAX_TAG_BYTES} bytes in reports and after a restart: shorten it")
+        return stored
 
     def _joined_side(self, symbol: str, kind: str, order: Order) -> str | None:
         """The side of the book whose best price the order has. The engine reads it again, after the analysis."""
