@@ -315,6 +315,12 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <!-- ./lockstep test runs jar:jar in two Maven processes at once. Both would create an empty jar of this POM. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <inherited>false</inherited>
+        <configuration><skipIfEmpty>true</skipIfEmpty></configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.3</version>
         <executions>
