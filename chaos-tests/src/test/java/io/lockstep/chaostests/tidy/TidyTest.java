@@ -56,7 +56,7 @@ final class TidyTest {
     }
 
     private static boolean isTest(String path) {
-        return path.contains("/src/test/");
+        return path.contains("/src/test/") || path.contains("/python/tests/");
     }
 
     @Test
