@@ -33,7 +33,7 @@ class HedgeWorldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {54120, 54147, 57639, 57655})
+    @ValueSource(longs = {54120, 54147, 57639, 57655, 71167})
     void shouldKeepTheRulesInEachWorldThatFoundAFault(long seed) throws IOException {
         final HedgeWorlds worlds = new HedgeWorlds(Levels.NEWEST);
         worlds.run(seed, null);

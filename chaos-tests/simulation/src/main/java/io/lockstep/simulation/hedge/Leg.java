@@ -164,27 +164,51 @@ final class Leg {
         mayLackFills = mayLackFills && !isConnected();
         while (tradesRead < holding().trades().size()) {
             final PaperTrade trade = holding().trades().get(tradesRead++);
-            final PaperOrder order =
-                    Objects.requireNonNull(exchange.venue.orders().find(trade.orderId()));
-            final ClientOrderId name = ClientOrderId.find(order.clientOrderId().replace('X', '-'));
+            final PaperOrder order = orderOf(trade);
+            final ClientOrderId name = nameOf(order);
             final int ownerId = name == null ? ClientOrderId.NO_OWNER : name.ownerId();
             mayLackFills |= ownerId != HedgeOwners.MAKER && !isConnected();
             hasOutsideTrade |= name == null && !order.isForced();
-            final long cashFee = trade.feeAsset().equals("USDT") ? trade.feeUnits() : 0;
-            final long units =
-                    (trade.side().sign() * trade.quantityLots() - trade.feeUnits() + cashFee) * rules.multiple();
+            final long units = unitsOf(trade);
             log.note("VENUE " + id + " fills " + BigDecimal.valueOf(units, 8) + " of " + order.clientOrderId());
             if (ownerId != HedgeOwners.MAKER) {
                 return new Trade(
                         ownerId,
                         ownerId == HedgeOwners.OWNER ? units : beyondOperator(units),
-                        -trade.side().sign() * trade.quoteUnits() - cashFee,
+                        -trade.side().sign() * trade.quoteUnits() - cashFee(trade),
                         order.acceptedNs(),
                         trade.isMaker());
             }
             makerUnits += units;
         }
         return null;
+    }
+
+    private PaperOrder orderOf(PaperTrade trade) {
+        return Objects.requireNonNull(exchange.venue.orders().find(trade.orderId()));
+    }
+
+    private static @Nullable ClientOrderId nameOf(PaperOrder order) {
+        return ClientOrderId.find(order.clientOrderId().replace('X', '-'));
+    }
+
+    private static long cashFee(PaperTrade trade) {
+        return trade.feeAsset().equals("USDT") ? trade.feeUnits() : 0;
+    }
+
+    private long unitsOf(PaperTrade trade) {
+        return (trade.side().sign() * trade.quantityLots() - trade.feeUnits() + cashFee(trade)) * rules.multiple();
+    }
+
+    /** One price can fill the owner and then the market maker. The venue's position already has both. */
+    private long unreadMakerUnits() {
+        long units = 0;
+        for (int i = tradesRead; i < holding().trades().size(); i++) {
+            final PaperTrade trade = holding().trades().get(i);
+            final ClientOrderId name = nameOf(orderOf(trade));
+            units += name != null && name.ownerId() == HedgeOwners.MAKER ? unitsOf(trade) : 0;
+        }
+        return units;
     }
 
     /** By rule 2 of {@code stops.md}, the operator's and the exchange's trades reduce the operator's position first. */
@@ -200,7 +224,7 @@ final class Leg {
 
     /** The venue's position, without the market maker's fills and what the operator has taken over. */
     long units() {
-        return exchange.heldUnits(0) * rules.multiple() - operatorUnits() - makerUnits;
+        return exchange.heldUnits(0) * rules.multiple() - operatorUnits() - makerUnits - unreadMakerUnits();
     }
 
     /** A derivative's minimum order is waived only for a reduction of the account's net position. */
