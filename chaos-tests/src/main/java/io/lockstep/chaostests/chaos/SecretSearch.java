@@ -64,7 +64,9 @@ public final class SecretSearch {
         passwords.forEach((owner, password) -> search.add(owner, password.getBytes(StandardCharsets.UTF_8)));
         final Path keys = principals.resolveSibling("keys");
         try (Stream<Path> files = Files.walk(principals)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(file -> !file.endsWith(".gitignore"))
+                    .toList()) {
                 search.addPrincipals(file);
             }
         }
