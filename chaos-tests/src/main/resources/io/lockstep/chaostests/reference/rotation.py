@@ -15,7 +15,9 @@ class Rotation(Bot):
     def on_bar(self, bar: Bar) -> None:
         symbol, position = bar.symbol, self.position(bar.symbol)
         # After a large move it rests, so that only its stops can close its positions.
-        if not self.active or position.has_target or abs(bar.close / START_PRICE - 1) > 0.03:
+        # A quote can trigger a stop before any trade has moved the bar.
+        prices = (bar.close, self.price(bar.symbol) or bar.close)
+        if not self.active or position.has_target or any(abs(float(each) / START_PRICE - 1) > 0.03 for each in prices):
             return
         buy, sell = (Limit(bar.close * factor, "3s", then_market=True) for factor in (1.0001, 0.9999))
         if symbol not in self.selected_symbols():
