@@ -110,7 +110,7 @@ final class CandleFeed {
             if (split != null) {
                 setPrice(
                         split.whole(),
-                        scope == DueTimers.Scope.ALONE
+                        scope == DueTimers.Scope.ORDER
                                 ? split.priceTicks()
                                 : split.whole().open());
             }

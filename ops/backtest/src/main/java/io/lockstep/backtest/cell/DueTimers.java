@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the instruments whose orders the engine's next timers can change. Reviews of limits and leases concern none. */
 final class DueTimers {
-    /** How a timer relates to other instruments, whose prices within a candle are drawn independently. */
+    /** What a timer does. Prices within a candle are drawn, for each instrument independently. */
     enum Scope {
-        /** It depends on no other instrument. */
-        ALONE,
-        /** It calls a strategy that can compare several instruments, and would find differences that never existed. */
-        PORTFOLIO,
+        /** The engine changes an order of this instrument. */
+        ORDER,
+        /** It calls a strategy, which must not decide on drawn prices: they differ in ways that real ones never did. */
+        CALLBACK,
         /** It concerns one of two legs, which must trade at the same moment. */
         LEG
     }
@@ -66,21 +66,21 @@ final class DueTimers {
         }
         for (final PortfolioLeg leg : portfolio.legs()) {
             if (leg.nextDueNs() <= untilNs) {
-                report(slot, leg.shard(), Scope.ALONE);
+                report(slot, leg.shard(), Scope.ORDER);
             }
         }
     }
 
     private void reportCallback(@Nullable StrategySlot slot) {
         for (int i = 0; slot != null && slot.isActive() && i < slot.shards().end(); i++) {
-            report(slot, slot.shards().get(i), slot.shards().end() > 1 ? Scope.PORTFOLIO : Scope.ALONE);
+            report(slot, slot.shards().get(i), Scope.CALLBACK);
         }
     }
 
     private void reportOrder(@Nullable SyntheticOrder order) {
         final StrategySlot slot = order == null ? null : state.strategies().find(order.strategyId());
         if (order != null && slot != null) {
-            report(slot, order.shard(), Scope.ALONE);
+            report(slot, order.shard(), Scope.ORDER);
         }
     }
 

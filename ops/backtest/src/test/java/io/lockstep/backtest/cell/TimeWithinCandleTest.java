@@ -149,6 +149,19 @@ final class TimeWithinCandleTest {
     }
 
     @Test
+    void shouldShowAStrategyNoDrawnPrice() throws IOException {
+        run.hourly("XYZUSDT", FLAT, "101 110 101 110");
+        final List<String> seen = new ArrayList<>();
+
+        play(_ -> {}, 30, s -> {
+            final Shard shard = s.context.shard();
+            seen.add(s.price(shard, shard.book().bidTicks()));
+        });
+
+        assertThat(seen).containsExactly("101.0");
+    }
+
+    @Test
     void shouldNotFillALateOrderAtAnEarlierPrice() throws IOException {
         run.hourly("XYZUSDT", FLAT, "100 110 100 110");
 
