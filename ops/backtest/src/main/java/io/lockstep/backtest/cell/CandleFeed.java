@@ -185,7 +185,7 @@ final class CandleFeed {
         deferred.release();
     }
 
-    /** What is left to play of each candle. */
+    /** Returns the unplayed remainder of each candle. */
     private List<TickCandle> takeRests(List<TickCandle> candles) {
         final List<TickCandle> rests = new ArrayList<>(candles.size());
         for (int i = 0; i < candles.size(); i++) {

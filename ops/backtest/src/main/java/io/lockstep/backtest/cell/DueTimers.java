@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the instruments whose orders the engine's next timers can change. Reviews of limits and leases concern none. */
 final class DueTimers {
-    /** What a timer does. Prices within a candle are drawn, for each instrument independently. */
+    /** The effect of a timer. Prices within a candle are drawn, for each instrument independently. */
     enum Scope {
         /** The engine changes an order of this instrument. */
         ORDER,

@@ -37,7 +37,7 @@ final class PricePath {
     /** The side of a position that has grown on the way to its adverse extreme; otherwise 0. */
     private int grownSide;
 
-    /** What limit orders could have added to the position before an exit. */
+    /** The quantity that limit orders could have added to the position before an exit. */
     private long entryLots;
 
     private boolean isAmbiguous;
