@@ -6,8 +6,12 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.agrona.IoUtil;
 import picocli.CommandLine;
 
 /** Adds a backtest on candles to the AOT cache, because a short one otherwise spends most of its time warming up. */
@@ -20,6 +24,18 @@ final class TrainingBacktest {
     private static final int CAPITAL = 1_000_000;
 
     private static final String BOT = """
+            from lockstep import Bot
+
+
+            class Training(Bot):
+                symbols = ["BTCUSDT"]
+                timeframe = "1h"
+
+                def on_bar(self, bar):
+                    self.target_weight(bar.symbol, 0.5 if bar.time.hour < 18 else 0, because={"close": bar.close})
+            """;
+
+    private static final String FREQTRADE_STRATEGY = """
             from freqtrade.strategy import IStrategy
 
             class Training(IStrategy):
@@ -39,30 +55,37 @@ final class TrainingBacktest {
 
     static void run(Path directory) throws IOException {
         final StringJoiner candles = new StringJoiner(",", "[", "]");
+        final List<String> rows = new ArrayList<>(List.of("time,open,high,low,close,volume"));
         for (int i = 0; i < CANDLES; i++) {
             final double open = price(i);
             final double close = price(i + 1);
             final List<Number> candle =
                     List.of(START_MS + i * HOUR_MS, open, Math.max(open, close), Math.min(open, close), close, 500.125);
             candles.add(candle.toString());
+            rows.add(Instant.ofEpochMilli(START_MS + i * HOUR_MS)
+                    + candle.stream().skip(1).map(each -> "," + each).collect(Collectors.joining()));
         }
         final Path file = Files.writeString(directory.resolve("BTC_USDT_USDT-1h-futures.json"), candles.toString());
         final int exitCode =
                 backtest("--strategy=momentum", "--source=" + file, "--capital=" + CAPITAL, "--no-progress");
-        runBot(Files.move(file, directory.resolve("BTC_USDT-1h.json")));
+        final Path bot = directory.resolve("Training.py");
+        runBot(bot, FREQTRADE_STRATEGY, Files.move(file, directory.resolve("BTC_USDT-1h.json")), "--json");
+        final Path folder = Files.createDirectory(directory.resolve("spot"));
+        Files.write(folder.resolve("BTCUSDT.csv"), rows);
+        runBot(bot, BOT, folder, "--no-progress");
         if (exitCode != 0) {
             throw new IOException("its backtest ended with exit code " + exitCode);
         }
     }
 
     /** Needs Python with pandas. Without it, the cache only lacks the classes that bots use. */
-    private static void runBot(Path candles) throws IOException {
-        final Path bot = Files.writeString(candles.resolveSibling("Training.py"), BOT);
-        if (backtest("--bot=" + bot, "--source=" + candles, "--json") != 0) {
+    private static void runBot(Path bot, String code, Path source, String option) throws IOException {
+        Files.writeString(bot, code);
+        if (backtest("--bot=" + bot, "--source=" + source, option) != 0) {
             System.err.println("the training run continues without a Python bot");
         }
         Files.delete(bot);
-        Files.delete(candles);
+        IoUtil.delete(source.toFile(), false);
     }
 
     private static int backtest(String... arguments) {
