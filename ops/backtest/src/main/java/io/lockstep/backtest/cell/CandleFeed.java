@@ -5,14 +5,8 @@ import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.market.EngineCandle;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /**
@@ -21,9 +15,6 @@ import java.util.function.Consumer;
  * just before the timer. Strategies get market events only at the close, when all books show it.
  */
 final class CandleFeed {
-    /** A timer this soon after the open only reflects the latency of an order at the previous close. */
-    private static final long AT_OPEN_NS = TimeUnit.SECONDS.toNanos(1);
-
     private final VirtualLog log;
     private final Consumer<Boolean> suspendLatency;
     private final DeferredOrders deferred;
@@ -33,15 +24,7 @@ final class CandleFeed {
     private final Slots<PricePath> paths = new Slots<>();
     private final Slots<SimulatedInstrument> instruments;
     private final Slots<OrderLevels> levels = new Slots<>();
-    private final Slots<TimedOrders> timedOrders = new Slots<>();
-    private final DueTimers timers;
-    private final Map<Integer, DueTimers.Scope> due = new TreeMap<>();
-
-    /** By instrument: the end of the latest whole candle, or the open after a gap. */
-    private final long[] playedNs;
-
-    private UpcomingCandles upcoming = UpcomingCandles.NONE;
-    private boolean hasTimedOrders;
+    private final CandleSplitter splitter;
     private boolean hasBars;
     private long ambiguousCandles;
 
@@ -58,18 +41,15 @@ final class CandleFeed {
         this.instruments = instruments;
         engine = log.engine().candles();
 
-        playedNs = new long[instruments.end()];
-        timers = new DueTimers(
-                log.state(), (id, scope) -> due.merge(id, scope, BinaryOperator.maxBy(Comparator.naturalOrder())));
         quiet = new QuietCandles(log.state(), engine, instruments, levels);
         for (int id = 0; id < instruments.end(); id++) {
             final SimulatedInstrument instrument = instruments.find(id);
             if (instrument != null) {
                 levels.put(id, new OrderLevels(log.state().orders(), instrument));
                 paths.put(id, new PricePath(instrument, levels.get(id), log, settle));
-                timedOrders.put(id, new TimedOrders(instrument, levels.get(id)));
             }
         }
+        splitter = new CandleSplitter(log.state(), instruments, levels, this::setPrice);
     }
 
     /** To be called after the strategies have been defined. */
@@ -79,13 +59,11 @@ final class CandleFeed {
     }
 
     ExitRange exitRange(int instrumentId) {
-        return paths.get(instrumentId)
-                .exitRange()
-                .plus(timedOrders.get(instrumentId).range());
+        return paths.get(instrumentId).exitRange().plus(splitter.range(instrumentId));
     }
 
-    void readAhead(UpcomingCandles candles) {
-        upcoming = candles;
+    CandleSplitter splitter() {
+        return splitter;
     }
 
     long ambiguousCandles() {
@@ -94,71 +72,17 @@ final class CandleFeed {
 
     /** Plays the part that precedes the timers due by a time, for each candle that they concern. To be called just before them. */
     void splitAtTimers(long dueNs) {
-        timers.report(dueNs);
-        if (due.isEmpty()) {
+        if (!splitter.findDue(dueNs)) {
             return;
         }
-        final List<TickCandle> parts = new ArrayList<>();
-        due.forEach((id, scope) -> takePart(id, scope, dueNs, parts));
+        final List<TickCandle> parts = splitter.takeParts(dueNs);
         if (!parts.isEmpty()) {
             deferred.onSplit();
             play(parts);
             parts.forEach(part -> quoteClose(instrument(part), part));
         }
-        due.forEach((id, scope) -> {
-            final SplitCandle split = instruments.get(id).split();
-            if (split != null) {
-                setPrice(
-                        split.whole(),
-                        scope == DueTimers.Scope.ORDER
-                                ? split.priceTicks()
-                                : split.whole().open());
-            }
-        });
-        due.clear();
+        splitter.showPrices();
         deferred.release();
-    }
-
-    private void takePart(int id, DueTimers.Scope scope, long dueNs, List<TickCandle> parts) {
-        final SimulatedInstrument instrument = instruments.get(id);
-        final long lengthNs = instrument.candleLengthNs();
-        final TickCandle whole = dueNs - playedNs[id] < AT_OPEN_NS
-                ? null
-                : upcoming.at(id, dueNs, lengthNs == 0 ? 0 : playedNs[id] + lengthNs);
-        if (whole == null || !whole.movesPrice()) {
-            return;
-        }
-        hasTimedOrders = true;
-        if (scope == DueTimers.Scope.LEG) {
-            timedOrders.get(id).beforeTimer(whole);
-            return;
-        }
-        SplitCandle split = instrument.split();
-        if (split == null) {
-            split = new SplitCandle(whole, instrument.priceStepTicks());
-            instrument.split(split);
-        } else {
-            setPrice(whole, split.priceTicks());
-        }
-        final TickCandle part = split.takeUntil(dueNs);
-        if (part != null) {
-            // As in a whole candle, a stop wins against a target.
-            final long stopTicks = levels.get(id).reachesTarget(part)
-                    ? levels.get(id).worstStop(split.rest(), OrderLevels::isFixedStopLoss)
-                    : 0;
-            parts.add(stopTicks == 0 ? part : part.including(stopTicks));
-            timedOrders.get(id).beforePart(whole, part);
-            instrument.candleLengthNs(whole.closeNs() - whole.openNs());
-            instrument.margin().onMarkCandle(whole.marks());
-        }
-    }
-
-    /** Notes an order that trades at the price between two parts. */
-    void onMarketOrder(int instrumentId, int side, long lots) {
-        final SplitCandle split = instruments.get(instrumentId).split();
-        if (split != null) {
-            timedOrders.get(instrumentId).onMarketOrder(split.whole(), split.priceTicks(), side, lots);
-        }
     }
 
     /** Executes the orders that the candles reach, and leaves all books at the close. */
@@ -169,9 +93,8 @@ final class CandleFeed {
             final SimulatedInstrument instrument = instrument(candle);
             instrument.candleLengthNs(candle.movesPrice() ? candle.closeNs() - candle.openNs() : 0);
             instrument.margin().onMarkCandle(candle.marks());
-            playedNs[candle.instrumentId()] = step.isOpening() ? candle.openNs() : candle.closeNs();
         }
-        play(hasTimedOrders ? takeRests(candles) : candles);
+        play(splitter.takeRests(step));
         for (int i = 0; i < candles.size(); i++) {
             final TickCandle candle = candles.get(i);
             final SimulatedInstrument instrument = instrument(candle);
@@ -183,22 +106,6 @@ final class CandleFeed {
             }
         }
         deferred.release();
-    }
-
-    /** Returns the unplayed remainder of each candle. */
-    private List<TickCandle> takeRests(List<TickCandle> candles) {
-        final List<TickCandle> rests = new ArrayList<>(candles.size());
-        for (int i = 0; i < candles.size(); i++) {
-            final TickCandle candle = candles.get(i);
-            final SplitCandle split = instrument(candle).split();
-            if (split != null) {
-                setPrice(candle, split.priceTicks());
-                instrument(candle).split(null);
-            }
-            rests.add(split == null ? candle : split.rest());
-            timedOrders.get(candle.instrumentId()).end(candle, rests.getLast());
-        }
-        return rests;
     }
 
     private void play(List<TickCandle> candles) {

@@ -117,7 +117,7 @@ public final class PaperCell implements Cell {
         exchanges = opened.values().toArray(SimulatedExchange[]::new);
         deferred = new DeferredOrders(log.state(), instruments);
         candles = new CandleFeed(log, this::suspendLatency, instruments, deferred, () -> runUntil(log.nowNs()));
-        deferred.listen(candles::onMarketOrder);
+        deferred.listen(candles.splitter()::onMarketOrder);
         longerBars = new LongerBars(settings.longerCandles, log.state(), instruments);
         closes = new ClosePublisher(log, instruments);
         desk = new VirtualDesk(log);
@@ -172,7 +172,7 @@ public final class PaperCell implements Cell {
 
     @Override
     public void readAhead(UpcomingCandles upcoming) {
-        candles.readAhead(upcoming);
+        candles.splitter().readAhead(upcoming);
     }
 
     @Override

@@ -1,58 +1,56 @@
 package io.lockstep.backtest.cell;
 
 import java.util.Random;
+import java.util.SplittableRandom;
 
 /** A Brownian motion in {@link #STEPS} steps, scaled to a low of 0 and a high of 1, and mirrored so that it ends above its start. */
 final class RandomWalk {
     static final int STEPS = 128;
 
-    private static final int LIBRARY_SIZE = 2_048;
+    /** A step's move, and its extremes relative to its start. */
+    private record Step(float move, float high, float low) {}
 
-    /** More candidates would fit a candle better, but select the same few walks for each shape. */
-    private static final int CANDIDATES = 96;
-
-    /** Created on first use. The algorithms of {@link Random} are specified, so every JDK gives the same walks. */
-    private static final class Library {
-        static final RandomWalk[] WALKS = new RandomWalk[LIBRARY_SIZE];
-
-        static {
-            final Random random = new Random(1);
-            for (int i = 0; i < WALKS.length; i++) {
-                WALKS[i] = new RandomWalk(random);
-            }
-        }
-    }
+    /** Walks draw their steps from here, which is much faster than computing them. Its length is a power of two. */
+    private static final Step[] POOL = createPool(8_192);
 
     private final float[] highs = new float[STEPS];
     private final float[] lows = new float[STEPS];
     private final float[] closes = new float[STEPS];
+    private final boolean isRising;
+    private final float origin;
     private final float open;
     private final float close;
+    private final float range;
 
-    private RandomWalk(Random random) {
+    RandomWalk(int seed) {
+        final SplittableRandom random = new SplittableRandom(seed);
         float price = 0;
-        float high = 0;
-        float low = 0;
         for (int i = 0; i < STEPS; i++) {
-            final float move = (float) random.nextGaussian();
-            highs[i] = price + bridgeMaximum(move, random);
-            lows[i] = price - bridgeMaximum(-move, random);
-            price += move;
+            final Step step = POOL[(int) random.nextLong() & (POOL.length - 1)];
+            highs[i] = price + step.high;
+            lows[i] = price + step.low;
+            price += step.move;
             closes[i] = price;
-            high = Math.max(high, highs[i]);
-            low = Math.min(low, lows[i]);
         }
-        final float origin = price >= 0 ? low : high;
-        final float range = price >= 0 ? high - low : low - high;
-        for (int i = 0; i < STEPS; i++) {
-            final float first = (highs[i] - origin) / range;
-            final float second = (lows[i] - origin) / range;
-            highs[i] = Math.max(first, second);
-            lows[i] = Math.min(first, second);
-            closes[i] = (closes[i] - origin) / range;
+        final float high = max(0, STEPS);
+        final float low = min(0, STEPS);
+        range = high - low;
+        isRising = price >= 0;
+        origin = isRising ? low : high;
+        open = fraction(0);
+        close = fraction(price);
+    }
+
+    /** Each step has its mirror image, so walks have no drift. The algorithms of {@link Random} are the same in every JDK. */
+    private static Step[] createPool(int size) {
+        final Random random = new Random(1);
+        final Step[] pool = new Step[size];
+        for (int i = 0; i < size; i += 2) {
+            final float move = (float) random.nextGaussian();
+            pool[i] = new Step(move, bridgeMaximum(move, random), -bridgeMaximum(-move, random));
+            pool[i + 1] = new Step(-move, -pool[i].low, -pool[i].high);
         }
-        open = -origin / range;
-        close = closes[STEPS - 1];
+        return pool;
     }
 
     /** Draws the maximum of a Brownian bridge of unit variance from 0 to {@code end}. */
@@ -60,41 +58,50 @@ final class RandomWalk {
         return (float) ((end + Math.sqrt(end * end - 2 * StrictMath.log(1 - random.nextDouble()))) / 2);
     }
 
-    /** Draws a walk that opens and closes near these fractions of its range. */
-    static RandomWalk near(double open, double close, Random random) {
-        RandomWalk nearest = Library.WALKS[0];
-        double minDistance = Double.MAX_VALUE;
-        final int first = random.nextInt(LIBRARY_SIZE);
-        for (int i = 0; i < CANDIDATES; i++) {
-            final RandomWalk walk = Library.WALKS[(first + i) % LIBRARY_SIZE];
-            final double distance = Math.abs(walk.open - open) + Math.abs(walk.close - close);
-            if (distance < minDistance) {
-                minDistance = distance;
-                nearest = walk;
-            }
-        }
-        return nearest;
+    private float fraction(float price) {
+        return (isRising ? price - origin : origin - price) / range;
+    }
+
+    double open() {
+        return open;
+    }
+
+    double close() {
+        return close;
+    }
+
+    /** From the low to the high, in standard deviations of a step. */
+    double range() {
+        return range;
     }
 
     /** The high of the steps from {@code from} up to, but excluding, {@code to}. */
     double high(int from, int to) {
-        float high = 0;
-        for (int i = from; i < to; i++) {
-            high = Math.max(high, highs[i]);
-        }
-        return high;
+        return fraction(isRising ? max(from, to) : min(from, to));
     }
 
     double low(int from, int to) {
-        float low = 1;
-        for (int i = from; i < to; i++) {
-            low = Math.min(low, lows[i]);
+        return fraction(isRising ? min(from, to) : max(from, to));
+    }
+
+    private float max(int from, int to) {
+        float max = highs[from];
+        for (int i = from + 1; i < to; i++) {
+            max = Math.max(max, highs[i]);
         }
-        return low;
+        return max;
+    }
+
+    private float min(int from, int to) {
+        float min = lows[from];
+        for (int i = from + 1; i < to; i++) {
+            min = Math.min(min, lows[i]);
+        }
+        return min;
     }
 
     double after(int steps) {
-        return closes[steps - 1];
+        return fraction(closes[steps - 1]);
     }
 
     /** Maps a price of this walk to one that opens and closes at exactly these fractions. The order of prices is kept. */

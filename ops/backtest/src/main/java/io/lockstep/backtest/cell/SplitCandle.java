@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A candle that is played in parts, because timers are due inside it. The parts come from a random walk with the candle's open,
- * high, low and close. Only the candle selects that walk, so no order can influence it, and it favours none.
+ * high, low and close, at the volatility of the candles before it. No order can influence that walk.
  */
 final class SplitCandle {
     private final TickCandle whole;
@@ -19,7 +19,7 @@ final class SplitCandle {
     private long playedNs;
     private long priceTicks;
 
-    SplitCandle(TickCandle whole, long priceStepTicks) {
+    SplitCandle(TickCandle whole, long priceStepTicks, RecentRanges recent) {
         this.whole = whole;
         this.priceStepTicks = priceStepTicks;
         // Random's first values hardly differ between similar seeds, so the seed is mixed first.
@@ -27,7 +27,7 @@ final class SplitCandle {
         isRising = whole.close() == whole.open() ? random.nextBoolean() : whole.close() > whole.open();
         open = fraction(whole.open());
         close = fraction(whole.close());
-        walk = RandomWalk.near(open, close, random);
+        walk = WalkLibrary.near(open, close, recent.compare(whole), random);
         playedNs = whole.openNs();
         priceTicks = whole.open();
     }

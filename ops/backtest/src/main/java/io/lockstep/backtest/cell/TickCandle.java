@@ -25,6 +25,11 @@ public record TickCandle(
         long quoteLots,
         boolean movesPrice,
         @Nullable MarkCandle marks) {
+    /** Candles of calendar months, or of days with a change to summer time, differ in length by at most this. */
+    public static long lengthToleranceNs(long lengthNs) {
+        return lengthNs / 8;
+    }
+
     /** The high for direction 1, the low for -1. */
     long extreme(int direction) {
         return direction > 0 ? high : low;

@@ -1,5 +1,6 @@
 package io.lockstep.backtest.data;
 
+import io.lockstep.backtest.cell.TickCandle;
 import java.util.Arrays;
 
 /** The coverage of one instrument's candles by finer data, for each candle interval in the files. */
@@ -28,9 +29,6 @@ final class CandleCoverage {
         }
     }
 
-    /** Candles of calendar months, or of days with a change to summer time, differ in length by at most an eighth. */
-    private static final int SAME_LENGTH_DIVISOR = 8;
-
     /** The first covers all data so far. */
     private Range[] ranges = {new Range(0)};
 
@@ -44,7 +42,7 @@ final class CandleCoverage {
     Range sincePrevious(long lengthNs) {
         for (int i = 1; i < ranges.length; i++) {
             final Range range = ranges[i];
-            if (Math.abs(range.lengthNs - lengthNs) <= lengthNs / SAME_LENGTH_DIVISOR) {
+            if (Math.abs(range.lengthNs - lengthNs) <= TickCandle.lengthToleranceNs(lengthNs)) {
                 return range;
             }
         }

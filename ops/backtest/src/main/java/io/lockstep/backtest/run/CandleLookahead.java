@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * first, a second playback reads ahead.
  */
 final class CandleLookahead implements UpcomingCandles, Closeable {
-    /** Candles of calendar months, or of days with a change to summer time, differ in length by at most an eighth. */
-    private static final int SAME_LENGTH_DIVISOR = 8;
-
     private final PastMarket market;
     private final Map<Integer, TickCandle> ofStep = new HashMap<>();
     private final Map<Integer, Queue<TickCandle>> later = new HashMap<>();
@@ -55,7 +52,7 @@ final class CandleLookahead implements UpcomingCandles, Closeable {
     }
 
     private @Nullable TickCandle readAhead(int instrumentId, long timeNs, long expectedCloseNs) {
-        final long untilNs = expectedCloseNs + (expectedCloseNs - timeNs) / SAME_LENGTH_DIVISOR;
+        final long untilNs = expectedCloseNs + TickCandle.lengthToleranceNs(expectedCloseNs - timeNs);
         final Queue<TickCandle> candles = pending(instrumentId);
         try {
             if (ahead == null) {

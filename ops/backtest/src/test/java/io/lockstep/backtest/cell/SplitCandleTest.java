@@ -2,12 +2,14 @@ package io.lockstep.backtest.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The parts of a split candle, against the random walks that the candles were made from. */
 final class SplitCandleTest {
@@ -25,6 +27,7 @@ final class SplitCandleTest {
     @Test
     void shouldJoinToTheWholeCandle() {
         final SplittableRandom random = new SplittableRandom(1);
+        final RecentRanges recent = new RecentRanges();
         for (int hour = 0; hour < 5_000; hour++) {
             final long step = 1L + random.nextInt(3);
             final long low = 100 * step;
@@ -32,7 +35,8 @@ final class SplitCandleTest {
             final long open = low + step * random.nextInt(steps + 1);
             final long close = low + step * random.nextInt(steps + 1);
             final TickCandle whole = candle(hour, open, low + step * steps, low, close);
-            final SplitCandle split = new SplitCandle(whole, step);
+            final SplitCandle split = new SplitCandle(whole, step, recent);
+            recent.add(whole);
 
             final TickCandle first = Objects.requireNonNull(split.takeUntil(whole.openNs() + random.nextLong(HOUR_NS)));
             final TickCandle rest = split.rest();
@@ -53,31 +57,48 @@ final class SplitCandleTest {
     @ParameterizedTest
     @CsvSource({"30, 0.1", "150, 0.05", "150, 0.4", "450, 0.3", "450, 1", "750, 0.7"})
     void shouldFillALimitOrderAsTheWalkDoes(int timeoutMoves, double sigmas) {
-        final int hours = 6_000;
-        final long limit = OPEN - Math.round(sigmas * SIGMA);
-        final SplittableRandom random = new SplittableRandom(2);
-        final Outcomes walked = new Outcomes(limit);
-        final Outcomes drawn = new Outcomes(limit);
-        for (int hour = 0; hour < hours; hour++) {
-            final TickCandle early = walk(candle(hour, OPEN, OPEN, OPEN, OPEN), timeoutMoves, random);
-            final TickCandle whole = walk(early, MOVES - timeoutMoves, random);
-            final long timeoutNs = whole.openNs() + HOUR_NS / MOVES * timeoutMoves;
-
-            walked.add(early, whole);
-            drawn.add(Objects.requireNonNull(new SplitCandle(whole, 1).takeUntil(timeoutNs)), whole);
-        }
-
-        assertThat(drawn.fills / hours).isCloseTo(walked.fills / hours, within(0.05));
-        assertThat(drawn.limitGain / hours).isCloseTo(walked.limitGain / hours, within(0.05));
-        assertThat(drawn.marketGain / hours).isCloseTo(walked.marketGain / hours, within(0.05));
+        final Comparison result = compare(6_000, timeoutMoves, sigmas, 0);
+        assertThat(result.drawn.fills / 6_000).isCloseTo(result.walked.fills / 6_000, within(0.05));
+        assertThat(result.drawn.limitGain / 6_000).isCloseTo(result.walked.limitGain / 6_000, within(0.05));
+        assertThat(result.drawn.marketGain / 6_000).isCloseTo(result.walked.marketGain / 6_000, within(0.05));
     }
 
-    private static TickCandle walk(TickCandle start, int moves, SplittableRandom random) {
+    /** Walks that are only scaled to a large candle swing too widely, and reach such a limit up to three times as often. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.35})
+    void shouldFillADistantOrderAsSeldomAsTheWalkDoes(double volatilityChange) {
+        final Comparison result = compare(20_000, 150, 1, volatilityChange);
+        assertThat(result.drawn.fills).isCloseTo(result.walked.fills, withinPercentage(20));
+        assertThat(result.drawn.limitGain / result.drawn.fills)
+                .isCloseTo(result.walked.limitGain / result.walked.fills, within(0.15));
+    }
+
+    private record Comparison(Outcomes walked, Outcomes drawn) {}
+
+    /** @param volatilityChange the standard deviation of the logarithm of each candle's volatility */
+    private static Comparison compare(int hours, int timeoutMoves, double sigmas, double volatilityChange) {
+        final long limit = OPEN - Math.round(sigmas * SIGMA);
+        final SplittableRandom random = new SplittableRandom(2);
+        final RecentRanges recent = new RecentRanges();
+        final Comparison result = new Comparison(new Outcomes(limit), new Outcomes(limit));
+        for (int hour = 0; hour < hours; hour++) {
+            final double sigma = SIGMA * Math.exp(volatilityChange * random.nextGaussian());
+            final TickCandle early = walk(candle(hour, OPEN, OPEN, OPEN, OPEN), timeoutMoves, sigma, random);
+            final TickCandle whole = walk(early, MOVES - timeoutMoves, sigma, random);
+            final long timeoutNs = whole.openNs() + HOUR_NS / MOVES * timeoutMoves;
+            result.walked.add(early, whole);
+            result.drawn.add(Objects.requireNonNull(new SplitCandle(whole, 1, recent).takeUntil(timeoutNs)), whole);
+            recent.add(whole);
+        }
+        return result;
+    }
+
+    private static TickCandle walk(TickCandle start, int moves, double sigma, SplittableRandom random) {
         long price = start.close();
         long high = start.high();
         long low = start.low();
         for (int i = 0; i < moves; i++) {
-            price += Math.round(random.nextGaussian() * SIGMA / Math.sqrt(MOVES));
+            price += Math.round(random.nextGaussian() * sigma / Math.sqrt(MOVES));
             high = Math.max(high, price);
             low = Math.min(low, price);
         }
