@@ -95,8 +95,9 @@ def test_settings_apply_until_options_override_them(engine: Engine) -> None:
 
 
 @pytest.mark.parametrize("limit", ["trading.limits.max-order-notional", "cell.max-exposure"])
-def test_a_limit_rejects_orders(engine: Engine, limit: str) -> None:
-    init(engine)
+@pytest.mark.parametrize("terms", ["", ', limit=Limit(bar.close, "10m")'])
+def test_a_limit_rejects_orders(engine: Engine, limit: str, terms: str) -> None:
+    init(engine, bot=BOT.replace("PairList", "Limit").replace("else self.weight", "else self.weight" + terms))
     add(f'{limit} = "50"')
 
     assert "the order of a target was rejected" in str(backtest(engine, exit_code=1)["warnings"])

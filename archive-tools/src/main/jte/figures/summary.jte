@@ -7,7 +7,7 @@
   <div>
     <h2>Profit</h2><p class="value ${Words.style(equity.profitUnits())}">${Words.money(equity.profitUnits(), asset)}</p>
     <p>${Words.percent(equity.profitPart())}</p>
-    @if(!result.profitRange().isEmpty())<p>${result.profitRange()} with the worst and the best exits within candles</p>@endif
+    @if(!result.profitRange().isEmpty())<p>${result.profitRange()} with the worst and the best fills within candles</p>@endif
   </div>
   <div>
     <h2>Buy and hold</h2><p class="value">${Words.percent(result.buyAndHoldPart())}</p>

@@ -44,7 +44,7 @@ public final class Figures {
                         + " of the capital"
                         + (result.profitRange().isEmpty()
                                 ? ""
-                                : "; " + result.profitRange() + " with the worst and the best exits within candles"),
+                                : "; " + result.profitRange() + " with the worst and the best fills within candles"),
                 "Net PnL after fees and funding. Open positions are valued at the mid price.");
     }
 

@@ -37,7 +37,7 @@ public interface Performance {
         return List.of();
     }
 
-    /** The profits with the worst and the best exits that the candles allow; empty if they leave nothing open. */
+    /** The profits with the worst and the best fills that the candles allow; empty if they leave nothing open. */
     default String profitRange() {
         return "";
     }

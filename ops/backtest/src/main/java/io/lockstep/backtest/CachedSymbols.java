@@ -66,7 +66,8 @@ record CachedSymbols(HistoryCache cache, String exchange, long barNs, String per
                 .findFirst()
                 .orElse("1m");
         return new IOException("the history cache " + cache.root() + " has no " + subject
-                + ". Name files with --source, or download the candles:\n  lockstep data download --symbols " + symbols
+                + ". Name files with --source (lockstep data sample generates some), or download the candles:\n  lockstep data download --symbols "
+                + symbols
                 + " --interval " + interval + " " + period);
     }
 }

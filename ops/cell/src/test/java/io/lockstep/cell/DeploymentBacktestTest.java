@@ -109,6 +109,10 @@ final class DeploymentBacktestTest {
         assertThat(backtest("--bot", "bot.py").expect(2)).contains("there is no bot");
         assertThat(backtest("--legs", "1").expect(2)).contains("cannot be combined");
 
+        add(
+                "trading.strategies.arb { kind = perp-perp, pairs = [\"BTC/USDT:USDT\"], exchange = \"binance,okx\", stake = 300 }");
+        assertThat(backtest().expect(2)).contains("would assume that trading is free");
+
         add("trading.typo = 1");
         assertThat(backtest().expect(2)).contains("unknown settings [trading.typo]");
     }

@@ -68,7 +68,7 @@ final class Incidents {
                 reason + " (" + (count == 1 ? "" : count + " times, first ") + firstMisses.get(reason) + ")"));
         if (expiredLimits > filledLimits) {
             warnings.add(expiredLimits + " of " + (expiredLimits + filledLimits)
-                    + " limit orders expired unfilled: check their prices and timeouts");
+                    + " limit orders expired or were cancelled unfilled: check their prices and timeouts");
         }
         return warnings;
     }

@@ -196,7 +196,10 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
     private void checkTarget(Proposal proposal, RejectReason reason) {
         final PortfolioLeg leg =
                 proposal.strategyId() < 0 ? null : proposal.shard().owners().find(proposal.strategyId());
-        if (leg == null || proposal.terms().type() != OrderType.MARKET) {
+        final OrderType type = proposal.terms().type();
+        if (leg == null
+                || (type != OrderType.MARKET
+                        && !(type == OrderType.LIMIT && leg.target().limit().isSet()))) {
             return;
         }
         final Target target = leg.target();

@@ -89,7 +89,7 @@ final class TimeWithinCandleTest {
         final Result result = placeEachHour(side, 0.05, 10);
 
         assertThat(fills).hasSizeGreaterThan(HOURS * 3 / 4);
-        assertThat(result.warnings()).noneMatch(each -> each.contains("expired unfilled"));
+        assertThat(result.warnings()).noneMatch(each -> each.contains("expired or were cancelled unfilled"));
         assertThat(result.notes())
                 .anyMatch(each -> each.matches("orders that a timer inside a candle affected: .* 1m candles .*"));
     }
@@ -104,7 +104,8 @@ final class TimeWithinCandleTest {
 
         assertThat(briefFills).isLessThan(HOURS / 4);
         assertThat(fills).hasSizeGreaterThan(HOURS * 3 / 4);
-        assertThat(brief.warnings()).anyMatch(each -> each.matches("\\d+ of \\d+ limit orders expired unfilled.*"));
+        assertThat(brief.warnings())
+                .anyMatch(each -> each.matches("\\d+ of \\d+ limit orders expired or were cancelled unfilled.*"));
         assertThat(brief.range().bestUnits()).isGreaterThanOrEqualTo(Math.round(0.79 * HOURS) * CandleRun.UNIT);
     }
 

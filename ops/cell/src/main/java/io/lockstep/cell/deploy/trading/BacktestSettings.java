@@ -6,6 +6,7 @@ import io.lockstep.backtest.DeployedCell;
 import io.lockstep.backtest.cell.PerExchange;
 import io.lockstep.codecs.venue.InstrumentName;
 import io.lockstep.gatewayingress.command.CellConfig;
+import io.lockstep.gatewayingress.command.CellValues;
 import io.lockstep.process.deployment.ConfigFiles;
 import io.lockstep.process.deployment.FirmFile;
 import io.lockstep.statemachine.engine.strategy.Strategies;
@@ -34,6 +35,7 @@ public final class BacktestSettings implements DeployedCell.Reader {
         final boolean isDerived = !trading.exchange().isEmpty();
         final CellConfig cell =
                 isDerived ? DerivedCell.afterLastApply(trading).cell() : CellConfig.load(file, List.of());
+        CellValues.require(cell, file);
         final List<DeployedCell.Entry> entries = new ArrayList<>();
         for (final ListedStrategy strategy : trading.strategies()) {
             entries.add(
