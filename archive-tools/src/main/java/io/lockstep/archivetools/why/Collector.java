@@ -234,6 +234,11 @@ final class Collector implements Watcher, RiskTrace, SignalTrace {
         signals.add(strategyId, shardId, at().timeNs(), message, 0, null, 0);
     }
 
+    @Override
+    public void onNote(int strategyId, int shardId, String message) {
+        signals.addNote(strategyId, shardId, at().timeNs(), message);
+    }
+
     static Because because(String name, long value, long threshold, StrategySlot slot) {
         final Instrument instrument = slot.context().shard().instrument();
         return new Because(

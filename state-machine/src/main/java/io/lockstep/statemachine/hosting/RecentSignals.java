@@ -19,6 +19,7 @@ public final class RecentSignals {
         private final @Nullable Relation[] relations = new @Nullable Relation[MAX_PER_INSTANT];
         private final double[] values = new double[MAX_PER_INSTANT];
         private final double[] thresholds = new double[MAX_PER_INSTANT];
+        private final long[] validNs = new long[MAX_PER_INSTANT];
         private int size;
         private long timeNs;
     }
@@ -35,11 +36,27 @@ public final class RecentSignals {
             double value,
             @Nullable Relation relation,
             double threshold) {
-        final Batch batch = batch(strategyId, shardId);
+        add(batch(strategyId, shardId), nowNs, VALID_NS, name, value, relation, threshold);
+    }
+
+    /** A note of the engine explains only an order of the same instant, such as the market order after a limit's timeout. */
+    public void addNote(int strategyId, int shardId, long nowNs, String message) {
+        add(batch(strategyId, shardId), nowNs, 0, message, 0, null, 0);
+    }
+
+    private static void add(
+            Batch batch,
+            long nowNs,
+            long validNs,
+            String name,
+            double value,
+            @Nullable Relation relation,
+            double threshold) {
         final int at = batch.timeNs == nowNs ? batch.size : 0;
         if (at < MAX_PER_INSTANT) {
             batch.timeNs = nowNs;
             batch.size = at + 1;
+            batch.validNs[at] = validNs;
             batch.names[at] = name;
             batch.relations[at] = relation;
             batch.values[at] = value;
@@ -66,8 +83,10 @@ public final class RecentSignals {
         }
         final List<Signal> signals = new ArrayList<>();
         for (Batch batch : List.of(batch(strategyId, Shard.NONE), batch(strategyId, shardId))) {
-            for (int i = 0; nowNs - batch.timeNs <= VALID_NS && i < batch.size; i++) {
-                signals.add(new Signal(batch.names[i], batch.values[i], batch.relations[i], batch.thresholds[i]));
+            for (int i = 0; i < batch.size; i++) {
+                if (nowNs - batch.timeNs <= batch.validNs[i]) {
+                    signals.add(new Signal(batch.names[i], batch.values[i], batch.relations[i], batch.thresholds[i]));
+                }
             }
         }
         return signals;

@@ -244,8 +244,15 @@ final class Recorder implements EventSink, ExecutionListener, SignalTrace {
         if (hasBegun) {
             funnel.signals().log(nowNs(), shardId == Shard.NONE ? "" : names.of(shardId), message);
             signals.add(strategyId, shardId, nowNs(), message, 0, null, 0);
-            if (shardId != Shard.NONE
-                    && (message.startsWith("target dropped: ") || message.startsWith("target not traded: "))) {
+        }
+    }
+
+    @Override
+    public void onNote(int strategyId, int shardId, String message) {
+        if (hasBegun) {
+            funnel.signals().log(nowNs(), names.of(shardId), message);
+            signals.addNote(strategyId, shardId, nowNs(), message);
+            if (message.startsWith("target dropped: ") || message.startsWith("target not traded: ")) {
                 incidents.onMissedTarget(nowNs(), symbol(shardId), message);
             } else if (message.startsWith("limit order not filled: ")) {
                 incidents.onLimitExpired();

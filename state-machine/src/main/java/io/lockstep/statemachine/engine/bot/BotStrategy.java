@@ -161,7 +161,7 @@ public final class BotStrategy implements Strategy, PortfolioListener {
     void reject(PortfolioLeg leg, long key, String reason, String explanation) {
         final StrategyTrace trace = context.host().trace();
         if (trace != null) {
-            trace.onLog(portfolio.strategyId(), leg.shard().shardId(), explanation);
+            trace.onNote(portfolio.strategyId(), leg.shard().shardId(), explanation);
         }
         listener.onRejected(leg, key, reason);
     }

@@ -129,7 +129,7 @@ public final class PortfolioHedges {
     private void note(PortfolioLeg leg, String message) {
         final StrategyTrace trace = host.trace();
         if (trace != null) {
-            trace.onLog(leg.strategyId(), leg.shard().shardId(), message);
+            trace.onNote(leg.strategyId(), leg.shard().shardId(), message);
         }
     }
 }

@@ -269,7 +269,7 @@ public final class StrategyRuntime implements OrderListener {
     public void note(int strategyId, Shard shard, String message) {
         final StrategyTrace trace = traces.trace();
         if (trace != null) {
-            trace.onLog(strategyId, shard.shardId(), message);
+            trace.onNote(strategyId, shard.shardId(), message);
         }
     }
 

@@ -31,9 +31,14 @@ public interface StrategyTrace {
     void onThrown(int strategyId, RuntimeException thrown);
 
     /**
-     * A portfolio strategy logged a line, or the engine explains why it did not trade one of its targets.
+     * A portfolio strategy logged a line.
      *
      * @param shardId {@code Shard.NONE} if the line concerns the whole portfolio
      */
     default void onLog(int strategyId, int shardId, String message) {}
+
+    /** The engine explains why it did not trade a target. Unlike a strategy's line, that is no reason for a later order. */
+    default void onNote(int strategyId, int shardId, String message) {
+        onLog(strategyId, shardId, message);
+    }
 }
