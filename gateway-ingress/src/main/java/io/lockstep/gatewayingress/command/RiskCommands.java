@@ -86,7 +86,7 @@ final class RiskCommands {
     @Command(
             name = "resume",
             description =
-                    "Ends a halt, a kill or reduce-only mode in one scope, after four-eyes approval. Lists the scopes that stay halted, and unprotected positions.")
+                    "Ends a halt, a kill or reduce-only mode in one scope, after four-eyes approval. In single-operator mode you confirm it yourself. Lists the scopes that stay halted, and unprotected positions.")
     static class Resume extends Subcommand {
         @ArgGroup
         ScopeOptions scope = new ScopeOptions();

@@ -17,7 +17,7 @@ final class StrictChecks {
                     && !strategy.parameters().keySet().containsAll(List.of("firstFeePpm", "secondFeePpm"))) {
                 throw new IllegalArgumentException(
                         strategy.name()
-                                + " would assume that trading is free: set firstFeePpm and secondFeePpm to the fees that account check prints");
+                                + " would assume that trading is free: set firstFeePpm and secondFeePpm to the taker fees in ppm, such as 500 for 0.05%. With a real account, account check prints them");
             }
             strategy.parameters().forEach((name, value) -> {
                 if (Unit.of(name).warning(name, value).isPresent()) {

@@ -133,7 +133,8 @@ final class Assessment {
         } else if (!report.responds()) {
             text = "does not respond";
             remedy = "Run lockstep process start " + process.name()
-                    + " on its machine. If it exits again, its log has the cause.";
+                    + " on its machine. If it exits again, lockstep logs " + process.name()
+                    + " has the cause and its remedy.";
         } else if (!report.isHealthy()) {
             text = "is not ready";
         } else if (!unserved.isEmpty()) {

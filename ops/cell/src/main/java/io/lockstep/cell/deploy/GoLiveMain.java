@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         version = Release.NAME,
         description =
-                "Moves a dry run to the exchange or its testnet. It asks for each account's API key, checks the accounts, offers to certify the exchange, settles how much each strategy may use, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. All accounts switch, or none. Repeated later, it adds the keys of new exchanges and markets. Without a terminal, the answers are lines of standard input.",
+                "Moves a dry run to the exchange or its testnet. It asks for each account's API key, checks the accounts, offers to certify the exchange, settles how much each strategy may use, and shows the limits for confirmation. The cell then starts with a new log, without the paper positions. All accounts switch, or none. Repeated later, it adds the keys of new exchanges and markets. Without a terminal, the answers are lines of standard input: each account's key, secret and passphrase (an empty line for none), and then one for each further question.",
         footer = {
             "",
             "Exit codes: 0 done, 1 a check failed or was not confirmed, 2 invalid options or settings.",
@@ -346,7 +346,8 @@ public final class GoLiveMain extends DeploymentCommand {
         if (units.isEmpty()) {
             print(
                     isUnderUp
-                            ? "The running lockstep up restarts in " + mode() + " now."
+                            ? "The running lockstep up restarts in " + mode()
+                                    + " now. To wait for it: lockstep status --wait 2m"
                             : "Start it within 24 hours: lockstep up");
             return 0;
         }

@@ -80,7 +80,8 @@ public final class RejoinMain extends DeploymentCommand {
             throw new IllegalArgumentException(
                     "the cell has only one machine, so there is none to rejoin. Restore a backup: ops/docs/operations/backup.md");
         } else if (LocalProcess.isUnderUp(first)) {
-            throw new IOException("lockstep up is running: stop it first");
+            throw new IOException(
+                    "lockstep up is running: stop it first. If only a member's data is lost, keep it running, and use lockstep replace: ops/runbooks/damaged-log.md");
         } else if (!hosts.isEmpty()) {
             updateAddresses(first);
         }

@@ -30,7 +30,7 @@ public final class StopNotice {
                     .toList();
             final List<String> lines = status.positions().stream()
                     .filter(each -> each.stopState() != StopState.NONE)
-                    .map(each -> describe(each, cell))
+                    .map(each -> describe(each, venue(cell, isStopped)))
                     .toList();
             return lines.isEmpty() || !suspendsStops(cell, isStopped, process -> ready.contains(process.name()))
                     ? List.of()
@@ -56,8 +56,16 @@ public final class StopNotice {
                 });
     }
 
-    private static String describe(TradingStatus.Position position, Deployment cell) {
-        final String venue = cell.mode() == Mode.PAPER ? "the paper venue" : "the venue";
+    private static String venue(Deployment cell, Predicate<DeployedProcess> isStopped) {
+        if (cell.mode() != Mode.PAPER) {
+            return "the venue";
+        }
+        return cell.all(ProcessKind.VENUE).stream().anyMatch(isStopped)
+                ? "the paper venue, which stops too"
+                : "the paper venue";
+    }
+
+    private static String describe(TradingStatus.Position position, String venue) {
         return "  " + position.coins() + " " + position.coin() + " on " + position.shard() + " (" + position.owner()
                 + "): "
                 + switch (position.backstopState()) {
