@@ -29,6 +29,13 @@ final class Explanations {
         }
     }
 
+    void note(int shardId, String message) {
+        final StrategyTrace trace = host.trace();
+        if (trace != null) {
+            trace.onNote(strategyId, shardId, message);
+        }
+    }
+
     boolean isTraced() {
         return host.trace() != null;
     }

@@ -209,7 +209,7 @@ final class HostedInstrument implements Instrument {
         require("targetHedged", "quantity", quantity, canShort() ? -max : 0, second.canShort() ? max : 0);
         final PortfolioLeg other = ((HostedInstrument) second).leg;
         if (!context.host().portfolioHedges().requestTarget(leg, other, scale.lots(quantity))) {
-            log("hedged target not traded: " + PortfolioHedges.LEG_IN_USE);
+            portfolio.explanations().note(shard.shardId(), "hedged target not traded: " + PortfolioHedges.LEG_IN_USE);
         }
         return PortfolioHedges.find(leg, other) == null ? skippedHedge : hedge;
     }
