@@ -77,7 +77,8 @@ final class FullyInvestedTest {
     @MethodSource("examples")
     void shouldRunAnExample(String name, String source) throws IOException {
         if (source.contains("public final class")) {
-            checkJava(name, IMPORTS + source, name.equals("Pair"));
+            final boolean isTickStrategy = source.contains("import io.lockstep.statemachine.engine.strategy.*;");
+            checkJava(name, isTickStrategy ? source : IMPORTS + source, name.equals("Pair"));
         } else {
             check(
                     false,
