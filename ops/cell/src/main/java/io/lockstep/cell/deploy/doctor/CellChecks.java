@@ -115,7 +115,7 @@ final class CellChecks {
                     name + " does not respond at " + seen.process().status(),
                     seen.profile() == null
                             ? "run lockstep up on " + host
-                                    + ", and allow that TCP port in the firewall. If its disk is lost: lockstep rejoin. If it was stopped: lockstep process start "
+                                    + ", and allow that TCP port in the firewall. If the machine is lost: lockstep rejoin. If only a member's data is: lockstep replace. If it was stopped: lockstep process start "
                                     + name
                             : "it runs, so start the members that it waits for, or allow that TCP port in the firewall");
         } else if (seen.health().state() == Health.State.NOT_READY) {
