@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.aeron.cluster.RecordingLog;
 import io.lockstep.archivetools.log.SegmentFiles;
 import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.aeron.ForcedLog;
@@ -13,6 +14,7 @@ import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.TornTail;
 import io.lockstep.clusternode.aeron.VoteFile;
 import io.lockstep.clusternode.backup.MemberReplacement;
+import io.lockstep.clusternode.repair.HeaderHashes;
 import io.lockstep.codecs.CellIdentity;
 import io.lockstep.codecs.Principals;
 import io.lockstep.codecs.segment.SegmentNames;
@@ -187,6 +189,39 @@ final class RepairTest {
             new MemberReplacement(member.config(), Duration.ofSeconds(30), _ -> {}).afterDamage(damage);
             assertThat(votes.read()).isEqualTo(vote);
             member.start();
+            finish(cluster);
+        }
+    }
+
+    /** Without a scrubber, only the checksums of each fsync can reveal these changes. */
+    @Test
+    void shouldFindAWrongTermAndFrameLengthAfterACrash() throws IOException {
+        try (MemberCluster cluster = withClosedSegments("repair.scrub-rate=0")) {
+            final MemberUnderTest member =
+                    cluster.followersOf(cluster.awaitLeader()).getFirst();
+            cluster.await(
+                    "the hashes of the headers",
+                    () -> member.directory()
+                                    .resolve("archive/header-hashes")
+                                    .toFile()
+                                    .length()
+                            > 4 * HeaderHashes.SLOT_LENGTH);
+            member.kill();
+
+            final Path segment = segment(member, 4);
+            final byte[] intact = Files.readAllBytes(segment);
+            final byte[] shortened = intact.clone();
+            shortened[0]--;
+            Files.write(segment, shortened);
+            final Path terms = member.directory().resolve("cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME);
+            DiskScenarios.flip(terms, RecordingLog.TERM_BASE_LOG_POSITION_OFFSET);
+            assertThatThrownBy(member::start)
+                    .isInstanceOf(DamagedDataException.class)
+                    .hasMessageContaining(terms + " is damaged: its terms");
+
+            DiskScenarios.flip(terms, RecordingLog.TERM_BASE_LOG_POSITION_OFFSET);
+            member.start();
+            assertThat(segment).hasBinaryContent(intact);
             finish(cluster);
         }
     }

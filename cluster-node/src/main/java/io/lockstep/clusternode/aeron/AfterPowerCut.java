@@ -81,7 +81,7 @@ public final class AfterPowerCut {
      */
     private static void keepVotes(File cluster) throws IOException {
         Files.createDirectories(cluster.toPath());
-        final long voted = new VoteFile(cluster).read();
+        final long voted = new VoteFile(cluster).newestTerm();
         try {
             knowOf(voted, cluster);
         } catch (IllegalStateException | IndexOutOfBoundsException | ClusterException e) {
@@ -94,7 +94,8 @@ public final class AfterPowerCut {
 
     private static void knowOf(long vote, File cluster) throws IOException {
         try (NodeStateFile votes = new NodeStateFile(cluster, true, AT_ONCE)) {
-            votes.proposeMaxCandidateTermId(vote, Aeron.NULL_VALUE, ProcessClock.epochMs());
+            new VoteFile(cluster)
+                    .repairFrom(votes.proposeMaxCandidateTermId(vote, Aeron.NULL_VALUE, ProcessClock.epochMs()));
         }
     }
 

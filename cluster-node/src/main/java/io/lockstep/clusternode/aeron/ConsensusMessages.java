@@ -130,6 +130,7 @@ final class ConsensusMessages implements PacketCheck {
                 unrecorded.onAcknowledgement(packet, offset, message);
             }
             case VoteDecoder.TEMPLATE_ID -> votes.onVote(packet, offset, message);
+            case RequestVoteDecoder.TEMPLATE_ID -> votes.onCandidacy(packet, offset, message);
             case NewLeadershipTermDecoder.TEMPLATE_ID -> outdated.onLeading(packet, offset, message);
             default -> {} // needs no check
         }

@@ -38,8 +38,6 @@ public final class FrameScan {
     private boolean isInMessage;
     private boolean hasEnded;
 
-    private FrameScan() {}
-
     public static FrameScan of(Path segment) throws IOException {
         return of(segment, Integer.MAX_VALUE, FULL_SPEED);
     }
@@ -49,13 +47,17 @@ public final class FrameScan {
      * @param pace receives the length of each read, and may wait
      */
     public static FrameScan of(Path segment, int limit, IntConsumer pace) throws IOException {
-        final FrameScan scan = new FrameScan();
+        return new FrameScan().continueTo(segment, limit, pace);
+    }
+
+    /** Reads the frames that the segment has gained since the previous call. */
+    public FrameScan continueTo(Path segment, int limit, IntConsumer pace) throws IOException {
         if (SegmentNames.isCompressed(segment) || Files.notExists(segment)) {
-            scan.readBlocks(segment, limit, pace);
+            readBlocks(segment, limit, pace);
         } else {
-            scan.readPlain(segment, limit, pace);
+            readPlain(segment, limit, pace);
         }
-        return scan;
+        return this;
     }
 
     /** For a segment that must be full. */

@@ -11,6 +11,7 @@ import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class KeptVotes {
     private static final short CATCHUP_FLAG = 1;
 
     private final VoteDecoder vote = new VoteDecoder();
+    private final RequestVoteDecoder request = new RequestVoteDecoder();
     private final VoteEncoder refusal = new VoteEncoder();
     private final NewLeadershipTermDecoder leader = new NewLeadershipTermDecoder();
     private final CanvassPositionEncoder looking = new CanvassPositionEncoder();
@@ -43,6 +45,7 @@ final class KeptVotes {
     private final VoteFile file;
 
     private long newestTerm;
+    private long newestCandidacy = VoteFile.NONE;
     private long newestLeaderTerm = VoteFile.NONE;
     private int newestLeaderId = Aeron.NULL_VALUE;
 
@@ -71,6 +74,21 @@ final class KeptVotes {
                 if (e instanceof SyncFailedException) {
                     throw new UncheckedIOException(e); // stops the member
                 }
+            }
+        }
+    }
+
+    /** This member requests votes, and has voted for itself. Aeron has fsynced that vote, so a second copy is only a safeguard. */
+    void onCandidacy(UnsafeBuffer packet, int offset, MessageHeaderDecoder header) {
+        final long term = request.wrapAndApplyHeader(packet, offset, header).candidateTermId();
+        if (term > newestCandidacy) {
+            newestCandidacy = term;
+            try {
+                file.writeCandidacy(term);
+            } catch (SyncFailedException e) {
+                throw new UncheckedIOException(e); // stops the member
+            } catch (IOException e) {
+                LOG.warn("cannot store a second copy of the vote in term {}: {}", term, e.toString());
             }
         }
     }

@@ -37,6 +37,7 @@ final class LostTerms {
             }
         }
         final Path written = next.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+        new TermsChecksum(cluster).discard();
         DurableFiles.move(written, cluster.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
         IoUtil.delete(next.toFile(), true);
     }

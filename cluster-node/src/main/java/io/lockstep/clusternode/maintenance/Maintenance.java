@@ -9,6 +9,7 @@ import io.lockstep.clusternode.NodeState;
 import io.lockstep.clusternode.aeron.LogSync;
 import io.lockstep.clusternode.aeron.Recording;
 import io.lockstep.clusternode.monitoring.NodeCounters;
+import io.lockstep.clusternode.repair.ChecksumRecorder;
 import io.lockstep.clusternode.service.HashReporter;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.codecs.DurableFiles;
@@ -63,6 +64,7 @@ public final class Maintenance implements AutoCloseable {
     private final Snapshots snapshots;
     private final int retainedSnapshots;
     private final ReaderPositions readers;
+    private final ChecksumRecorder checksums;
     private final Thread thread;
     private final Runnable stopMember;
 
@@ -111,6 +113,7 @@ public final class Maintenance implements AutoCloseable {
         snapshots = new Snapshots(data.cluster(), config.upkeep());
         compresses = config.upkeep().compresses();
         expander = new SegmentExpander(data, counters.reader(), disk::bytesUntilHardlyAny, state.suspects());
+        checksums = new ChecksumRecorder(data, config.members().count());
         thread = daemon("upkeep", this::run);
         thread.start();
     }
@@ -158,6 +161,7 @@ public final class Maintenance implements AutoCloseable {
         while (running) {
             attempt(this::lookForSnapshot);
             attempt(this::watchDisk);
+            attempt(checksums::recordTerms);
             attempt(this::forceLog);
             attempt(this::tidy);
             attempt(this::askForSnapshot);
@@ -296,6 +300,7 @@ public final class Maintenance implements AutoCloseable {
             listedEnd = log.segments().lastKey()
                     + Files.size(log.segments().lastEntry().getValue());
             listedLog = log;
+            checksums.onFsync(log, position);
         }
     }
 

@@ -2,6 +2,7 @@ package io.lockstep.clusternode.repair;
 
 import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.aeron.FrameScan;
+import io.lockstep.codecs.DurableFiles;
 import io.lockstep.codecs.segment.CompressedSegment;
 import io.lockstep.codecs.segment.SegmentNames;
 import java.io.File;
@@ -15,11 +16,11 @@ import java.util.zip.CRC32C;
 
 /**
  * A log segment's slot in {@code archive/header-hashes}. No checksum of Aeron covers the lowest bits of a frame's length, and the engine
- * rejects an input that is a byte short. So the first verification stores a hash of the headers, and later ones compare it. A slot
+ * rejects an input that is a byte short. So a hash of the headers is stored with each fsync, and a verification compares it. A slot
  * applies only while the payloads are the same, so a truncated log, or a lost or damaged slot, needs no care.
  */
 public final class HeaderHashes {
-    private static final int SLOT_LENGTH = 4 * Integer.BYTES;
+    public static final int SLOT_LENGTH = 4 * Integer.BYTES;
 
     private final File file;
     private final long offset;
@@ -57,7 +58,15 @@ public final class HeaderHashes {
             throw new DamagedDataException(segment + " is damaged in the header of a frame");
         }
         if (!applies || end > known.end) {
-            write(new Slot(scan.end(), scan.payloadHash(), scan.headerHash()));
+            write(scan);
+        }
+    }
+
+    /** Stores the hash of a scan that reaches further than the slot. */
+    void extend(FrameScan scan) throws IOException {
+        if (!covers(scan.end())) {
+            write(scan);
+            DurableFiles.forceData(file.toPath());
         }
     }
 
@@ -79,10 +88,10 @@ public final class HeaderHashes {
         }
     }
 
-    private void write(Slot slot) {
+    private void write(FrameScan scan) {
         try (RandomAccessFile slots = new RandomAccessFile(file, "rw")) {
             slots.seek(offset);
-            slots.write(slot.encode());
+            slots.write(new Slot(scan.end(), scan.payloadHash(), scan.headerHash()).encode());
         } catch (IOException _) {
             // a full disk must not prevent compression; the next verification writes the slot
         }

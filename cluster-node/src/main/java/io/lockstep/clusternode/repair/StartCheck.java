@@ -7,6 +7,7 @@ import io.lockstep.clusternode.aeron.AfterPowerCut;
 import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.aeron.TermsChecksum;
 import io.lockstep.clusternode.aeron.TornTail;
 import io.lockstep.clusternode.maintenance.LogCompression;
 import io.lockstep.clusternode.storage.DataDirectory;
@@ -55,6 +56,9 @@ public final class StartCheck {
         if (isEstablished) {
             final Inventory inventory = new Inventory(data);
             new MetadataCheck(data, inventory).run();
+            if (config.members().count() > 1) { // a single member holds no election that a wrong term could decide
+                new TermsChecksum(data.cluster()).verify();
+            }
             allowShorterCopy();
             verifiedFrom = inventory.snapshotPosition();
             repair(inventory.log(verifiedFrom, fsyncedEnd(inventory)), isStopping);

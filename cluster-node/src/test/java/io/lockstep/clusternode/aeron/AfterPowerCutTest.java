@@ -109,6 +109,39 @@ final class AfterPowerCutTest {
     }
 
     @Test
+    void shouldRestoreItsCandidacyIfAeronsFileHasAnEarlierTerm() throws IOException {
+        repair();
+        new VoteFile(cluster()).write(6);
+        new VoteFile(cluster()).writeCandidacy(7);
+        try (NodeStateFile votes = new NodeStateFile(cluster(), false, 0)) {
+            votes.updateCandidateTermId(5, 0, 0);
+        }
+        repair();
+        try (NodeStateFile votes = new NodeStateFile(cluster(), false, 0)) {
+            assertThat(votes.candidateTerm().candidateTermId()).isEqualTo(7);
+        }
+        assertThat(new VoteFile(cluster()).read()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldRestoreItsVoteFromAeronsFile() throws IOException {
+        final VoteFile votes = new VoteFile(cluster());
+        final Path file = cluster().toPath().resolve("last-vote");
+        votes.write(7);
+        repair();
+        final byte[] flipped = Files.readAllBytes(file);
+        flipped[Long.BYTES - 1] ^= 2;
+        for (final byte[] damaged : new byte[][] {flipped, new byte[flipped.length], new byte[3]}) {
+            Files.write(file, damaged);
+            repair();
+            assertThat(votes.read()).isEqualTo(7);
+        }
+        Files.delete(file);
+        repair();
+        assertThat(votes.read()).isEqualTo(7);
+    }
+
+    @Test
     void shouldGoBackToTheSnapshotBefore() throws IOException {
         new MadeRecording(SOME).spoil(SOME - 1).save(file(3, 0));
         repair();

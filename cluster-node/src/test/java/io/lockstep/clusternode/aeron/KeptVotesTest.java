@@ -16,6 +16,7 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
+import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import io.lockstep.process.driver.PacketCheck;
@@ -142,6 +143,20 @@ final class KeptVotesTest {
     void shouldKnowItsVoteWhenItStartsAgain() throws IOException {
         startMember();
         assertThat(leads(6)).isEqualTo(CanvassPositionDecoder.TEMPLATE_ID);
+        assertThat(leads(7)).isEqualTo(NewLeadershipTermDecoder.TEMPLATE_ID);
+    }
+
+    @Test
+    void shouldKeepItsCandidacyAndStillFollowTheLeaderThatItVotedFor() throws IOException {
+        frame(
+                packet,
+                new RequestVoteEncoder()
+                        .wrapAndApplyHeader(packet, MESSAGE, header)
+                        .candidateTermId(9)
+                        .encodedLength());
+        messages.leaves(packet, LENGTH);
+        startMember();
+        assertThat(new VoteFile(clusterDir.toFile()).newestTerm()).isEqualTo(9);
         assertThat(leads(7)).isEqualTo(NewLeadershipTermDecoder.TEMPLATE_ID);
     }
 
