@@ -87,7 +87,7 @@ public final class Levels {
 
     /** Whether every member that the log has heard of knows this level; so messages that came with it can be answered. */
     public boolean isKnownToAll(int level) {
-        return level <= knownToAll();
+        return level <= current || level <= knownToAll();
     }
 
     /** The newest level that every member knows which the log has heard of. */

@@ -119,6 +119,44 @@ public final class InputDispatcher {
             return;
         }
         final int templateId = header.templateId();
+        if (!InputTable.isFrequent(templateId) || !dispatchFrequent(sessionId, templateId, blockLength, length)) {
+            dispatchAny(sessionId, templateId, blockLength, length);
+        }
+    }
+
+    /**
+     * The short path of {@link #dispatchAny} for a message that is authorised and next in its sequence.
+     *
+     * @return false, and changes nothing, for any other
+     */
+    private boolean dispatchFrequent(long sessionId, int templateId, int blockLength, int length) {
+        final Role sender = InputTable.sender(templateId);
+        if (blockLength < OriginDecoder.ENCODED_LENGTH
+                || sessions.role(sessionId) != sender
+                || host.isMessageQuarantined()) {
+            return false;
+        }
+        origin.wrap(message, HEADER);
+        final int sourceId = origin.sourceId();
+        final long sequence = origin.sequence();
+        final boolean ackRequested = origin.flags().ackRequested();
+        if (sources.admit(sessionId, sourceId, sequence) != Sources.Admission.NEXT) {
+            return false;
+        }
+        final int version = header.version();
+        final RejectReason reason = sender == Role.FEED
+                ? market.dispatch(sourceId, templateId, message, HEADER, length - HEADER, blockLength, version)
+                : gateways.dispatch(sessionId, templateId, message, HEADER, length - HEADER, blockLength, version);
+        inputs.carryOutProposals();
+        if (reason != RejectReason.NONE) {
+            refuse(sessionId, sourceId, sequence, reason);
+        } else if (ackRequested) {
+            out.inputAck(sessionId, sourceId, sequence);
+        }
+        return true;
+    }
+
+    private void dispatchAny(long sessionId, int templateId, int blockLength, int length) {
         if (templateId == SourceHelloDecoder.TEMPLATE_ID || templateId == StateReportDecoder.TEMPLATE_ID) {
             dispatchUnsequenced(sessionId, templateId, message, HEADER, blockLength);
         } else if (templateId == DiskReportDecoder.TEMPLATE_ID && levels.isKnownToAll(DISKS_SINCE_LEVEL)) {

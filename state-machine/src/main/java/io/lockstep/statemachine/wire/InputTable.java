@@ -211,6 +211,14 @@ final class InputTable {
         ROWS[templateId] = new Row(family, sender);
     }
 
+    /** Prices and execution reports make up nearly all of a log, and every behaviour level accepts them. */
+    static boolean isFrequent(int templateId) {
+        return templateId == BestQuoteDecoder.TEMPLATE_ID
+                || templateId == TradeDecoder.TEMPLATE_ID
+                || templateId == DepthUpdateDecoder.TEMPLATE_ID
+                || templateId == ExecutionReportDecoder.TEMPLATE_ID;
+    }
+
     static InputFamily family(int templateId) {
         return row(templateId).family();
     }

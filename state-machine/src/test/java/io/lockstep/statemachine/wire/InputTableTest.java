@@ -3,7 +3,9 @@ package io.lockstep.statemachine.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lockstep.codecs.log.InstrumentDefinedDecoder;
+import io.lockstep.statemachine.engine.Levels;
 import io.lockstep.statemachine.engine.session.Role;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class InputTableTest {
@@ -18,6 +20,18 @@ final class InputTableTest {
             };
             assertThat(InputTable.sender(id)).as("id %d", id).isEqualTo(released);
         }
+    }
+
+    /** The dispatcher's short path checks none of this. */
+    @Test
+    void shouldNeedNoLevelOrSpecialDispatcherForAFrequentMessage() {
+        assertThat(IntStream.range(0, 256).filter(InputTable::isFrequent))
+                .isNotEmpty()
+                .allMatch(id -> InputTable.sinceLevel(id) == Levels.FIRST)
+                .allMatch(id -> InputFamily.of(id)
+                        == (InputTable.sender(id) == Role.FEED ? InputFamily.MARKET : InputFamily.GATEWAYS))
+                .noneMatch(id ->
+                        VenueDispatcher.handles(id) || LedgerDispatcher.handles(id) || ExternalDispatcher.handles(id));
     }
 
     @Test

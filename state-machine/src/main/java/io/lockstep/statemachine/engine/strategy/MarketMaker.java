@@ -89,8 +89,8 @@ public final class MarketMaker implements Strategy {
         if (order != null && !isQuiet(order)) {
             return;
         }
-        final long roomLots =
-                maxPositionLots.get() - side.sign() * shard.ownPosition().lots();
+        final long heldLots = shard.ownPosition().lots();
+        final long roomLots = maxPositionLots.get() - side.sign() * heldLots;
         context.because("roomLots", roomLots, quantityLots.get());
         if (roomLots < quantityLots.get()) {
             if (order != null) {
@@ -98,12 +98,9 @@ public final class MarketMaker implements Strategy {
             }
             return;
         }
-        final long priceTicks = priceTicks(shard, side);
+        final long priceTicks = priceTicks(shard, side, heldLots);
         if (priceTicks <= 0) {
             return;
-        }
-        if (order != null) {
-            context.because("movedTicks", Math.abs(priceTicks - order.priceTicks()), requoteTicks(shard.book()) + 1);
         }
         if (order == null) {
             quotedNs.set(nowNs);
@@ -112,7 +109,7 @@ public final class MarketMaker implements Strategy {
                     .postOnly(true)
                     .retryUnsentFor(0) // it quotes again, at a fresh price
                     .orderId());
-        } else if (Math.abs(priceTicks - order.priceTicks()) > requoteTicks(shard.book())) {
+        } else if (hasMoved(order, priceTicks, shard.book())) {
             quotedNs.set(nowNs);
             context.replace(order, priceTicks, order.filledLots() + quantityLots.get());
         }
@@ -124,21 +121,31 @@ public final class MarketMaker implements Strategy {
     }
 
     /** Where to quote: half a spread, and half a step at least, from the leaning centre; never through the market. */
-    private long priceTicks(Shard shard, Side side) {
+    private long priceTicks(Shard shard, Side side, long heldLots) {
         final Book book = shard.book();
         final long twiceMid = book.twiceMidTicks();
         final long stepTicks = shard.instrument().priceStepTicks();
         final long twiceHalfSpread = Math.max(stepTicks, Money.multiplyDivide(twiceMid, halfSpreadPpm.get(), PPM));
-        final long twiceMaxSkew = Money.multiplyDivide(twiceMid, skewPpm.get(), PPM);
-        final long twiceSkew =
-                Money.multiplyDivide(twiceMaxSkew, shard.ownPosition().lots(), maxPositionLots.get());
-        final long twicePrice = twiceMid + twiceSignal(twiceMid) - twiceSkew - side.sign() * twiceHalfSpread;
+        final long twicePrice =
+                twiceMid + twiceSignal(twiceMid) - twiceSkew(twiceMid, heldLots) - side.sign() * twiceHalfSpread;
         if (side == Side.BUY) {
             final long passive = book.askTicks() - stepTicks;
-            return Math.floorDiv(Math.min(twicePrice / 2, passive), stepTicks) * stepTicks;
+            return roundDown(Math.min(twicePrice / 2, passive), stepTicks);
         }
         final long passive = book.bidTicks() + stepTicks;
-        return Math.ceilDiv(Math.max((twicePrice + 1) / 2, passive), stepTicks) * stepTicks;
+        return -roundDown(-Math.max((twicePrice + 1) / 2, passive), stepTicks);
+    }
+
+    /** Most steps are one tick, and a division takes as long as the rest of the price. */
+    private static long roundDown(long ticks, long stepTicks) {
+        return stepTicks == 1 ? ticks : Math.floorDiv(ticks, stepTicks) * stepTicks;
+    }
+
+    private long twiceSkew(long twiceMid, long heldLots) {
+        return heldLots == 0
+                ? 0
+                : Money.multiplyDivide(
+                        Money.multiplyDivide(twiceMid, skewPpm.get(), PPM), heldLots, maxPositionLots.get());
     }
 
     private long twiceSignal(long twiceMid) {
@@ -146,7 +153,10 @@ public final class MarketMaker implements Strategy {
         return isFresh ? Money.multiplyDivide(twiceMid, signalPpm.get(), PPM) : 0;
     }
 
-    private long requoteTicks(Book book) {
-        return Money.multiplyDivide(book.twiceMidTicks(), requotePpm.get(), 2 * PPM);
+    private boolean hasMoved(SyntheticOrder order, long priceTicks, Book book) {
+        final long movedTicks = Math.abs(priceTicks - order.priceTicks());
+        final long requoteTicks = Money.multiplyDivide(book.twiceMidTicks(), requotePpm.get(), 2 * PPM);
+        context.because("movedTicks", movedTicks, requoteTicks + 1);
+        return movedTicks > requoteTicks;
     }
 }
