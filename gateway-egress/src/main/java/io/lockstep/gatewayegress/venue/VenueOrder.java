@@ -49,7 +49,12 @@ public record VenueOrder(
     }
 
     private static boolean isZero(String decimal) {
-        return decimal.chars().allMatch(each -> each == '0' || each == '.');
+        for (int i = 0; i < decimal.length(); i++) {
+            if (decimal.charAt(i) != '0' && decimal.charAt(i) != '.') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Where an order stands at the venue. */

@@ -3,11 +3,11 @@ package io.lockstep.benchmarks.venue;
 import com.sun.management.ThreadMXBean;
 import io.aeron.driver.MediaDriver;
 import io.lockstep.benchmarks.measure.Figures;
+import io.lockstep.benchmarks.venue.OutboxEntries.Market;
 import io.lockstep.benchmarks.workload.AcceptingLog;
 import io.lockstep.cell.ChildProcess;
 import io.lockstep.codecs.log.VenueEnvironment;
 import io.lockstep.codecs.outbox.MessageHeaderDecoder;
-import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.gatewayegress.account.AccountGateway;
 import io.lockstep.gatewayegress.account.AccountSettings;
 import io.lockstep.gatewayegress.account.GatewayStatistics;
@@ -17,7 +17,7 @@ import io.lockstep.gatewayegress.outbox.SendJournal;
 import io.lockstep.gatewayegress.risk.AssetRiskGate;
 import io.lockstep.gatewayegress.risk.GateLimits;
 import io.lockstep.gatewayegress.risk.KillFiles;
-import io.lockstep.gatewayegress.venue.binance.BinanceSession;
+import io.lockstep.gatewayegress.venue.VenueAdapter;
 import io.lockstep.gatewayegress.venue.protocol.NettyVenueWire;
 import io.lockstep.gatewayegress.venue.protocol.RequestSigner;
 import io.lockstep.gatewayegress.venue.protocol.SessionSettings;
@@ -84,7 +84,7 @@ final class GatewayBench implements AutoCloseable {
     private final LogWriter.Ingress ingress = (buffer, offset, _) -> log.take(buffer, offset);
     private final LogWriter writer = new LogWriter(AcceptingLog.SOURCE, 1, WINDOW);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final OutboxEntries entries = new OutboxEntries();
+    private final OutboxEntries entries;
     private final Histogram orders = new SynchronizedHistogram(SECOND_NS * 60, 3);
     private final Histogram handovers = new SynchronizedHistogram(SECOND_NS * 60, 3);
     private final Histogram calls = new Histogram(SECOND_NS * 60, 3);
@@ -93,7 +93,8 @@ final class GatewayBench implements AutoCloseable {
     private final OutboxReader outbox;
     private long renewedNs;
 
-    private GatewayBench() throws IOException, GeneralSecurityException {
+    private GatewayBench(Market market) throws IOException, GeneralSecurityException {
+        entries = new OutboxEntries(market);
         final int port = Server.freePort();
         venue = new ChildProcess(
                 "venue",
@@ -102,7 +103,8 @@ final class GatewayBench implements AutoCloseable {
                 "-Xmx512m",
                 List.of("--port", Integer.toString(port), "--data-dir", directory + "/venue", "--set", "http-port=0"));
         venue.start();
-        final VenueKey key = new VenueKey(API_KEY, RequestSigner.hmac("bench".getBytes(StandardCharsets.US_ASCII)));
+        final VenueKey key =
+                new VenueKey(API_KEY, RequestSigner.hmac("bench".getBytes(StandardCharsets.US_ASCII)), "bench");
         final VenueHosts hosts = VenueHosts.at(URI.create("http://127.0.0.1:" + port));
         gateway = new AccountGateway(
                 0,
@@ -112,18 +114,19 @@ final class GatewayBench implements AutoCloseable {
                 new AssetRiskGate(new KillFiles(directory.resolve("kill"), 0), NO_LIMITS),
                 writer,
                 statistics,
-                listener -> new BinanceSession(
-                        new SessionSettings(Venue.BINANCE_USDM, 1, RESPONSE_TIMEOUT_NS, SECOND_NS, false, false),
-                        key,
-                        session -> new NettyVenueWire(group, hosts, Route.direct(), mailbox, session),
-                        recording.of(0),
-                        listener));
+                listener -> VenueAdapter.of(market.venue)
+                        .openSession(
+                                new SessionSettings(market.venue, 1, RESPONSE_TIMEOUT_NS, SECOND_NS, false, false),
+                                key,
+                                session -> new NettyVenueWire(group, hosts, Route.direct(), mailbox, session),
+                                recording.of(0),
+                                listener));
         outbox = new OutboxReader(0, 1, VenueEnvironment.PAPER, Election.ALWAYS, writer, gateway);
     }
 
     /** Comes back when orders can be sent. */
-    static GatewayBench start() throws IOException, GeneralSecurityException {
-        final GatewayBench bench = new GatewayBench();
+    static GatewayBench start(Market market) throws IOException, GeneralSecurityException {
+        final GatewayBench bench = new GatewayBench(market);
         bench.poll(); // it must know the time
         bench.writer.onSessionOpened(ProcessClock.epochNs());
         bench.outbox.onSessionOpened(ProcessClock.epochNs());

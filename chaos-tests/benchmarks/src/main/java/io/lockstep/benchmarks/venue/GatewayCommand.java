@@ -36,6 +36,14 @@ public final class GatewayCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "Duration in seconds (default: 30; 2 with --quick).")
     private @Nullable Integer seconds;
 
+    @Option(
+            names = "--exchange",
+            paramLabel = "NAME",
+            defaultValue = "binance",
+            description = "The protocol: binance, okx or bybit (default: ${DEFAULT-VALUE}).")
+    @SuppressWarnings("NullAway.Init")
+    private OutboxEntries.Market market;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -45,8 +53,10 @@ public final class GatewayCommand implements Callable<Integer> {
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         final int length = options.orDefault(seconds, 30, 2);
-        figures.say("settings", String.format("%,d orders a second for %d s, signed with HMAC, USD-M", rate, length));
-        try (GatewayBench bench = GatewayBench.start()) {
+        figures.say(
+                "settings",
+                String.format("%,d orders a second for %d s, signed with HMAC, %s", rate, length, market.venue));
+        try (GatewayBench bench = GatewayBench.start(market)) {
             bench.run(figures, rate, options.orDefault(null, 20, 1), length, !options.quick());
         }
         figures.print();

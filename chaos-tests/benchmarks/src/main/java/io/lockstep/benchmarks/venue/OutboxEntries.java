@@ -11,6 +11,7 @@ import io.lockstep.codecs.outbox.Side;
 import io.lockstep.codecs.outbox.TimeInForce;
 import io.lockstep.codecs.outbox.Venue;
 import io.lockstep.process.ProcessClock;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -25,7 +26,32 @@ final class OutboxEntries {
     /** Far below any price that the venue plays, in ticks of 0.01; 0.002 of it is beyond any minimum. */
     private static final long PRICE_TICKS = 58_000_00;
 
-    private static final long LOTS = 200;
+    /** The perpetual on BTC at each exchange, with the lots of 0.002 BTC. */
+    enum Market {
+        BINANCE(Venue.BINANCE_USDM, "BTCUSDT", -5, 200),
+        OKX(Venue.OKX_SWAP, "BTC-USDT-SWAP", -2, 20),
+        BYBIT(Venue.BYBIT_LINEAR, "BTCUSDT", -5, 200);
+
+        final Venue venue;
+        private final String symbol;
+        private final byte quantityExponent;
+        private final long lots;
+
+        Market(Venue venue, String symbol, int quantityExponent, long lots) {
+            this.venue = venue;
+            this.symbol = symbol;
+            this.quantityExponent = (byte) quantityExponent;
+            this.lots = lots;
+        }
+
+        /** As the option spells it. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final Market market;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -35,6 +61,10 @@ final class OutboxEntries {
 
     /** Orders differ from run to run by their numbers: names are never used twice. */
     private long orderId = ProcessClock.epochNs() / 1_000_000 % 1_000_000_000;
+
+    OutboxEntries(Market market) {
+        this.market = market;
+    }
 
     DirectBuffer buffer() {
         return buffer;
@@ -55,13 +85,13 @@ final class OutboxEntries {
                 .accountId(0)
                 .shardId(0)
                 .instrumentId(0)
-                .venue(Venue.BINANCE_USDM)
+                .venue(market.venue)
                 .priceExponent((byte) -2)
-                .quantityExponent((byte) -5)
+                .quantityExponent(market.quantityExponent)
                 .epoch(EPOCH)
                 .lastTradeId(0)
                 .positionSide(PositionSide.NET)
-                .symbol("BTCUSDT")
+                .symbol(market.symbol)
                 .baseAsset("BTC")
                 .quoteAsset("USDT")
                 .settleAsset("USDT");
@@ -93,7 +123,7 @@ final class OutboxEntries {
                 .epoch(EPOCH)
                 .orderId(++orderId)
                 .priceTicks(PRICE_TICKS)
-                .quantityLots(LOTS)
+                .quantityLots(market.lots)
                 .committedTimeNs(nowNs)
                 .deadlineNs(nowNs + RECEIVE_WINDOW_NS)
                 .causeTimeNs(0)

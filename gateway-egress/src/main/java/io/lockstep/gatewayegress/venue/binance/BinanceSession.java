@@ -139,7 +139,9 @@ public final class BinanceSession extends ProtocolSession {
 
     @Override
     protected void onDocuments(long nowNs, Channel channel, List<FlatJson> documents) {
-        documents.forEach(json -> onDocument(nowNs, channel, json));
+        for (int i = 0; i < documents.size(); i++) {
+            onDocument(nowNs, channel, documents.get(i));
+        }
     }
 
     private void onDocument(long nowNs, Channel channel, FlatJson json) {

@@ -81,9 +81,9 @@ final class AccountEvents {
             return;
         }
         final VenueOrder order = BybitDialect.order(json, p);
-        final long timeNs = json.timeNs(p + "updatedTime");
+        final long timeNs = json.timeNs(json.path(p, "updatedTime"));
         final BigDecimal filledLots =
-                BybitDialect.amount(json, p + "cumExecQty").movePointLeft(shard.quantityExponent());
+                BybitDialect.amount(json, json.path(p, "cumExecQty")).movePointLeft(shard.quantityExponent());
         if (order.status() != VenueOrder.Status.OPEN) {
             waiting.putIfAbsent(order.venueOrderId(), new End(shard, order, filledLots, timeNs, nowNs));
             endIfComplete(order.venueOrderId());
@@ -95,8 +95,9 @@ final class AccountEvents {
 
     private @Nullable VenueShard shardOfOrder(FlatJson json, String p) throws IOException {
         for (final VenueShard shard : shards) {
-            if (shard.symbol().equals(json.text(p + "symbol"))
-                    && (shard.isSpot() || json.number(p + "positionIdx") == BybitDialect.positionIndex(shard))) {
+            if (shard.symbol().equals(json.text(json.path(p, "symbol")))
+                    && (shard.isSpot()
+                            || json.number(json.path(p, "positionIdx")) == BybitDialect.positionIndex(shard))) {
                 return shard;
             }
         }

@@ -14,18 +14,18 @@ import io.lockstep.gatewayegress.venue.VenueOrder;
 import io.lockstep.gatewayegress.venue.protocol.EndReasons;
 import io.lockstep.gatewayegress.venue.protocol.FlatJson;
 import io.lockstep.gatewayegress.venue.protocol.RequestText;
+import io.lockstep.gatewayegress.venue.protocol.TextFormat;
 import io.lockstep.gatewayegress.venue.protocol.VenueNumbers;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The orders of one of Bybit's categories. Names and values in requests are plain text that needs no escaping. */
 enum BybitDialect {
     SPOT("spot", 20),
     LINEAR("linear", 10);
 
-    private static final Pattern ID = Pattern.compile("[!-~]{1,64}");
+    private static final TextFormat ID = new TextFormat("[!-~]{1,64}");
 
     final String category;
 
@@ -121,13 +121,13 @@ enum BybitDialect {
     }
 
     static VenueOrder order(FlatJson json, String p) throws IOException {
-        EndReasons.log(json.text(p + "orderLinkId"), json, p, "rejectReason", "cancelType");
+        EndReasons.log(json.text(json.path(p, "orderLinkId")), json, p, "rejectReason", "cancelType");
         return new VenueOrder(
-                json.text(p + "orderLinkId"),
-                TextIds.number(id(json, p + "orderId")),
-                status(json.text(p + "orderStatus")),
+                json.text(json.path(p, "orderLinkId")),
+                TextIds.number(id(json, json.path(p, "orderId"))),
+                status(json.text(json.path(p, "orderStatus"))),
                 FillOrigin.ORDER,
-                json.optional(p + "cumExecQty"));
+                json.optional(json.path(p, "cumExecQty")));
     }
 
     static VenueOrder openOrder(FlatJson json, String p) throws IOException {
@@ -142,7 +142,7 @@ enum BybitDialect {
     }
 
     static String id(FlatJson json, String path) throws IOException {
-        if (!ID.matcher(json.text(path)).matches()) {
+        if (!ID.matches(json.text(path))) {
             throw new IOException(path + " is not an id: " + json.text(path));
         }
         return json.text(path);

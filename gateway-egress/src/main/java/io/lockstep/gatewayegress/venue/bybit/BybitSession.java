@@ -47,6 +47,7 @@ final class BybitSession extends ProtocolSession {
     private final StopReceipts receipts = new StopReceipts();
     private final AccountEvents events;
     private final BybitQueries queries;
+    private final StringBuilder text = new StringBuilder();
 
     BybitSession(
             SessionSettings settings, VenueKey key, VenueWire.Opener wires, WireJournal journal, Listener listener) {
@@ -189,10 +190,11 @@ final class BybitSession extends ProtocolSession {
             then.accept(answer);
         };
         final long id = pending.add(nowNs(), onAnswer, Responses.of(BybitDialect::acknowledged));
-        wire.send(
-                Channel.ORDERS,
-                "{\"reqId\":\"" + id + "\",\"op\":\"" + op + "\",\"header\":{\"X-BAPI-TIMESTAMP\":\"" + timestampMs
-                        + "\",\"X-BAPI-RECV-WINDOW\":\"" + windowMs + "\"},\"args\":[{" + members + "}]}");
+        text.setLength(0);
+        text.append("{\"reqId\":\"").append(id).append("\",\"op\":\"").append(op);
+        text.append("\",\"header\":{\"X-BAPI-TIMESTAMP\":\"").append(timestampMs);
+        text.append("\",\"X-BAPI-RECV-WINDOW\":\"").append(windowMs);
+        wire.send(Channel.ORDERS, text.append("\"},\"args\":[{").append(members).append("}]}"));
     }
 
     @Override

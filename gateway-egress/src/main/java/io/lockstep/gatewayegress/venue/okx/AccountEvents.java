@@ -56,7 +56,7 @@ final class AccountEvents {
         final int size = json.size("data");
         boolean isUnderstood = size > 0;
         for (int i = 0; i < size; i++) {
-            isUnderstood &= onOrder(json, "data." + i + ".");
+            isUnderstood &= onOrder(json, json.elementPrefix("data", i));
         }
         return isUnderstood;
     }
@@ -68,28 +68,28 @@ final class AccountEvents {
             if (shard == null) {
                 return true;
             }
-            if (ForcedClose.is(json.find(p + "category"))) {
-                return json.text(p + "state").equals("live"); // it has traded: the list of fills tells what
+            if (ForcedClose.is(json.find(json.path(p, "category")))) {
+                return json.text(json.path(p, "state")).equals("live"); // it has traded: the list of fills tells what
             }
             tell(shard, json, p);
             return true;
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.SENSELESS, "an order's event: " + e.getMessage());
-            return shard != null && isToldUnclear(shard, json.find(p + "clOrdId"));
+            return shard != null && isToldUnclear(shard, json.find(json.path(p, "clOrdId")));
         }
     }
 
     /** By our name the shard is known; by others' it is the position's. */
     private @Nullable VenueShard shard(FlatJson json, String p) throws IOException {
-        final String symbol = json.text(p + "instId");
-        final ClientOrderId ours = ours(json.find(p + "clOrdId"));
+        final String symbol = json.text(json.path(p, "instId"));
+        final ClientOrderId ours = ours(json.find(json.path(p, "clOrdId")));
         if (ours != null && ours.cell() == cell) {
             final VenueShard shard = shards.get(ours.shardId());
             if (shard != null && shard.symbol().equals(symbol)) {
                 return shard;
             }
         }
-        final PositionSide position = VenueShard.positionSide(json.find(p + "posSide"));
+        final PositionSide position = VenueShard.positionSide(json.find(json.path(p, "posSide")));
         for (final VenueShard shard : shards.values()) {
             if (shard.symbol().equals(symbol) && shard.positionSide() == position) {
                 return shard;
@@ -99,8 +99,7 @@ final class AccountEvents {
     }
 
     private static @Nullable ClientOrderId ours(@Nullable String clOrdId) {
-        final String name = clOrdId == null ? "" : OrderNames.ours(clOrdId);
-        return ClientOrderId.isOurs(name) ? ClientOrderId.parse(name) : null;
+        return clOrdId == null ? null : ClientOrderId.find(OrderNames.ours(clOrdId));
     }
 
     private boolean isToldUnclear(VenueShard shard, @Nullable String clOrdId) {
@@ -117,7 +116,7 @@ final class AccountEvents {
         final VenueOrder order = OkxDialect.order(json, p);
         final VenueTrade trade =
                 hasTraded(json, p) ? OkxDialect.streamTrade(json, p, shard).requireRepresentable() : null;
-        final long timeNs = json.timeNs(p + "uTime");
+        final long timeNs = json.timeNs(json.path(p, "uTime"));
         final boolean isNew = trade != null && isNew(trade);
         if (trade != null && isNew) {
             listener.onTrade(shard, trade);
@@ -129,7 +128,7 @@ final class AccountEvents {
     }
 
     private static boolean hasTraded(FlatJson json, String p) throws IOException {
-        final String tradeId = json.text(p + "tradeId");
+        final String tradeId = json.text(json.path(p, "tradeId"));
         return !tradeId.isEmpty() && !tradeId.equals("0");
     }
 

@@ -154,17 +154,19 @@ enum OkxDialect {
     /** An order in the words of REST and of the stream. */
     static VenueOrder order(FlatJson json, String p) throws IOException {
         return new VenueOrder(
-                OrderNames.ours(json.text(p + "clOrdId")),
-                json.number(p + "ordId"),
-                status(json.text(p + "state")),
+                OrderNames.ours(json.text(json.path(p, "clOrdId"))),
+                json.number(json.path(p, "ordId")),
+                status(json.text(json.path(p, "state"))),
                 FillOrigin.ORDER,
-                Objects.requireNonNullElse(json.find(p + "accFillSz"), ""));
+                Objects.requireNonNullElse(json.find(json.path(p, "accFillSz")), ""));
     }
 
     /** A request that the venue took: what becomes of it the stream tells. */
     static VenueOrder taken(FlatJson json, String p) throws IOException {
         return new VenueOrder(
-                OrderNames.ours(json.text(p + "clOrdId")), json.number(p + "ordId"), VenueOrder.Status.OPEN);
+                OrderNames.ours(json.text(json.path(p, "clOrdId"))),
+                json.number(json.path(p, "ordId")),
+                VenueOrder.Status.OPEN);
     }
 
     /** A fill in the words of REST. */

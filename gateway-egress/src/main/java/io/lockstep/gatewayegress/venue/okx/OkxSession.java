@@ -46,6 +46,7 @@ public final class OkxSession extends ProtocolSession {
     private final AccountMode mode;
     private final OkxStops stops;
     private final Listener listener;
+    private final StringBuilder text = new StringBuilder();
 
     public OkxSession(
             SessionSettings settings, VenueKey key, VenueWire.Opener wires, WireJournal journal, Listener listener) {
@@ -244,7 +245,7 @@ public final class OkxSession extends ProtocolSession {
             Map<String, String> args,
             Consumer<VenueAnswer<VenueOrder>> then) {
         final long id = requests.add(atNs, then);
-        final StringBuilder text = new StringBuilder(256);
+        text.setLength(0);
         text.append("{\"id\":\"")
                 .append(id)
                 .append("\",\"op\":\"")
@@ -253,7 +254,7 @@ public final class OkxSession extends ProtocolSession {
                 .append(expiry);
         text.append("\"args\":[{\"instIdCode\":").append(instrumentCode);
         OkxDialect.appendArguments(text, args);
-        wire.send(Channel.ORDERS, text.append("}]}").toString());
+        wire.send(Channel.ORDERS, text.append("}]}"));
     }
 
     // … and the rest over REST

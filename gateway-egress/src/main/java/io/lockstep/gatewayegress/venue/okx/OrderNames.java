@@ -1,7 +1,7 @@
 package io.lockstep.gatewayegress.venue.okx;
 
 import io.lockstep.gatewayegress.outbox.AttemptId;
-import java.util.regex.Pattern;
+import io.lockstep.gatewayegress.venue.protocol.TextFormat;
 
 /**
  * How our orders are called at OKX, which takes 32 letters and digits and tells capitals from small letters: our names with
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * has at most 31 characters.
  */
 final class OrderNames {
-    private static final Pattern OURS = Pattern.compile("L(X[0-9a-z]+){4,5}");
+    private static final TextFormat OURS = new TextFormat("L(X[0-9a-z]+){4,5}");
 
     private OrderNames() {}
 
@@ -19,6 +19,6 @@ final class OrderNames {
 
     /** Our own spelling; of a name that is none of ours its own. */
     static String ours(String clOrdId) {
-        return OURS.matcher(clOrdId).matches() ? clOrdId.replace('X', '-') : clOrdId;
+        return OURS.matches(clOrdId) ? clOrdId.replace('X', '-') : clOrdId;
     }
 }

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -37,18 +37,15 @@ public final class FlatJson {
     private final JsonLayout layout;
     private final String values;
     private final int[] ends;
-    private final Map<String, Integer> sizes;
 
     /**
      * @param values all values in the layout's order, concatenated
      * @param ends the offset after each value
-     * @param sizes the length of each array, by path
      */
-    FlatJson(JsonLayout layout, String values, int[] ends, Map<String, Integer> sizes) {
+    FlatJson(JsonLayout layout, String values, int[] ends) {
         this.layout = layout;
         this.values = values;
         this.ends = ends;
-        this.sizes = sizes;
     }
 
     /** The document, or each element of the array that it is. @throws IOException where it is not JSON, or too much */
@@ -75,6 +72,10 @@ public final class FlatJson {
         return JSON.createParser(text);
     }
 
+    static JsonParser parser(Reader text) throws IOException {
+        return JSON.createParser(text);
+    }
+
     /** @throws IOException where there is not exactly one */
     public static FlatJson only(List<FlatJson> documents) throws IOException {
         if (documents.size() != 1) {
@@ -83,7 +84,8 @@ public final class FlatJson {
         return documents.getFirst();
     }
 
-    private static FlatJson read(JsonParser parser) throws IOException {
+    /** Reads the value that starts at the parser's current token. */
+    static FlatJson read(JsonParser parser) throws IOException {
         final JsonFlattener flattener = FLATTENER.get();
         try {
             return flattener.read(parser);
@@ -101,12 +103,12 @@ public final class FlatJson {
 
     /** @throws IOException if there is no array at the path */
     public <T> List<T> list(String path, Element<T> element) throws IOException {
-        if (!sizes.containsKey(path)) {
+        if (layout.size(path) == JsonLayout.MISSING) {
             throw new IOException("no array " + path);
         }
         final List<T> all = new ArrayList<>();
         for (int i = 0; i < size(path); i++) {
-            all.add(element.read(this, path + "." + i + "."));
+            all.add(element.read(this, elementPrefix(path, i)));
         }
         return all;
     }
@@ -121,13 +123,18 @@ public final class FlatJson {
         return layout.join(prefix, name);
     }
 
+    /** The start of the paths of an array's element. Most events have one element, whose prefix is cached. */
+    public String elementPrefix(String array, int index) {
+        return index == 0 ? path(array, ".0.") : array + "." + index + ".";
+    }
+
     public boolean has(String path) {
         return layout.indexOf(path) != JsonLayout.MISSING;
     }
 
     /** How many elements an array has; 0 where there is none. */
     public int size(String path) {
-        return sizes.getOrDefault(path, 0);
+        return Math.max(0, layout.size(path));
     }
 
     public boolean isEmptyArray(String path) {

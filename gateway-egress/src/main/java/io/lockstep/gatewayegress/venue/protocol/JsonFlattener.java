@@ -2,6 +2,7 @@ package io.lockstep.gatewayegress.venue.protocol;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.lockstep.gatewayegress.venue.protocol.JsonLayout.Part;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,10 +21,12 @@ final class JsonFlattener {
     /** A node in the tree of all cached paths. */
     private final class Path {
         private final String text;
+        private final Part value;
         private final Map<Object, Path> children = new HashMap<>();
 
         Path(String text) {
             this.text = text;
+            value = Part.value(text);
             cachedChars += text.length() + 1;
         }
 
@@ -40,32 +43,29 @@ final class JsonFlattener {
 
     private long cachedChars;
     private final Path root = new Path("");
-    private final Map<List<String>, JsonLayout> layouts = new HashMap<>();
-    private final List<String> paths = new ArrayList<>();
+    private final Map<List<Part>, JsonLayout> layouts = new HashMap<>();
+    private final List<Part> parts = new ArrayList<>();
     private final StringBuilder values = new StringBuilder();
     private final IntArrayList ends = new IntArrayList();
-    private final Map<String, Integer> sizes = new HashMap<>();
 
     /** Whether the caller should replace this instance, to release its memory. */
     boolean isFull() {
-        return cachedChars + values.capacity() + paths.size() > MAX_RETAINED;
+        return cachedChars + values.capacity() + parts.size() > MAX_RETAINED;
     }
 
     /** Reads the value that starts at the parser's current token. */
     FlatJson read(JsonParser parser) throws IOException {
-        paths.clear();
+        parts.clear();
         values.setLength(0);
         ends.clear();
-        sizes.clear();
         readValue(parser, root);
-        JsonLayout layout = layouts.get(paths);
+        JsonLayout layout = layouts.get(parts);
         if (layout == null) {
-            layout = new JsonLayout(paths);
-            layouts.put(new ArrayList<>(paths), layout);
-            paths.forEach(path -> cachedChars += path.length() + 1);
+            layout = new JsonLayout(parts);
+            layouts.put(new ArrayList<>(parts), layout);
+            parts.forEach(part -> cachedChars += part.path().length() + 1);
         }
-        return new FlatJson(
-                layout, values.toString(), ends.toIntArray(), sizes.isEmpty() ? Map.of() : new HashMap<>(sizes));
+        return new FlatJson(layout, values.toString(), ends.toIntArray());
     }
 
     private void readValue(JsonParser parser, Path path) throws IOException {
@@ -81,7 +81,7 @@ final class JsonFlattener {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 readValue(parser, path.child(size++));
             }
-            sizes.put(path.text, size);
+            parts.add(new Part(path.text, size));
             if (size == 0) {
                 values.append(FlatJson.EMPTY_ARRAY);
                 endValue(path);
@@ -97,7 +97,7 @@ final class JsonFlattener {
     }
 
     private void endValue(Path path) {
-        paths.add(path.text);
+        parts.add(path.value);
         ends.addInt(values.length());
     }
 }

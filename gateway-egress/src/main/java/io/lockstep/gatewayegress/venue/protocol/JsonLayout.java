@@ -8,25 +8,43 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The paths of a JSON document, shared by all documents that have the same ones in the same order. Thread-safe. */
+/** The paths and array lengths of a JSON document, shared by all documents that have the same ones in the same order. Thread-safe. */
 final class JsonLayout {
     static final int MISSING = -1;
 
     private static final int MAX_SHARED_LENGTH = 24;
 
     private final Map<String, Integer> indexes = new HashMap<>();
+    private final Map<String, Integer> sizes = new HashMap<>();
     private final Map<KnownFields, Map<String, List<String>>> unknown = new ConcurrentHashMap<>();
     private final Map<String, Map<String, String>> joined = new ConcurrentHashMap<>();
 
     /** The short value that was last read at each position. A race between threads only costs a copy. */
     private final @Nullable String[] lastValues;
 
-    /** @param paths in document order; the last occurrence of a repeated path counts */
-    JsonLayout(List<String> paths) {
-        lastValues = new @Nullable String[paths.size()];
-        for (int i = 0; i < paths.size(); i++) {
-            indexes.put(paths.get(i), i);
+    /** A value, or the end of an array, in a document. */
+    record Part(String path, int arraySize) {
+        static Part value(String path) {
+            return new Part(path, MISSING);
         }
+    }
+
+    /** @param parts in document order; the last occurrence of a repeated path counts */
+    JsonLayout(List<Part> parts) {
+        int count = 0;
+        for (final Part part : parts) {
+            if (part.arraySize == MISSING) {
+                indexes.put(part.path, count++);
+            } else {
+                sizes.put(part.path, part.arraySize);
+            }
+        }
+        lastValues = new @Nullable String[count];
+    }
+
+    /** The length of an array, or {@link #MISSING}. */
+    int size(String path) {
+        return sizes.getOrDefault(path, MISSING);
     }
 
     /** The position of a path's value in the document, or {@link #MISSING}. */

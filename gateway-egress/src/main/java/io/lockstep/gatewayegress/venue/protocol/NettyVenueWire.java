@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The sockets of a session: web sockets and REST. */
 public final class NettyVenueWire implements VenueWire {
+    private static final TextFormat NUMBER = new TextFormat("[0-9]{1,18}");
+
     private final EventLoopGroup group;
     private final VenueHosts hosts;
     private final Route route;
@@ -115,7 +117,7 @@ public final class NettyVenueWire implements VenueWire {
     /** @return -1 where there is no such header, or it is no number of a sensible length */
     public static long number(Map<String, String> headers, String name) {
         final String value = headers.getOrDefault(name, "");
-        return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : -1;
+        return NUMBER.matches(value) ? Long.parseLong(value) : -1;
     }
 
     @Override

@@ -7,8 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The requests that wait for an answer; each gets exactly one, if only that there is none. */
 public final class PendingRequests {
@@ -28,14 +26,13 @@ public final class PendingRequests {
         }
     }
 
-    private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,17}");
+    private static final TextFormat NUMBER = new TextFormat("[1-9][0-9]{0,17}");
 
     private final long timeoutNs;
     private final Anomalies anomalies;
     /** In the order in which they were asked. */
     private final SequencedMap<Long, Waiting<?>> waiting = new LinkedHashMap<>();
 
-    private final Matcher number = NUMBER.matcher("");
     private long lastId;
 
     /** No request that waits is older. It spares each poll the iterator of {@link #waiting}. */
@@ -106,7 +103,7 @@ public final class PendingRequests {
 
     /** Our numbers are plain; 0 is none. */
     private long parse(String id) {
-        return number.reset(id).matches() ? Long.parseLong(id) : 0;
+        return NUMBER.matches(id) ? Long.parseLong(id) : 0;
     }
 
     /** Gives up on what waited too long. */

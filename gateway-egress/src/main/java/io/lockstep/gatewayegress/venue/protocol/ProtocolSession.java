@@ -31,6 +31,7 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
     protected final PendingRequests pending;
     protected final SecondLook secondLook;
     protected final SessionLife life;
+    private final MessageParser messages = new MessageParser();
     private final VenueProtocol protocol;
     private final VenueKey key;
     private final AddressLimits address;
@@ -261,7 +262,7 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
             return;
         }
         try {
-            onDocuments(atNs, channel, FlatJson.parse(text));
+            onDocuments(atNs, channel, messages.parse(text));
         } catch (IOException e) {
             anomalies.add(Anomalies.Kind.NOT_JSON, String.valueOf(e.getMessage()));
             secondLook.want();

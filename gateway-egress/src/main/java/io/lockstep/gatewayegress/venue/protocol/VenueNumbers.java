@@ -6,11 +6,10 @@ import io.lockstep.statemachine.engine.order.ExecutionReport;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.regex.Pattern;
 
 /** Converts the decimal numbers in a venue's account messages. */
 public final class VenueNumbers {
-    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}(\\.[0-9]{1,30})?");
+    private static final TextFormat DECIMAL = new TextFormat("-?[0-9]{1,18}(\\.[0-9]{1,30})?");
     private static final int UNIT_EXPONENT = -8;
 
     private VenueNumbers() {}
@@ -56,7 +55,7 @@ public final class VenueNumbers {
         if (whole != Decimals.INVALID) {
             return BigDecimal.valueOf(whole);
         }
-        return DECIMAL.matcher(quantity).matches()
+        return DECIMAL.matches(quantity)
                 ? new BigDecimal(quantity).movePointLeft(exponent).stripTrailingZeros()
                 : BigDecimal.ZERO;
     }
@@ -86,7 +85,7 @@ public final class VenueNumbers {
     }
 
     public static BigDecimal decimal(String text) throws IOException {
-        if (!DECIMAL.matcher(text).matches()) {
+        if (!DECIMAL.matches(text)) {
             throw new IOException("the venue sent an invalid amount: " + text);
         }
         return new BigDecimal(text);
