@@ -59,7 +59,7 @@ final class SettingsTest {
     /** Loading does not show their effect: they are read on first use, or name a certificate or secret that must exist. */
     private static final Pattern PATH_ONLY = Pattern.compile(
             "\\w+\\.vault\\..*|connect\\.(notify\\..*|traces\\.certificates|kafka\\.(properties-file|orders\\.require-authentication))"
-                    + "|operator\\.(cell-name|firm|strategies|zookeeper|require-.*)");
+                    + "|calc\\.beside-gateway|node\\.check-clock|operator\\.(cell-name|firm|strategies|zookeeper|require-.*)");
 
     private static final String IS = " = ";
     private static final String GIVEN = " given ";
