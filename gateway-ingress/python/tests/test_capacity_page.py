@@ -30,8 +30,8 @@ def unit_costs() -> list[str]:
         "|---|---|",
         f"| quote, in the engine | {1e6 / cell('bestQuote ')[0]:.2f} µs |",
         f"| fill, in the engine | {1e6 / cell('executionReport')[0]:.2f} µs |",
-        f"| order, in the engine, from request to second fill | {1e6 / cell('lives a second')[0]:.1f} µs |",
-        f"| input, in the cluster: 2 cores at saturation | at most {2e6 / cell('messages a second at')[0]:.0f} µs |",
+        f"| order, in the engine, from request to second fill | {1e6 / cell('orderLife')[0]:.1f} µs |",
+        f"| input, in the cluster: 2 cores at saturation | at most {2e6 / cell('messages a second at', 2)[0]:.0f} µs |",
         f"| open order | {order_kb:.1f} KB of heap and {snapshot_kb:.1f} KB of snapshot |",
         f"| instrument, with 20 levels a side | at most {heap_mb - 100 * order_kb:.0f} KB of heap |",
     ]
@@ -42,7 +42,7 @@ def extrapolation() -> list[str]:
     log_bytes = rate * cell("log bytes for an event", 2)[0]
     rows = {
         "market events a second": lambda times: f"{times * rate:,.0f}",
-        "cells, at least": lambda times: math.ceil(times * rate / cell("messages a second at")[0]),
+        "cells, at least": lambda times: math.ceil(times * rate / cell("messages a second at", 2)[0]),
         "cores for all processes, with the paper venue": lambda times: f"{times * sum(cores):.3g}",
         "of which the members": lambda times: f"{times * cores[0]:.3g}",
         "GB of log a day, for each of the three copies": lambda times: f"{times * log_bytes * 86_400 / 1e9:,.0f}",
