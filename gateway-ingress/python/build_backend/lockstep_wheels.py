@@ -7,6 +7,7 @@ The Linux x64 wheel is built only if the installation has a Java runtime.
 
 import base64
 import hashlib
+import io
 import os
 import re
 import runpy
@@ -37,8 +38,8 @@ MAX_BYTES = 100_000_000  # PyPI's default limit is 100 MiB
 OLDEST_ZIP_TIME = 315_532_800
 OLDEST_MANYLINUX = 17
 
-Files = dict[str, Path | str]
-"""The source file or text of each path in a wheel."""
+Files = dict[str, Path | str | bytes]
+"""The source file or content of each path in a wheel."""
 
 
 def stem(distribution: str = NAME) -> str:
@@ -67,6 +68,16 @@ def engine_files(installation: Path, has_runtime: bool = False) -> Files:
         if isinstance(file, Path) and file.suffix == ".jar":
             digest.update(file.read_bytes())
     return files | {f"{ENGINE}/wheel": f"{VERSION} {digest.hexdigest()} {'runtime' if has_runtime else ''}\n"}
+
+
+def for_linux_x64(jar: Path) -> bytes:
+    """The jar of zstd-jni without the native libraries of other platforms, which take 6 MB of the size limit."""
+    trimmed = io.BytesIO()
+    with zipfile.ZipFile(jar) as source, zipfile.ZipFile(trimmed, "w") as target:
+        for entry in source.infolist():
+            if "libzstd-jni" not in entry.filename or entry.filename.startswith("linux/amd64/"):
+                target.writestr(entry, source.read(entry))
+    return trimmed.getvalue()
 
 
 def extra_files(installation: Path, extra: str) -> Files:
@@ -116,9 +127,10 @@ def extra_info(extra: str) -> dict[str, str]:
     return {"METADATA": metadata(f"{NAME}-{extra}", summary, [f"Requires-Dist: {required}=={VERSION}"], summary)}
 
 
-def add(wheel: zipfile.ZipFile, name: str, source: Path | str) -> str:
+def add(wheel: zipfile.ZipFile, name: str, source: Path | str | bytes) -> str:
     """Returns the file's line in RECORD."""
-    data = source.read_bytes() if isinstance(source, Path) else source.encode()
+    content = source.read_bytes() if isinstance(source, Path) else source
+    data = content.encode() if isinstance(content, str) else content
     seconds = max(OLDEST_ZIP_TIME, int(os.environ.get("SOURCE_DATE_EPOCH", time.time())))
     entry = zipfile.ZipInfo(name, time.gmtime(seconds)[:6])
     entry.external_attr = (0o100755 if isinstance(source, Path) and os.access(source, os.X_OK) else 0o100644) << 16
@@ -149,6 +161,7 @@ def release(folder: Path, installation: Path) -> Iterator[Path]:
     yield write(folder, package_files() | engine_files(installation), info)
     if (installation / "runtime").is_dir():
         files = package_files() | engine_files(installation, has_runtime=True)
+        files |= {f"{LIB}/{jar.name}": for_linux_x64(jar) for jar in installation.glob("lib/zstd-jni-*.jar")}
         yield write(folder, files, info, platform=platform_of(installation / "runtime"))
     for extra in EXTRAS:
         yield write(folder, extra_files(installation, extra), extra_info(extra) | notices, f"{NAME}-{extra}")
