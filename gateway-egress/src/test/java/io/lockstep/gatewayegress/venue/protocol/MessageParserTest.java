@@ -26,7 +26,7 @@ final class MessageParserTest {
         try {
             return parsing.call().stream().map(MessageParserTest::content).toList();
         } catch (IOException e) {
-            return e.getMessage();
+            return String.valueOf(e.getMessage());
         }
     }
 
