@@ -83,12 +83,15 @@ final class GatewayElectionTest {
         }
     }
 
+    /** Forgets what came before: a candidate whose election takes over a second must yield meanwhile, but holds no lease yet. */
     private Contender elected(Contender... among) {
         await("an elected one", () -> List.of(among).stream().anyMatch(each -> each.election.isElected()));
-        return List.of(among).stream()
+        final Contender winner = List.of(among).stream()
                 .filter(each -> each.election.isElected())
                 .findFirst()
                 .orElseThrow();
+        winner.hadToYield = false;
+        return winner;
     }
 
     @Test
@@ -180,6 +183,9 @@ final class GatewayElectionTest {
     void shouldGoOnWhenTheServerIsBackWithinTheSession() throws Exception {
         // On a busy machine, the restart and the client's backoff can outlast the usual session.
         final Contender first = contender(1, PATIENCE_NS);
+        first.isFit = false;
+        await("a first election as slow as on a busy machine", () -> first.hadToYield);
+        first.isFit = true;
         elected(first);
         contender(2);
 
