@@ -330,6 +330,7 @@ public final class Conformance {
         if (doStopsFill && trial.run()) {
             return;
         }
+        orders.cancelOpen(); // a rejected stop leaves the trial's target, which reserves the position
         final VenueAnswer<VenueOrder> answer = orders.placeLarger(orders.newId(Kind.EXIT), Kind.EXIT, plan.stepLots());
         violatedUnless(
                 !(answer instanceof VenueAnswer.Refused<VenueOrder>),

@@ -25,6 +25,7 @@ import io.lockstep.venue.VenueConfig;
 import io.lockstep.venue.exchange.PaperVenue;
 import io.lockstep.venue.exchange.account.Holding;
 import io.lockstep.venue.exchange.account.PaperAccount;
+import io.lockstep.venue.exchange.account.PaperOrder;
 import io.lockstep.venue.exchange.common.Refusal;
 import io.lockstep.venue.exchange.listing.Listing;
 import io.lockstep.venue.exchange.listing.Listings;
@@ -44,6 +45,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -307,6 +309,28 @@ final class ConformanceTest {
         final Findings findings = run.certify();
 
         assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).containsExactly(Assumption.OVERSIZED_BACKSTOP);
+        run.assertClean(findings);
+    }
+
+    /** Each stop trial places a target before its stop. The first trial succeeds, and the second has the oversized stop. */
+    @ParameterizedTest
+    @MethodSource("perpetuals")
+    void shouldNotBlameTheVenueIfThePricePassesTheOversizedStopFirst(Venue market) throws Exception {
+        final Run run = new Run(market);
+        final Set<Long> targets = new HashSet<>();
+        final Findings findings = run.certify(run.plan(PositionSide.NET), (_, _, _, _, _) -> {
+            for (final PaperOrder order :
+                    List.copyOf(run.account.holding(run.listing).open())) {
+                if (order.terms().priceTicks() > PRICE_TICKS && targets.add(order.orderId()) && targets.size() == 2) {
+                    run.isPriceMoving = false;
+                    run.fall();
+                }
+            }
+        });
+
+        assertThat(targets).hasSize(2);
+        assertThat(findings.with(Verdict.VIOLATED)).as("%s", findings).isEmpty();
+        assertThat(findings.with(Verdict.HELD)).contains(Assumption.BACKSTOP_FILL, Assumption.OVERSIZED_BACKSTOP);
         run.assertClean(findings);
     }
 
