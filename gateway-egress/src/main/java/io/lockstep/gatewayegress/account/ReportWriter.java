@@ -269,8 +269,13 @@ final class ReportWriter {
 
     /** @param report to be written when there is room, under the lease of now */
     private void add(LongConsumer report) {
-        if (hasLease) {
-            final long under = epoch;
+        if (!hasLease) {
+            return;
+        }
+        final long under = epoch;
+        if (waiting.isEmpty() && writer.hasRoom(1)) {
+            report.accept(under);
+        } else {
             waiting.add(() -> report.accept(under));
             poll();
         }

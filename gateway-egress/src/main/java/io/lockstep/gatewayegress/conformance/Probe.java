@@ -181,7 +181,7 @@ final class Probe implements VenueWire.Listener {
     }
 
     @Override
-    public void onText(long receivedNs, Channel channel, String text) {
+    public void onText(long receivedNs, Channel channel, CharSequence text) {
         if (!dropsMessages) {
             session.onText(nowNs, channel, text);
         }

@@ -27,11 +27,8 @@ public final class ReportedFills<K> {
     }
 
     public BigDecimal lots(K order) {
-        BigDecimal sum = BigDecimal.ZERO;
-        for (final BigDecimal lots : fills.getOrDefault(order, Map.of()).values()) {
-            sum = sum.add(lots);
-        }
-        return sum;
+        final Map<Long, BigDecimal> ofOrder = fills.get(order);
+        return ofOrder == null ? BigDecimal.ZERO : ofOrder.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     public void forget(K order) {

@@ -75,8 +75,8 @@ final class OkxProtocol implements VenueProtocol {
     }
 
     @Override
-    public boolean isPong(String text) {
-        return text.equals("pong");
+    public boolean isPong(CharSequence text) {
+        return "pong".contentEquals(text);
     }
 
     @Override

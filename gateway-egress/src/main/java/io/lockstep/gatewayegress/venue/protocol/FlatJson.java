@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,17 +36,28 @@ public final class FlatJson {
     private static final long LAST_MS = 9_200_000_000_000L;
 
     private final JsonLayout layout;
-    private final String values;
-    private final int[] ends;
+    private final CharSequence values;
+    private final IntArrayList ends;
+    private boolean isExpired;
 
     /**
      * @param values all values in the layout's order, concatenated
      * @param ends the offset after each value
      */
-    FlatJson(JsonLayout layout, String values, int[] ends) {
+    FlatJson(JsonLayout layout, CharSequence values, IntArrayList ends) {
         this.layout = layout;
         this.values = values;
         this.ends = ends;
+    }
+
+    /** Its buffers are about to be reused: reading a value now throws, instead of returning another document's. */
+    void expire() {
+        isExpired = true;
+    }
+
+    private FlatJson copy() {
+        return new FlatJson(
+                layout, values.toString(), new IntArrayList(ends.toIntArray(), ends.size(), ends.nullValue()));
     }
 
     /** The document, or each element of the array that it is. @throws IOException where it is not JSON, or too much */
@@ -85,10 +97,10 @@ public final class FlatJson {
     }
 
     /** Reads the value that starts at the parser's current token. */
-    static FlatJson read(JsonParser parser) throws IOException {
+    private static FlatJson read(JsonParser parser) throws IOException {
         final JsonFlattener flattener = FLATTENER.get();
         try {
-            return flattener.read(parser);
+            return flattener.read(parser).copy();
         } finally {
             if (flattener.isFull()) {
                 FLATTENER.remove();
@@ -154,7 +166,7 @@ public final class FlatJson {
     }
 
     private String value(int index) {
-        return layout.value(index, values, start(index), ends[index]);
+        return layout.value(index, values, start(index), ends.getInt(index));
     }
 
     private int require(String path) throws IOException {
@@ -166,14 +178,17 @@ public final class FlatJson {
     }
 
     private int start(int index) {
-        return index == 0 ? 0 : ends[index - 1];
+        if (isExpired) {
+            throw new IllegalStateException("a WebSocket message was read after the next one had arrived");
+        }
+        return index == 0 ? 0 : ends.getInt(index - 1);
     }
 
     /** @throws IOException where there is none, or it is no whole number */
     public long number(String path) throws IOException {
         final int index = require(path);
         try {
-            return Long.parseLong(values, start(index), ends[index], 10);
+            return Long.parseLong(values, start(index), ends.getInt(index), 10);
         } catch (NumberFormatException e) {
             throw new IOException(path + " is not an integer: " + text(path), e);
         }

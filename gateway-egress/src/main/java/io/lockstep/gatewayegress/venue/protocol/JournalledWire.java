@@ -31,7 +31,7 @@ public final class JournalledWire implements VenueWire {
     @Override
     public void send(Channel channel, CharSequence text) {
         wire.send(channel, text);
-        journal.write(nowNs, WireKind.SENT, WireJournal.channel(channel), secrets.hideInBuffer(text));
+        write(WireKind.SENT, channel, text);
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class JournalledWire implements VenueWire {
         journal.write(nowNs, WireKind.ASKED, WireChannel.REST, requestId, RestAnswer.of(0, secrets.hide(what)));
     }
 
-    public void received(WireKind kind, Channel channel, String text) {
+    public void received(WireKind kind, Channel channel, CharSequence text) {
         write(kind, channel, text);
     }
 
@@ -75,7 +75,7 @@ public final class JournalledWire implements VenueWire {
         journal.write(nowNs, WireKind.ANOMALY, WireChannel.ORDERS, secrets.hide(kind + ": " + what));
     }
 
-    private void write(WireKind kind, Channel channel, String text) {
-        journal.write(nowNs, kind, WireJournal.channel(channel), secrets.hide(text));
+    private void write(WireKind kind, Channel channel, CharSequence text) {
+        journal.write(nowNs, kind, WireJournal.channel(channel), secrets.hideInBuffer(text));
     }
 }

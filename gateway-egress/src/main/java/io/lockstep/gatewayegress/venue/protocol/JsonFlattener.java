@@ -9,10 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.collections.IntArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON values into {@link FlatJson}. A venue repeats a few message types, so paths and layouts are cached, and a document allocates
- * little more than its values. Not thread-safe.
+ * Reads JSON values into {@link FlatJson}. A venue repeats a few message types, so paths and layouts are cached. The values stay in
+ * reused buffers. Not thread-safe.
  */
 final class JsonFlattener {
     /** Bounds the memory that stays in use between documents, in characters. */
@@ -23,11 +24,20 @@ final class JsonFlattener {
         private final String text;
         private final Part value;
         private final Map<Object, Path> children = new HashMap<>();
+        private Part array;
 
         Path(String text) {
             this.text = text;
             value = Part.value(text);
+            array = new Part(text, 0);
             cachedChars += text.length() + 1;
+        }
+
+        Part arrayOf(int size) {
+            if (array.arraySize() != size) {
+                array = new Part(text, size);
+            }
+            return array;
         }
 
         /** @param key a field's name or an element's index */
@@ -47,14 +57,18 @@ final class JsonFlattener {
     private final List<Part> parts = new ArrayList<>();
     private final StringBuilder values = new StringBuilder();
     private final IntArrayList ends = new IntArrayList();
+    private @Nullable FlatJson last;
 
     /** Whether the caller should replace this instance, to release its memory. */
     boolean isFull() {
         return cachedChars + values.capacity() + parts.size() > MAX_RETAINED;
     }
 
-    /** Reads the value that starts at the parser's current token. */
+    /** Reads the value that starts at the parser's current token. The result is valid until the next call. */
     FlatJson read(JsonParser parser) throws IOException {
+        if (last != null) {
+            last.expire();
+        }
         parts.clear();
         values.setLength(0);
         ends.clear();
@@ -65,7 +79,8 @@ final class JsonFlattener {
             layouts.put(new ArrayList<>(parts), layout);
             parts.forEach(part -> cachedChars += part.path().length() + 1);
         }
-        return new FlatJson(layout, values.toString(), ends.toIntArray());
+        last = new FlatJson(layout, values, ends);
+        return last;
     }
 
     private void readValue(JsonParser parser, Path path) throws IOException {
@@ -81,7 +96,7 @@ final class JsonFlattener {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 readValue(parser, path.child(size++));
             }
-            parts.add(new Part(path.text, size));
+            parts.add(path.arrayOf(size));
             if (size == 0) {
                 values.append(FlatJson.EMPTY_ARRAY);
                 endValue(path);

@@ -53,16 +53,25 @@ final class JsonLayout {
     }
 
     /** A substring of a document's values, without a copy if it repeats, as symbols and statuses do. */
-    String value(int index, String values, int start, int end) {
+    String value(int index, CharSequence values, int start, int end) {
         final String last = lastValues[index];
-        if (last != null && last.length() == end - start && values.startsWith(last, start)) {
+        if (last != null && last.length() == end - start && startsAt(last, values, start)) {
             return last;
         }
-        final String value = values.substring(start, end);
+        final String value = values.subSequence(start, end).toString();
         if (value.length() <= MAX_SHARED_LENGTH) {
             lastValues[index] = value;
         }
         return value;
+    }
+
+    private static boolean startsAt(String part, CharSequence text, int start) {
+        for (int i = 0; i < part.length(); i++) {
+            if (part.charAt(i) != text.charAt(start + i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     String join(String prefix, String name) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,22 +15,34 @@ import org.jspecify.annotations.Nullable;
 final class MessageParser {
     private final Writer discarded = Writer.nullWriter();
     private final Message message = new Message();
+    private final List<FlatJson> single = new ArrayList<>();
+    private JsonFlattener flattener = new JsonFlattener();
     private @Nullable JsonParser parser;
 
-    List<FlatJson> parse(String text) throws IOException {
-        final FlatJson json = text.startsWith("{") && text.endsWith("}") ? readNext(text) : null;
-        return json == null ? FlatJson.parse(text) : List.of(json);
+    /** The documents are valid until the next call. */
+    List<FlatJson> parse(CharSequence text) throws IOException {
+        final boolean hasBraces = !text.isEmpty() && text.charAt(0) == '{' && text.charAt(text.length() - 1) == '}';
+        final FlatJson json = hasBraces ? readNext(text) : null;
+        if (flattener.isFull()) {
+            flattener = new JsonFlattener();
+        }
+        if (json == null) {
+            return FlatJson.parse(text.toString());
+        }
+        single.clear();
+        single.add(json);
+        return single;
     }
 
     /** Null unless the text is exactly one object, or when the sequence has reached the parser's length limit. */
-    private @Nullable FlatJson readNext(String text) {
+    private @Nullable FlatJson readNext(CharSequence text) {
         final JsonParser previous = parser;
         parser = null;
         message.set(text);
         try {
             final JsonParser current = previous == null ? FlatJson.parser(message) : previous;
             current.nextToken();
-            final FlatJson json = FlatJson.read(current);
+            final FlatJson json = flattener.read(current);
             if (!message.isRead() || current.releaseBuffered(discarded) > 0) {
                 return null;
             }
@@ -41,10 +54,10 @@ final class MessageParser {
     }
 
     private static final class Message extends Reader {
-        private String text = "";
+        private CharSequence text = "";
         private int position;
 
-        void set(String next) {
+        void set(CharSequence next) {
             text = next;
             position = 0;
         }

@@ -7,6 +7,7 @@ import io.lockstep.process.net.RestLink;
 import io.lockstep.process.net.Route;
 import io.lockstep.process.net.WebSocketLink;
 import io.netty.channel.EventLoopGroup;
+import io.netty.util.AsciiString;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -53,7 +54,7 @@ public final class NettyVenueWire implements VenueWire {
 
             @Override
             public void onText(byte[] text) {
-                session.onText(ProcessClock.epochNs(), channel, new String(text, StandardCharsets.UTF_8));
+                session.onText(ProcessClock.epochNs(), channel, decode(text));
             }
 
             @Override
@@ -74,6 +75,16 @@ public final class NettyVenueWire implements VenueWire {
             }
         });
         links.put(channel, self[0]);
+    }
+
+    /** Decodes UTF-8, without a copy if it is ASCII. */
+    static CharSequence decode(byte[] text) {
+        for (final byte each : text) {
+            if (each < 0) {
+                return new String(text, StandardCharsets.UTF_8);
+            }
+        }
+        return new AsciiString(text, false);
     }
 
     @Override

@@ -99,7 +99,10 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
     /** What can be asked about how the account is set. */
     public abstract AccountReview review();
 
-    /** @throws IOException where it is not what the venue sends */
+    /**
+     * @param documents valid only during this call
+     * @throws IOException where it is not what the venue sends
+     */
     protected abstract void onDocuments(long atNs, Channel channel, List<FlatJson> documents) throws IOException;
 
     /** Of a symbol that is not listed any more the venue knows no order. */
@@ -254,7 +257,7 @@ public abstract class ProtocolSession extends LoggedQueries implements VenueSess
     }
 
     @Override
-    public final void onText(long atNs, Channel channel, String text) {
+    public final void onText(long atNs, Channel channel, CharSequence text) {
         at(atNs);
         wire.received(WireKind.RECEIVED, channel, text);
         life.onHeard(atNs, channel);

@@ -7,6 +7,7 @@ import io.lockstep.process.WaitLog;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Object2LongHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,7 @@ public final class SessionLife {
     private final RequestBudget budget;
     private final VenueWire wire;
     private final Owner owner;
-    private final Map<Channel, Long> heardNs = new EnumMap<>(Channel.class);
+    private final Object2LongHashMap<Channel> heardNs = new Object2LongHashMap<>(Long.MIN_VALUE);
     private final Map<Channel, Long> askedNs = new EnumMap<>(Channel.class);
     private State state = State.DOWN;
     private String condition = "not connected yet";
@@ -168,9 +169,7 @@ public final class SessionLife {
 
     /** Asks for a sign of life where there was none for so long. @return whether it was asked for in vain */
     private boolean isSilent(long nowNs, Channel channel, long silentNs) {
-        // Not getOrDefault: it would box nowNs at every poll.
-        final Long lastHeard = heardNs.get(channel);
-        final long heard = lastHeard == null ? nowNs : lastHeard;
+        final long heard = heardNs.getOrDefault(channel, nowNs);
         if (nowNs - heard >= 2 * silentNs) {
             return true;
         }

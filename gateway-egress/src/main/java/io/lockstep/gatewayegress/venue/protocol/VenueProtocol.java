@@ -51,7 +51,7 @@ public interface VenueProtocol {
     String ping(Channel channel);
 
     /** Whether a text is only a sign of life, and no JSON. */
-    default boolean isPong(String text) {
+    default boolean isPong(CharSequence text) {
         return false;
     }
 

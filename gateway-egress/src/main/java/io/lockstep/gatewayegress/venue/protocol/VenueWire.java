@@ -56,7 +56,7 @@ public interface VenueWire extends AutoCloseable {
         /** The venue asked for a sign of life, and the shell gave it. */
         void onPinged(long nowNs, Channel channel);
 
-        void onText(long nowNs, Channel channel, String text);
+        void onText(long nowNs, Channel channel, CharSequence text);
 
         /** The answer to a REST request. */
         void onRest(long nowNs, long requestId, RestAnswer answer);

@@ -1,8 +1,10 @@
 package io.lockstep.gatewayegress.venue.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -46,8 +48,22 @@ final class MessageParserTest {
                 message.setCharAt(random.nextInt(message.length()), SYNTAX.charAt(random.nextInt(SYNTAX.length())));
             }
             final String text = message.toString();
-            assertThat(outcome(() -> parser.parse(text))).as(text).isEqualTo(outcome(() -> FlatJson.parse(text)));
+            final CharSequence received = NettyVenueWire.decode(text.getBytes(StandardCharsets.UTF_8));
+            assertThat(outcome(() -> parser.parse(received))).as(text).isEqualTo(outcome(() -> FlatJson.parse(text)));
         }
+    }
+
+    @Test
+    void shouldRefuseToReadAMessageAfterTheNextOne() throws IOException {
+        final MessageParser parser = new MessageParser();
+        final FlatJson first = FlatJson.only(parser.parse("{\"n\":1}"));
+        final String kept = first.text("n");
+
+        assertThat(FlatJson.only(parser.parse("{\"n\":2}")).text("n")).isEqualTo("2");
+
+        assertThat(kept).isEqualTo("1");
+        assertThatIllegalStateException().isThrownBy(() -> first.text("n"));
+        assertThatIllegalStateException().isThrownBy(() -> first.number("n"));
     }
 
     @Test
