@@ -323,9 +323,10 @@ final class BotFollower implements Observer.Listener {
         host.print("the log no longer has the positions " + from + " to " + to + ", so the bot misses their events");
     }
 
+    /** A slow replay also runs dry, so this counts only once the replica has reached this process's lease. */
     @Override
     public void onCaughtUp(EngineHost engine) {
-        isCaughtUp = true;
+        isCaughtUp = isNew.isDone();
     }
 
     @Override

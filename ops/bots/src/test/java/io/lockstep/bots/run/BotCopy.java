@@ -64,9 +64,7 @@ final class BotCopy implements BotFollower.Host {
             follower.onEntry(replica, entry.position(), entry.timeNs());
             entry.input().accept(replica);
             follower.onApplied(replica);
-        }
-        if (follower != null) {
-            follower.onCaughtUp(replica);
+            follower.onCaughtUp(replica); // a slow replay can run dry after any entry
         }
     }
 

@@ -166,6 +166,20 @@ final class BotEditsTest {
     }
 
     @Test
+    void shouldNotDescribeThePastWhileItReplays() throws IOException {
+        log.trade(VenueEnvironment.PAPER, 11_000);
+        log.trade(VenueEnvironment.LIVE, 11_000);
+        environment = VenueEnvironment.LIVE;
+
+        final BotCopy copy = restart(freqtrade(2, ""));
+        trade(110);
+
+        assertThat(copy.output)
+                .filteredOn(line -> line.startsWith("the account is"))
+                .containsExactly("the account is LIVE: orders trade real money");
+    }
+
+    @Test
     void shouldReportThatItCannotTradeUntilItHasCaughtUp() throws IOException {
         restart(freqtrade(2, ""));
         trade(110);
