@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -126,8 +128,12 @@ final class LogCommandTest {
         assertThat(refused("--from", "yesterday")).contains("'yesterday' is neither a position nor a time");
     }
 
+    /** With all digits, because a printed time that ends at the millisecond would select that whole millisecond. */
     private static String time(String input) {
-        return input.substring(13, input.indexOf(' ', 13));
+        return new DateTimeFormatterBuilder()
+                .appendInstant(9)
+                .toFormatter(Locale.ROOT)
+                .format(Instant.parse(input.substring(13, input.indexOf(' ', 13))));
     }
 
     /** An output is printed under the input that led to it, and without its neighbours. */
