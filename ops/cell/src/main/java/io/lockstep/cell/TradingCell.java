@@ -20,7 +20,9 @@ import io.lockstep.statemachine.engine.risk.TradingState;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
 import io.lockstep.statemachine.engine.strategy.StrategyState;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -119,6 +121,7 @@ public final class TradingCell implements AutoCloseable {
         config = CellConfig.load(cell.cellFile(), List.of());
         runtime = new RuntimeDirectory("cell");
         driver = EmbeddedDriver.launchCalm(runtime);
+        final Deque<AutoCloseable> opened = new ArrayDeque<>(List.of(cell, driver, runtime));
         try {
             events.accept("starting three members, the paper venue, "
                     + (cell.feeds().size() == 1 ? "the feed and " : "two feeds and ")
@@ -130,11 +133,13 @@ public final class TradingCell implements AutoCloseable {
                     cell.strategies(),
                     CELL,
                     follower);
+            opened.push(observer);
             watcher.onObserver(observer, driver.aeronDirectoryName());
             events.accept("applying the cell's configuration: shards, risk limits, strategies …");
             final OperatorConfig operator =
                     new OperatorConfig(cell.address(), cell.principals(), "operator", OPERATOR_SOURCE, PATIENCE_NS);
             ledger = new LedgerTail(cell.ledger(), observer::cause);
+            opened.push(ledger);
             final HistorySource history = watcher.configures() ? null : watcher.history(observer);
             if (history != null) {
                 // With its own driver: the shared one sleeps for up to 16 ms in each of many round trips.
@@ -146,6 +151,7 @@ public final class TradingCell implements AutoCloseable {
                 }
             }
             desk = new OperatorDesk(operator, driver.aeronDirectoryName());
+            opened.push(desk);
             if (history != null) {
                 watcher.onConfigured(commands(), history);
             }
@@ -155,7 +161,7 @@ public final class TradingCell implements AutoCloseable {
                     () -> ledger.orders() > 0 || (!mustTrade && System.nanoTime() > untilNs));
             cell.startStandbys();
         } catch (IOException | RuntimeException e) {
-            CloseHelper.quietCloseAll(cell, driver, runtime);
+            CloseHelper.quietCloseAll(opened);
             throw e;
         }
     }
