@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 final class GettingStartedTest {
+    private static final Instant START = Instant.parse("2021-04-01T00:00:00Z");
+    private static final int HOURS = 3 * 366 * 24;
     private static final String PAIR = TurnsStrategy.SOURCE
             .replace("submit(shard", "submit(context.otherShard()")
             .replace("shard.position()", "context.otherShard().position()")
@@ -168,29 +170,41 @@ final class GettingStartedTest {
     private void runBacktestCommand(String command) throws IOException, InterruptedException {
         if (command.contains("data download")) {
             shell.run("lockstep data import --venue binance --market spot candles", 0);
+            importPerpetuals("binance", "0.0001");
+            importPerpetuals("okx", "0.001");
+        } else if (command.contains("--deployment")) {
+            shell.run("mkdir trading; cd trading; lockstep init; " + command, 0);
         } else {
             final LocalDate today = LocalDate.now(ZoneOffset.UTC);
             shell.run(
                     command.replaceFirst(
-                            "--source data --from \\S+ --before \\S+",
+                            "--source data/paper --from \\S+ --before \\S+",
                             "--source data/trial/node-0 --from " + today.minusDays(1) + " --before "
                                     + today.plusDays(1)),
                     0);
         }
     }
 
+    private void importPerpetuals(String exchange, String fundingRate) throws IOException, InterruptedException {
+        final List<String> lines = new ArrayList<>(List.of("timestamp,funding_rate"));
+        for (int hour = 0; hour < HOURS; hour += 8) {
+            lines.add(START.plusSeconds(3_600L * hour) + "," + fundingRate);
+        }
+        Files.write(Files.createDirectory(home.resolve(exchange)).resolve("BTCUSDT-funding.csv"), lines);
+        shell.run("lockstep data import --venue %1$s --market linear candles %1$s".formatted(exchange), 0);
+    }
+
     /** Hourly candles from April 2021 to April 2024, in waves of three weeks with noise. */
     private void writeCandles(String symbol, double level, int seed) throws IOException {
         final List<String> lines = new ArrayList<>(List.of("timestamp,open,high,low,close,volume"));
-        final Instant start = Instant.parse("2021-04-01T00:00:00Z");
         final Random noise = new Random(seed);
         double open = level;
-        for (int hour = 0; hour < 3 * 366 * 24; hour++) {
+        for (int hour = 0; hour < HOURS; hour++) {
             final double close = level * (1 + 0.1 * Math.sin(seed + hour / 80.0) + 0.01 * noise.nextGaussian());
             lines.add(String.format(
                     Locale.ROOT,
                     "%s,%.2f,%.2f,%.2f,%.2f,1000",
-                    start.plusSeconds(3_600L * hour),
+                    START.plusSeconds(3_600L * hour),
                     open,
                     Math.max(open, close) * 1.001,
                     Math.min(open, close) * 0.999,
