@@ -243,7 +243,9 @@ def test_shadows_outlast_a_halt_a_restart_and_a_restore(cell: Deployment) -> Non
     before = cell.shadow("jar")
     earlier_fees = fees_of_turn() - Decimal(before["live"]["fees"])
 
-    cell.run("process", "restart", "member-0")
+    cell.run("process", "stop", "member-0")
+    time.sleep(3)  # a shorter gap in the log is not reported, and a restart can be faster
+    cell.run("process", "start", "member-0")
     cell.await_event("cell down")
 
     cell.run("process", "stop", "member-0")

@@ -52,6 +52,8 @@ public final class OutageMonitor {
             awaitedNs = nowNs;
             awaitedPosition = position;
         }
+        // A shorter gap in the log, such as a failover, is not the strategy's lag either.
+        awaitedNs += Math.max(0, nowNs - checkedNs - 2 * CHECK_NS);
         final BotStrategy bot = BotStrategy.of(live.slot());
         if (bot == null || bot.checkpoint().position() >= awaitedPosition) {
             isCatchingUp = nowNs - awaitedNs > BOT_LAG_NS;

@@ -283,6 +283,21 @@ final class DriftTest {
         assertParts("slippage -2.1, downtime -8");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, ''", "2750, ''", "4000, cell down"})
+    void shouldNotBlameTheStrategyForAGapInTheLog(long gapMs, String expected) throws IOException {
+        open("BTCUSDT", FREE, FAST);
+        fork(FREE);
+        bar(100, WAIT);
+        nowNs += gapMs * 1_000_000;
+        bar(100, WAIT);
+
+        assertThat(live.incidents().all().stream()
+                        .map(Incidents.Incident::detail)
+                        .collect(Collectors.joining(", ")))
+                .isEqualTo(expected);
+    }
+
     @Test
     void shouldCountAManualCloseAsADecision() throws IOException {
         open("BTCUSDT", FREE, FAST);
