@@ -44,6 +44,9 @@ final class Positions {
     /** The signed quantities of the operator's open market orders. */
     private final Map<Long, Long> plainOrders = new HashMap<>();
 
+    /** The operator's entries that were open when a command closed its whole position. */
+    private final Set<Long> endedEntries = new HashSet<>();
+
     private final Set<Long> shardCloses = new HashSet<>();
     private boolean isShardCloseDue;
     private long walletLots;
@@ -117,6 +120,15 @@ final class Positions {
     void onShardClose(long orderId) {
         shardCloses.add(orderId);
         isShardCloseDue = true;
+        onTradeEnded(operator);
+    }
+
+    /** Rule 6. The strategy never adds to a position, so only the operator can have such entries. */
+    void onTradeEnded(Owner owner) {
+        if (owner == operator && operator.lots() > 0) {
+            entries.stream().filter(entry -> entry.owner == owner).forEach(entry -> endedEntries.add(entry.orderId));
+            plainOrders.keySet().stream().filter(id -> plainOrders.get(id) > 0).forEach(endedEntries::add);
+        }
     }
 
     void onEntry(Owner owner, long orderId, long signedLots, boolean hasTarget) {
@@ -224,12 +236,16 @@ final class Positions {
     void onFill(VenueOrder order, long lots, List<OwnedPosition> listed) {
         final long netBefore = netLots();
         final Entry entry = order.id == VenueOrder.OUTSIDE ? null : entry(order.id);
+        final boolean extendsClose = extendsClose(order, entry);
         if (entry != null) {
             fillEntry(entry, lots);
         } else if (order.id == VenueOrder.OUTSIDE || isShardClose(order) || plainOrders.containsKey(order.id)) {
             fillShared(order, lots, Rules.listedLots(listed, true));
         } else {
             fillExit(order, lots, Rules.listedLots(listed, false));
+        }
+        if (extendsClose) {
+            operator.exits.add(Exit.close(order.sign, Math.min(lots, operator.held(order.sign))));
         }
         walletLots += order.sign * lots;
         if (setup.isSpot() && unownedLots() == 0 && operator.lots() <= 0) {
@@ -239,6 +255,17 @@ final class Positions {
         if (isPortfolioAgainstEntries()) {
             operator.exits.forEach(exit -> exit.isExcessOptional = true);
         }
+    }
+
+    /** Rule 6: a close also takes an ended entry's late fill, and {@code close --shard} what an offsetting exit adds to the net position. */
+    private boolean extendsClose(VenueOrder order, @Nullable Entry entry) {
+        if (endedEntries.contains(order.id)) {
+            return entry == null || !isOrphaned(entry); // an orphan's fill gets its close in fillEntry
+        }
+        return isShardCloseDue
+                && orderOwners.get(order.id) == strategy
+                && strategy.held(-order.sign) > 0
+                && order.sign * netLots() > 0;
     }
 
     private @Nullable Entry entry(long orderId) {

@@ -105,8 +105,12 @@ final class Traders {
                 stop.maxLots = manual.lots();
                 positions.onTradeCommand(stop, cell.responses.outputs);
             }
-            case CLOSE_PART ->
+            case CLOSE_PART -> {
                 positions.onTradeCommand(Exit.close(Long.signum(manual.lots()), 1), cell.responses.outputs);
+                if (Math.abs(manual.lots()) == 1) {
+                    positions.onTradeEnded(manual);
+                }
+            }
             case CLOSE_SHARD -> positions.onShardClose(orderId);
             default -> throw new IllegalArgumentException(request + " is not a command");
         }

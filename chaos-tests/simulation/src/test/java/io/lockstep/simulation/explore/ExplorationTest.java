@@ -2,12 +2,16 @@ package io.lockstep.simulation.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lockstep.statemachine.engine.Levels;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplorationTest {
     @Test
@@ -34,6 +38,25 @@ class ExplorationTest {
         assertThat(List.of(Action.BRACKET, Action.DELAY, Action.TOUCH_ENTRY, Action.OUTSIDE_SALE, Action.KILL_FILE))
                 .allMatch(trial::perform);
         assertThatNoException().isThrownBy(trial::finish);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BUY SELL DELAY BUY CLOSE_PART", "BUY STRATEGY_SHORT DELAY STRATEGY_CLOSE CLOSE_SHARD"})
+    void shouldRequireACloseToTakeLateFills(String actions) {
+        assertThatNoException().isThrownBy(performed(Levels.NEWEST, actions)::finish);
+        assertThatThrownBy(performed(9, actions)::finish).hasMessageContaining("an accepted close was not executed");
+    }
+
+    @Test
+    void shouldCloseALateFillDuringAKill() {
+        assertThatNoException()
+                .isThrownBy(performed(Levels.NEWEST, "BRACKET TOUCH_ENTRY DELAY CLOSE_SHARD KILL")::finish);
+    }
+
+    private static Trial performed(int level, String actions) {
+        final Trial trial = new Trial(Setup.PERPETUAL_TICK, level);
+        assertThat(Stream.of(actions.split(" ")).map(Action::valueOf)).allMatch(trial::perform);
+        return trial;
     }
 
     @Test
