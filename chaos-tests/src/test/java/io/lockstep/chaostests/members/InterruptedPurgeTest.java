@@ -38,6 +38,8 @@ final class InterruptedPurgeTest {
             cluster.await("a snapshot", () -> !member.recordedSnapshots().isEmpty());
             final List<Path> files = linkElsewhere(archive);
             cluster.await("its files, and the log before it, to go", () -> areGone(files));
+            final List<Path> gap = linkElsewhere(archive);
+            cluster.await("later files to go, which will not come back", () -> areGone(gap));
 
             member.kill();
             for (Path file : files) {

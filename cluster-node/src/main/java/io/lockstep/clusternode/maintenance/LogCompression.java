@@ -2,6 +2,7 @@ package io.lockstep.clusternode.maintenance;
 
 import io.lockstep.clusternode.aeron.FrameScan;
 import io.lockstep.clusternode.aeron.Recording;
+import io.lockstep.clusternode.repair.CatalogEntry;
 import io.lockstep.clusternode.repair.HeaderHashes;
 import io.lockstep.clusternode.storage.DataDirectory;
 import io.lockstep.codecs.segment.CompressedSegment;
@@ -52,9 +53,16 @@ public final class LogCompression {
         return Optional.of(log.firstPlainSegment());
     }
 
-    /** Verifies a closed segment of the log, which must reach to the next one. */
+    /**
+     * Verifies a closed segment of the log, which must reach to the next one. A gap before the recording's start is not damage: a power
+     * failure can bring back some of the files that retention has deleted.
+     */
     static void verify(DataDirectory data, Recording log, long base) throws IOException {
-        final int length = Math.toIntExact(log.segments().higherKey(base) - base);
+        final long next = log.segments().higherKey(base);
+        final int length = CatalogEntry.find(data, log.id())
+                .filter(recording -> next <= recording.start())
+                .map(CatalogEntry::segmentLength)
+                .orElseGet(() -> Math.toIntExact(next - base));
         new HeaderHashes(data.archive(), base / length)
                 .verify(log.segments().floorEntry(base).getValue(), length, FrameScan.FULL_SPEED);
     }

@@ -4,9 +4,11 @@ import io.aeron.archive.CatalogView;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.lockstep.clusternode.aeron.DamagedDataException;
 import io.lockstep.clusternode.storage.DataDirectory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.agrona.BitUtil;
 
 /**
@@ -14,10 +16,14 @@ import org.agrona.BitUtil;
  *
  * @param stop -1 while it is active, and after a crash
  */
-record CatalogEntry(
+public record CatalogEntry(
         long id, long start, long stop, int initialTermId, int segmentLength, int termLength, int mtu, int streamId) {
     static Path file(DataDirectory data) {
         return data.archive().toPath().resolve("archive.catalog");
+    }
+
+    public static Optional<CatalogEntry> find(DataDirectory data, long id) throws DamagedDataException {
+        return Files.exists(file(data)) ? Optional.ofNullable(all(data).get(id)) : Optional.empty();
     }
 
     static Map<Long, CatalogEntry> all(DataDirectory data) throws DamagedDataException {
