@@ -40,6 +40,7 @@ final class AlertsRunbookTest {
                 deployment { members = ["%s:20000"], edge = "%<s:%d" }
                 runner { members = ${deployment.members}, principals = secrets/operator, beside-gateway = true, offline = true, http-port = 0 }
                 """.formatted(HOST, edgePort));
+            resumeAStrategy(cell);
             limitLosses(cell);
             keepAStopAndClose(cell);
             assertThat(cell.run(page.command("snapshot"))).contains("snapshot");
@@ -50,6 +51,14 @@ final class AlertsRunbookTest {
             cell.flatten();
             cell.audit();
         }
+    }
+
+    private void resumeAStrategy(PackagedCell cell) throws Exception {
+        cell.awaitOutput(page.command("lockstep status"), "member-0");
+        cell.run("lockstep strategy pause maker-btc-spot");
+        cell.awaitOutput(page.command("show"), "maker-btc-spot[^\n]*PAUSED");
+        cell.run(page.command("strategy resume", "NAME", "maker-btc-spot"));
+        cell.awaitOutput(page.command("show"), "maker-btc-spot[^\n]*RUNNING");
     }
 
     private void limitLosses(PackagedCell cell) throws Exception {
