@@ -127,7 +127,9 @@ final class Positions {
     void onTradeEnded(Owner owner) {
         if (owner == operator && operator.lots() > 0) {
             entries.stream().filter(entry -> entry.owner == owner).forEach(entry -> endedEntries.add(entry.orderId));
-            plainOrders.keySet().stream().filter(id -> plainOrders.get(id) > 0).forEach(endedEntries::add);
+            plainOrders.keySet().stream()
+                    .filter(id -> plainOrders.getOrDefault(id, 0L) > 0)
+                    .forEach(endedEntries::add);
         }
     }
 
