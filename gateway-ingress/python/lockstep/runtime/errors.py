@@ -15,6 +15,7 @@ _PACKAGES = {
     "dateutil": "python-dateutil",
     "dotenv": "python-dotenv",
     "pywt": "PyWavelets",
+    "rapidjson": "python-rapidjson",
     "sklearn": "scikit-learn",
     "skopt": "scikit-optimize",
     "talib": "TA-Lib",
