@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A member's disk use with hourly bars on 20 pairs and reduced data. A cell plays recordings in real time, and its market data and
+ * A member's disk use with hourly bars on 20 pairs. A cell plays recordings in real time, and its market data and
  * snapshots are scaled from their instruments to 20. Stops need no further data.
  */
 final class DiskPerDay {
@@ -29,11 +29,13 @@ final class DiskPerDay {
     private static final double SECONDS_PER_DAY = 86_400;
 
     private final String source;
+    private final boolean isFullRecording;
     private final List<InstrumentKey> keys;
 
     /** @param recordings files or folders, separated by commas */
-    DiskPerDay(String recordings) throws IOException {
+    DiskPerDay(String recordings, boolean isFullRecording) throws IOException {
         source = "file:" + recordings;
+        this.isFullRecording = isFullRecording;
         keys = FeedFactory.instruments(source);
     }
 
@@ -54,7 +56,8 @@ final class DiskPerDay {
         final String name = CellFiles.save(config(), Files.createDirectories(directory));
         final Cell cell =
                 new Cell(directory, new Cell.Plan(new Cell.Market(source, "1", 1), name, 1).with(Harness.OLD_DEFAULTS));
-        Files.writeString(cell.deployment().file(), "feed.full-recording = false\n", StandardOpenOption.APPEND);
+        Files.writeString(
+                cell.deployment().file(), "feed.full-recording = " + isFullRecording + "\n", StandardOpenOption.APPEND);
         final CellRun.Outcome outcome = CellRun.run(cell, false, 0, seconds);
         requireLength(outcome.startSeconds() + seconds);
 

@@ -84,6 +84,11 @@ public final class ScaleCommand implements Callable<Integer> {
                     "Also measure the disk space a day for hourly bars on 20 pairs, from these recordings of one period (default --seconds: 180). Without --rates, measure only that.")
     private @Nullable String recordings;
 
+    @Option(
+            names = "--full-recording",
+            description = "With --recordings, log all market data instead of only what the bars need.")
+    private boolean isFullRecording;
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -101,13 +106,17 @@ public final class ScaleCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--rates and --seconds must be positive, but are " + steps + " and " + length);
         }
+        if (isFullRecording && recordings == null) {
+            throw new ParameterException(spec.commandLine(), "--full-recording needs --recordings");
+        }
         final Figures figures = new Figures(spec.commandLine().getOut(), options.json());
         figures.say("machine", Machine.describe());
         figures.say("load", "one-minute average before the run: " + Machine.load());
         final Path directory = Files.createTempDirectory("lockstep-bench-");
         if (recordings != null) {
             final Path step = directory.resolve("disk");
-            if (!passesAudit(new DiskPerDay(recordings).run(step, options.orDefault(seconds, 180, 2), figures), step)) {
+            final DiskPerDay disk = new DiskPerDay(recordings, isFullRecording);
+            if (!passesAudit(disk.run(step, options.orDefault(seconds, 180, 2), figures), step)) {
                 return 1;
             }
         }
