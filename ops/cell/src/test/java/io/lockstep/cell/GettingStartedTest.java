@@ -170,8 +170,10 @@ final class GettingStartedTest {
     private void runBacktestCommand(String command) throws IOException, InterruptedException {
         if (command.contains("data download")) {
             shell.run("lockstep data import --venue binance --market spot candles", 0);
+        } else if (command.contains("okx:")) {
             importPerpetuals("binance", "0.0001");
             importPerpetuals("okx", "0.001");
+            shell.run(command, 0);
         } else if (command.contains("--deployment")) {
             shell.run("mkdir trading; cd trading; lockstep init; " + command, 0);
         } else {
