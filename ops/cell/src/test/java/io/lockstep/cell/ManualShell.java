@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the manual's commands with Bash, in a directory that is also the home directory and has the command {@code lockstep}. */
@@ -19,17 +18,25 @@ final class ManualShell {
 
     private static final String INDENT = "    ";
 
+    /** Finds the working directory's deployment file, as the real launcher does. */
+    private static final String LAUNCHER = """
+        #!/bin/sh
+        [ ! -f lockstep.conf ] || deployment=lockstep.conf
+        exec %s "-Dlockstep.config=$deployment" %s "$@"
+        """;
+
     private final Path directory;
 
     ManualShell(Path directory) throws IOException {
         this.directory = directory;
         final List<String> options = ChildProcess.jvmArguments(
                 List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "-Dlockstep.log=WARN"));
+        final List<String> words = ChildProcess.command(options, LockstepMain.class.getName(), List.of()).stream()
+                .map(word -> "'" + word + "'")
+                .toList();
         final Path launcher = Files.writeString(
                 directory.resolve("lockstep"),
-                ChildProcess.command(options, LockstepMain.class.getName(), List.of()).stream()
-                        .map(word -> "'" + word + "'")
-                        .collect(Collectors.joining(" ", "#!/bin/sh\nexec ", " \"$@\"\n")));
+                LAUNCHER.formatted(words.getFirst(), String.join(" ", words.subList(1, words.size()))));
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         linkMavenRepository();
     }
