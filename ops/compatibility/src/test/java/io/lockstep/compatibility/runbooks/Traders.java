@@ -30,11 +30,12 @@ final class Traders {
         this.directory = directory;
     }
 
-    /** For the deployment file. */
+    /** For the deployment file. The jar, the bot {@code swing} and the operator share one derivative. */
     String settings() {
         return """
             deployment.edge = "%s:%d"
             cell {
+              backstop-owners = 3
               eth { stale-after = 60s, place-within = 5s }
               instruments += { id = 2, venue = BINANCE_SPOT, symbol = ETHUSDT }
               instruments += { id = 3, venue = BINANCE_USDM, symbol = ETHUSDT }
