@@ -207,6 +207,10 @@ public final class ContainerCell implements AutoCloseable {
         }
     }
 
+    public boolean hasDisks() {
+        return !disks.isEmpty();
+    }
+
     /** A member's own. */
     public LoopDisk disk(ContainerProcess member) {
         return Objects.requireNonNull(disks.get(member.name()), "a cell without disks");

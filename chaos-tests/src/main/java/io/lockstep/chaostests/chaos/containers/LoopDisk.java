@@ -70,12 +70,12 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
-    private void mount() throws IOException {
+    public void mount() throws IOException {
         HostCommands.run("mount", "-o", "loop", image.toString(), directory.toString());
     }
 
     /** Whoever used it has just ended, and the kernel may not know yet. */
-    private void unmount() throws IOException {
+    public void unmount() throws IOException {
         retry(() -> HostCommands.run("umount", directory.toString()));
         retry(() -> {
             final String device = HostCommands.run("losetup", "--associated", image.toString());

@@ -114,7 +114,7 @@ final class FileFaults {
                 .mayEnd(member);
     }
 
-    private static void empty(Path directory) throws IOException {
+    static void empty(Path directory) throws IOException {
         HostCommands.run("find", directory.toString(), "-mindepth", "1", "-delete");
     }
 

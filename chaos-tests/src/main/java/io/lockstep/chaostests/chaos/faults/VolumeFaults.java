@@ -23,7 +23,7 @@ final class VolumeFaults {
                 .toList();
         cell.members().forEach(ContainerProcess::kill);
         for (ContainerProcess member : unmounted) {
-            move(directory(cell, member), volume(cell, member));
+            unmount(cell, member);
         }
         survivor.start();
         cell.await(
@@ -37,7 +37,7 @@ final class VolumeFaults {
         }
         return new Struck("all members restart, and only " + survivor.name() + " has its volume", () -> {
             for (ContainerProcess member : unmounted) {
-                move(volume(cell, member), directory(cell, member));
+                mount(cell, member);
                 member.start();
             }
         });
@@ -53,6 +53,23 @@ final class VolumeFaults {
         }
     }
 
+    private static void unmount(ContainerCell cell, ContainerProcess member) throws IOException {
+        if (cell.hasDisks()) {
+            cell.disk(member).unmount();
+        } else {
+            move(directory(cell, member), volume(cell, member));
+        }
+    }
+
+    private static void mount(ContainerCell cell, ContainerProcess member) throws IOException {
+        FileFaults.empty(directory(cell, member));
+        if (cell.hasDisks()) {
+            cell.disk(member).mount();
+        } else {
+            move(volume(cell, member), directory(cell, member));
+        }
+    }
+
     private static Path directory(ContainerCell cell, ContainerProcess member) {
         return cell.cell().directory().resolve(member.name());
     }
@@ -61,10 +78,24 @@ final class VolumeFaults {
         return cell.cell().directory().resolve("volume-of-" + member.name());
     }
 
-    /** Moves the content only: the directory itself is mounted into a container. */
+    /**
+     * Moves the content only: the directory itself is mounted into a container. The files are renamed, because a member that finds copies
+     * of them halts the cell if it becomes the leader.
+     */
     private static void move(Path from, Path to) throws IOException {
         HostCommands.run("mkdir", "-p", to.toString());
-        HostCommands.run("cp", "-a", "--sparse=always", from + "/.", to.toString());
-        HostCommands.run("find", from.toString(), "-mindepth", "1", "-delete");
+        HostCommands.run(
+                "find",
+                from.toString(),
+                "-mindepth",
+                "1",
+                "-maxdepth",
+                "1",
+                "-exec",
+                "mv",
+                "-t",
+                to.toString(),
+                "{}",
+                "+");
     }
 }
