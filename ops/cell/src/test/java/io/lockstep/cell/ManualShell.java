@@ -18,13 +18,6 @@ final class ManualShell {
 
     private static final String INDENT = "    ";
 
-    /** Finds the working directory's deployment file, as the real launcher does. */
-    private static final String LAUNCHER = """
-        #!/bin/sh
-        [ ! -f lockstep.conf ] || deployment=lockstep.conf
-        exec %s "-Dlockstep.config=$deployment" %s "$@"
-        """;
-
     private final Path directory;
 
     ManualShell(Path directory) throws IOException {
@@ -34,9 +27,13 @@ final class ManualShell {
         final List<String> words = ChildProcess.command(options, LockstepMain.class.getName(), List.of()).stream()
                 .map(word -> "'" + word + "'")
                 .toList();
-        final Path launcher = Files.writeString(
-                directory.resolve("lockstep"),
-                LAUNCHER.formatted(words.getFirst(), String.join(" ", words.subList(1, words.size()))));
+        // Like the real launcher, it finds the working directory's deployment file.
+        final String script = """
+            #!/bin/sh
+            [ ! -f lockstep.conf ] || deployment=lockstep.conf
+            exec %s "-Dlockstep.config=$deployment" %s "$@"
+            """.formatted(words.getFirst(), String.join(" ", words.subList(1, words.size())));
+        final Path launcher = Files.writeString(directory.resolve("lockstep"), script);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         linkMavenRepository();
     }
