@@ -200,15 +200,15 @@ final class ConnectAudit {
         if (deadLetters != intents.deadLetters()) {
             violations.add(deadLetters + " dead letters, but " + intents.deadLetters() + " were expected");
         }
-        checkIntentsAtVenue(intents, acceptedQuantities);
+        checkIntentsAtVenue(acceptedQuantities);
     }
 
     /** An accepted intent need not reach the venue: its attempt can miss its deadline during a failover. */
-    private void checkIntentsAtVenue(IntentProducer intents, List<String> acceptedQuantities) {
+    private void checkIntentsAtVenue(List<String> acceptedQuantities) {
         final String prefix = "L-" + TradingCell.CELL + "-" + ConnectedCell.INTENT_SHARD_ID + "-";
         final List<String> arrived = venue.stream()
-                .filter(line ->
-                        line.isOrder() && line.clientOrderId().startsWith(prefix) && line.timeNs() > intents.startNs())
+                .filter(line -> line.isOrder() && line.clientOrderId().startsWith(prefix))
+                .filter(line -> !line.clientOrderId().endsWith("-" + ConnectedCell.MAKER_ID))
                 .map(line -> plain(line.fields().getOrDefault("quantity", "0")))
                 .toList();
         compare(

@@ -30,6 +30,9 @@ final class ConnectedCell implements AutoCloseable {
 
     static final int INTENT_SHARD_ID = 2;
 
+    /** The strategy that trades there until the cell has started. Its last orders can reach the venue after it was stopped. */
+    static final int MAKER_ID = 3;
+
     private static final String STRATEGY_ON_INTENT_SHARD = "maker-eth-spot";
     private static final Set<String> CONNECTORS = Set.of("kafka", "kafka-orders", "postgres", "redis");
     private static final int SNAPSHOT_SOURCE_ID = 191;

@@ -2,7 +2,6 @@ package io.lockstep.chaostests.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.lockstep.process.ProcessClock;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -33,7 +32,6 @@ final class IntentProducer implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
     private final Map<String, BigDecimal> quantities = new LinkedHashMap<>();
     private final Set<String> expired = new HashSet<>();
-    private final long startNs = ProcessClock.epochNs();
     private int deadLetters;
     private volatile @Nullable Exception failure;
 
@@ -105,10 +103,6 @@ final class IntentProducer implements AutoCloseable {
 
     int deadLetters() {
         return deadLetters;
-    }
-
-    long startNs() {
-        return startNs;
     }
 
     @Override
