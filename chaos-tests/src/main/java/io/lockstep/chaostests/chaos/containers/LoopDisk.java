@@ -80,8 +80,7 @@ public final class LoopDisk implements AutoCloseable {
         retry(() -> {
             final String device = HostCommands.run("losetup", "--associated", image.toString());
             if (!device.isEmpty()) {
-                throw new IOException(
-                        "another mount still holds the disk, so the power cut would have no effect: " + device);
+                throw new IOException("another mount still holds the disk: " + device);
             }
         });
     }
