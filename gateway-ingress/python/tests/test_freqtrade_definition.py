@@ -122,11 +122,12 @@ def test_informative_pairs_are_declared():
         ("minimal_roi = 0.1", {}, 2, "Mine.py:5: minimal_roi must be"),
         ("import talib", {}, 2, "-m pip install TA-Lib"),
         ("import rapidjson", {}, 2, "-m pip install python-rapidjson"),
+        ("import telegram", {}, 2, "-m pip install python-telegram-bot"),
     ],
 )
 def test_check(line, config, code, message, monkeypatch, capsys):
-    monkeypatch.setitem(sys.modules, "talib", None)
-    monkeypatch.setitem(sys.modules, "rapidjson", None)
+    for module in ("talib", "rapidjson", "telegram"):
+        monkeypatch.setitem(sys.modules, module, None)
     monkeypatch.setattr(sys, "argv", ["", "text", *write(line, **config)])
 
     assert check.main() == code

@@ -12,13 +12,17 @@ from lockstep.user_code import is_users
 _MAX_FRAMES = 10
 # The packages of common modules, where the names differ.
 _PACKAGES = {
+    "bs4": "beautifulsoup4",
     "dateutil": "python-dateutil",
     "dotenv": "python-dotenv",
+    "jwt": "PyJWT",
     "pywt": "PyWavelets",
     "rapidjson": "python-rapidjson",
     "sklearn": "scikit-learn",
     "skopt": "scikit-optimize",
     "talib": "TA-Lib",
+    "telegram": "python-telegram-bot",
+    "websocket": "websocket-client",
     "yaml": "PyYAML",
 }
 
