@@ -54,7 +54,7 @@ public final class ReferenceCell {
     private static final int ACCOUNTS = 2;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(2);
 
-    /** On the shard of the manual bracket. It quotes wide until that is placed, because an order that meets its quote is a self-trade. */
+    /** On the shard of the manual bracket. It quotes wide until {@link #placeBracket}. */
     private static final String MARKET_MAKER = """
             cell.strategies = [{
               id = 3, name = maker, kind = market-maker, shard = 0, start = true
@@ -138,7 +138,9 @@ public final class ReferenceCell {
     private void addSecondExchange(String venue) throws IOException {
         buildJar("Spread");
         append("""
-                trading.strategies.spread { jar = "%s", pairs = ["BTC/USDT", "okx:BTC/USDT:USDT"], parameters.capital = 10000 }
+                trading.strategies.spread {
+                  jar = "%s", pairs = ["BTC/USDT", "okx:BTC/USDT:USDT"], parameters { capital = 10000, active = 0 }
+                }
                 network.servers.okx.live = "%s"
                 venue.exchanges.okx.keys = []
                 """.formatted(HEDGED_JAR, venue));
@@ -259,10 +261,14 @@ public final class ReferenceCell {
         try (TraderChecks checks = new TraderChecks(cell, () -> {}, events)) {
             checks.awaitEntry(MAKER);
             placeBracket();
+            if (installation.hasHedgedPositions()) {
+                checks.awaitEntry(HEDGED);
+            }
             checks.awaitProtection();
         }
     }
 
+    /** Then lets the shard's strategies sell near the market. Earlier, the bracket's entry could be rejected as a self-trade. */
     void placeBracket() throws IOException {
         lockstep(
                 "command",
@@ -274,6 +280,10 @@ public final class ReferenceCell {
                 "--bracket-stop=57000",
                 "--bracket-take-profit=72000");
         lockstep("command", "set", MAKER, "halfSpreadPpm", "20");
+        if (installation.hasHedgedPositions()) {
+            append("trading.strategies.spread.parameters.active = 1");
+            lockstep("apply", "--keep-removed");
+        }
     }
 
     /** In release 0.5.0, {@code trading.strategies} cannot list an included strategy, so it gets a cell file with the derived shards. */

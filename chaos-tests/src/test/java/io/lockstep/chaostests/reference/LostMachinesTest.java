@@ -122,6 +122,7 @@ final class LostMachinesTest {
         copySettings();
         Await.until("a quote", INTERVAL, () -> ledger().entries(ReferenceCell.MAKER) > 0);
         cell.placeBracket();
+        copySettings();
         awaitTrading(1);
     }
 
