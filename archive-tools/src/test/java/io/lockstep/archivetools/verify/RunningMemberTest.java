@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members that write their logs while these are read. */
 @Tag("slow")
 final class RunningMemberTest {
-    private static final int VERIFICATIONS = 20;
+    private static final int POSITIONS = 20;
 
     @TempDir
     private static Path recorded;
@@ -37,14 +38,23 @@ final class RunningMemberTest {
         Files.copy(recorded.resolve("principals"), dataDir.resolve("principals"));
     }
 
+    /** Counts the log's positions, not the verifications: many of those can end before the member writes once. */
     private List<Verification> verifyWhileItWrites() throws IOException {
         return RecordedLog.whileWriting(dataDir, () -> {
             final List<Verification> verifications = new ArrayList<>();
-            for (int i = 0; i < VERIFICATIONS; i++) {
+            final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            while (positions(verifications) < POSITIONS && System.nanoTime() - deadlineNs < 0) {
                 verifications.add(Verification.of(dataDir));
             }
             return verifications;
         });
+    }
+
+    private static long positions(List<Verification> verifications) {
+        return verifications.stream()
+                .mapToLong(Verification::committedPosition)
+                .distinct()
+                .count();
     }
 
     @Test
@@ -55,6 +65,7 @@ final class RunningMemberTest {
             assertThat(each.findings()).isEmpty();
             assertThat(each.members().values()).allMatch(MemberReplay::isRunning);
         });
+        assertThat(positions(verifications)).isEqualTo(POSITIONS);
         assertThat(verifications.getLast().committedPosition())
                 .isGreaterThan(verifications.getFirst().committedPosition());
         assertThat(Verification.of(dataDir).members().values()).noneMatch(MemberReplay::isRunning);
