@@ -59,7 +59,7 @@ final class OwnedPositionsUpgradeTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"32803a2b, 7", "ea694203, 6"})
+    @CsvSource({"32803a2b, 7", "ea694203, 6", "67b43260, 5"})
     void shouldKeepEveryStopAndBackstop(String release, int stops) throws IOException, InterruptedException {
         StoredFolder.extract(StoredFolder.file(release + "/cell.tar.xz"), directory);
         final Map<String, String> released = JsonFields.of(

@@ -61,8 +61,8 @@ final class StoredCellsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c04bf2de/portfolio", "c04bf2de/bot"})
-    void shouldReplayOpenStopsToTheirHashes(String name) throws IOException, InterruptedException {
+    @ValueSource(strings = {"c04bf2de/portfolio", "c04bf2de/bot", "67b43260/three-members"})
+    void shouldReplayFurtherCellsToTheirHashes(String name) throws IOException, InterruptedException {
         StoredFolder.extract(StoredFolder.file(name + ".tar.xz"), directory);
         assertReplay(directory, StoredFolder.file(name + "-verify.json"));
     }

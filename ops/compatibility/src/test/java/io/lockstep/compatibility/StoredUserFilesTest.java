@@ -12,6 +12,7 @@ import io.lockstep.edge.people.Person;
 import io.lockstep.edge.people.Role;
 import io.lockstep.edge.people.Scope;
 import io.lockstep.marketfiles.command.DataMain;
+import io.lockstep.process.log.UsersCopy;
 import io.lockstep.strategies.JarBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -109,6 +110,24 @@ final class StoredUserFilesTest {
                 .containsEntry("series[0].first", "2021-01-01T00:00:00Z")
                 .containsEntry("series[0].last", "2021-12-01T01:00:00Z");
         assertThat(check.get("firstEvents[0]")).contains("30000 30486.5 29992.04 30310.76", "2486.305261");
+    }
+
+    @Test
+    void shouldReadAConvertedFileOfTwoExchanges() throws IOException {
+        final Path files = StoredFolder.file("67b43260/files");
+        final Map<String, String> expected =
+                new HashMap<>(values(Files.readString(files.resolve("two-exchanges-check.json"))));
+        expected.remove("file");
+        assertThat(values(Programs.run(
+                        DataMain.class, 0, "check", "--json", files.resolve("two-exchanges.synthetic.market"))))
+                .containsAllEntriesOf(expected);
+    }
+
+    @Test
+    void shouldReadAMembersCopyOfTheUsers() throws IOException, InterruptedException {
+        StoredFolder.extract(StoredFolder.file("67b43260/three-members.tar.xz"), directory);
+        assertThat(UsersCopy.read(directory.resolve("node-0")).text())
+                .isEqualTo(Files.readString(directory.resolve("edge/people")));
     }
 
     @ParameterizedTest

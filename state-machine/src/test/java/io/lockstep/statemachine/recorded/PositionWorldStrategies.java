@@ -6,6 +6,7 @@ import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.Proposal;
 import io.lockstep.statemachine.engine.strategy.Strategy;
 import io.lockstep.statemachine.engine.strategy.StrategyContext;
+import io.lockstep.statemachine.engine.strategy.StrategyFactory;
 import io.lockstep.statemachine.hosting.HostedStrategy;
 import io.lockstep.statemachine.story.PortfolioStrategies;
 import io.lockstep.strategyapi.Instrument;
@@ -15,10 +16,12 @@ import io.lockstep.strategyapi.PortfolioStrategy;
 import io.lockstep.strategyapi.Variable;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The simulation's strategies as they were when the position worlds were recorded. The hashes depend on them, so they never change. */
-final class PositionWorldStrategies {
+final class PositionWorldStrategies implements StrategyFactory {
     private static final String RANDOM_PORTFOLIO = "random-portfolio";
     private static final String RANDOM_BRACKETS = "random-brackets";
 
@@ -32,20 +35,47 @@ final class PositionWorldStrategies {
 
     private static final Duration MAX_LIMIT_TIMEOUT = Duration.ofSeconds(3);
 
-    private PositionWorldStrategies() {}
+    private final boolean hasParametersOfLevel10;
 
-    static @Nullable Strategy create(String kind, StrategyContext context) {
+    /** @param level at which the worlds were recorded */
+    PositionWorldStrategies(int level) {
+        hasParametersOfLevel10 = level >= 10;
+    }
+
+    @Override
+    public @Nullable Strategy create(String kind, StrategyContext context) {
         return switch (kind) {
             case RANDOM_PORTFOLIO, MANAGED_PORTFOLIO ->
                 new HostedStrategy(
                         context, portfolio -> new RandomPortfolio(portfolio, context, kind.equals(MANAGED_PORTFOLIO)));
-            case RANDOM_BRACKETS -> new RandomBrackets(context);
+            case RANDOM_BRACKETS ->
+                new RandomBrackets(context, parameter(context, "leverage", 100), parameter(context, "handlesExit", 1));
             default -> new PortfolioStrategies().create(kind, context);
         };
     }
 
+    private LongSupplier parameter(StrategyContext context, String name, long max) {
+        return hasParametersOfLevel10 ? context.parameter(name, 0, 0, max)::get : () -> 0;
+    }
+
     /** A tick strategy that enters with brackets, and sometimes adds a stop, closes a part of its position, or faults. */
-    private record RandomBrackets(StrategyContext context) implements Strategy {
+    private record RandomBrackets(StrategyContext context, LongSupplier leverage, LongSupplier handlesExit)
+            implements Strategy {
+        @Override
+        public boolean onExit(boolean force) {
+            if (handlesExit.getAsLong() == 0) {
+                return false;
+            }
+            final long step = context.shard().instrument().quantityStepLots();
+            final long held = context.holding().lots() / step * step;
+            if (held != 0) {
+                context.submit(context.shard(), held > 0 ? Side.SELL : Side.BUY, Math.abs(held))
+                        .market();
+            }
+            context.exited();
+            return true;
+        }
+
         @Override
         public void onQuote(Shard shard) {
             final SplittableRandom random =
@@ -67,6 +97,9 @@ final class PositionWorldStrategies {
             } else if (draw < 40) {
                 final Side side = shard.instrument().kind().isSpot() || random.nextBoolean() ? Side.BUY : Side.SELL;
                 final long distance = side.sign() * random.nextLong(ticks / 1_000, ticks / 100);
+                if (leverage.getAsLong() > 0 && !shard.instrument().kind().isSpot()) {
+                    context.leverage(shard, (int) leverage.getAsLong(), false);
+                }
                 final Proposal entry =
                         context.submit(shard, side, lots).market().stopAt(ticks - distance);
                 if (draw > 20) {
@@ -77,12 +110,13 @@ final class PositionWorldStrategies {
     }
 
     /** Sets a stop with every target, and never removes one. With the seed 0 it is idle. */
-    private static final class RandomPortfolio implements PortfolioStrategy {
+    private final class RandomPortfolio implements PortfolioStrategy {
 
         private final Portfolio portfolio;
         private final StrategyContext context;
         private final boolean isManaged;
         private final Param seed;
+        private final DoubleSupplier leverage;
         private final Variable quotes;
 
         RandomPortfolio(Portfolio portfolio, StrategyContext context, boolean isManaged) {
@@ -90,6 +124,7 @@ final class PositionWorldStrategies {
             this.portfolio = portfolio;
             this.isManaged = isManaged;
             seed = portfolio.param("seed", 0, 0, Integer.MAX_VALUE);
+            leverage = hasParametersOfLevel10 ? portfolio.param("leverage", 0, 0, 100)::get : () -> 0;
             quotes = portfolio.variable("quotes", 0);
         }
 
@@ -108,6 +143,9 @@ final class PositionWorldStrategies {
             quotes.set(quotes.get() + 1);
             final SplittableRandom random = new SplittableRandom((long) (seed.get() + quotes.get()));
             final int draw = seed.get() == 0 ? -1 : random.nextInt(20);
+            if ((draw == 0 || draw == 1) && leverage.getAsDouble() > 0 && instrument.canShort()) {
+                instrument.leverage((int) leverage.getAsDouble(), false);
+            }
             if (draw == 1 && context.has(Behaviour.ADJUSTABLE_TRADES)) {
                 adjust(instrument, random);
             } else if (draw == 0) {

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>At a release that has a new level {@code -Drewrite=true} writes its files; none that is there is written again. The
  * inputs of {@code level-1-check-engine.gz} are of {@code ./lockstep check-engine --inputs 700 --seeds 20 --seed 33 --record FILE}.
- * The simulation's {@code PositionWorldRecorder} writes the {@code positions} files.
+ * The simulation's {@code PositionWorldRecorder} writes the {@code positions} files. {@code level-10-hedges.gz} has the hedge
+ * worlds of release 0.6.0. The worlds of level 10 were selected by the engine's branches that they reach.
  */
 final class RecordedInputsTest {
     private static final Path FOLDER = Path.of("src/test/resources/recorded");
@@ -56,7 +57,7 @@ final class RecordedInputsTest {
             return files.filter(file -> file.toString().endsWith(".gz"))
                     .sorted()
                     .map(file -> DynamicTest.dynamicTest(
-                            file.getFileName().toString(), () -> replay(file, PositionWorldStrategies::create)))
+                            file.getFileName().toString(), () -> replay(file, strategiesOf(file))))
                     .toList();
         }
     }
@@ -70,6 +71,13 @@ final class RecordedInputsTest {
             final Object factory = kept.getConstructor().newInstance();
             replay(FOLDER.resolve("level-1-strategies.gz"), (StrategyFactory) factory);
         }
+    }
+
+    private static StrategyFactory strategiesOf(Path file) {
+        final String[] name = file.getFileName().toString().split("[-.]");
+        return name[2].equals("hedges")
+                ? new HedgeWorldStrategies()
+                : new PositionWorldStrategies(Integer.parseInt(name[1]));
     }
 
     private static void replay(Path file, StrategyFactory strategies) throws IOException {
