@@ -6,7 +6,7 @@
 
   <groupId>io.lockstep</groupId>
   <artifactId>lockstep</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Lockstep</name>
   <description>A deterministic, replicated trading engine.</description>

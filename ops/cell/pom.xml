@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.lockstep</groupId><artifactId>lockstep</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>cell</artifactId>
   <name>Lockstep cell</name>
   <description>Starts a whole cell and its parts, and audits it: the class path of the shipped tools.</description>

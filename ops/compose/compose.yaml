@@ -2,7 +2,7 @@
 name: lockstep
 
 x-process: &process
-  image: ${LOCKSTEP_IMAGE:-lockstep:0.6.0}
+  image: ${LOCKSTEP_IMAGE:-lockstep:0.7.0}
   pull_policy: never
   restart: unless-stopped
   read_only: true

@@ -1,6 +1,6 @@
 # One person's cell on one Linux machine: ops/docs/operations/containers.md. Copy it beside your strategy, as compose.yaml.
 x-service: &service
-  image: ${LOCKSTEP_IMAGE:-lockstep:0.6.0}
+  image: ${LOCKSTEP_IMAGE:-lockstep:0.7.0}
   pull_policy: never
   restart: unless-stopped
   init: true

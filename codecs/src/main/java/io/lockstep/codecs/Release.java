@@ -3,7 +3,7 @@ package io.lockstep.codecs;
 /** Identifies this build. */
 public final class Release {
     /** Copied from pom.xml by ops/package/sync-version. */
-    public static final String VERSION = "0.6.0";
+    public static final String VERSION = "0.7.0";
 
     public static final String NAME = "Lockstep " + VERSION;
 
