@@ -330,7 +330,11 @@ public enum Behaviour {
     CLOCK_SLEW(
             10,
             "If the engine's time is more than 5 s ahead of the leader's clock, it runs at half speed, and orders carry the leader's time.",
-            "After one start with a clock that was hours ahead, timers stood still and the venue rejected every order for as long.");
+            "After one start with a clock that was hours ahead, timers stood still and the venue rejected every order for as long."),
+    HEDGED_TRADES(
+            11,
+            "A hedged position is one trade with a stored phase, for limits, stops and margin checks.",
+            "Limits and stops treated its legs as separate trades, so they could block a hedge or leave one leg open.");
 
     private final int level;
     private final String what;

@@ -10,7 +10,7 @@ public final class Levels {
     public static final int FIRST = 1;
 
     /** The newest that this build knows. */
-    public static final int NEWEST = 10;
+    public static final int NEWEST = 11;
 
     /** Members have numbers below it. */
     public static final int MEMBERS = 64;
