@@ -549,6 +549,15 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="OutboxCauseRow" id="138" description="Below behaviour level 9, the requests that a quarantine causes take the cause of the previous input.">
+        <field name="causeTimeNs" id="1" type="TimeNs"/>
+    </sbe:message>
+
+    <sbe:message name="FormerPortfolioRow" id="139" description="The portfolio with the highest id that a shard has had, if that portfolio has left it.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="strategyId" id="2" type="StrategyId"/>
+    </sbe:message>
+
     <sbe:message name="OrderPurposeRow" id="133" sinceVersion="4" description="Follows the row of an order, unless all values are the defaults.">
         <field name="orderId" id="1" type="OrderId"/>
         <field name="extraLots" id="2" type="Lots" description="The part of an exit beyond the position."/>

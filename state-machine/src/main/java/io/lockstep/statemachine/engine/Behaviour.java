@@ -331,6 +331,10 @@ public enum Behaviour {
             10,
             "If the engine's time is more than 5 s ahead of the leader's clock, it runs at half speed, and orders carry the leader's time.",
             "After one start with a clock that was hours ahead, timers stood still and the venue rejected every order for as long."),
+    DROPPED_PAIRS(
+            11,
+            "A shard that every portfolio has dropped admits orders like one that never had a portfolio.",
+            "A tick strategy's close could be rejected there because of a portfolio that had left."),
     HEDGED_TRADES(
             11,
             "A hedged position is one trade with a stored phase, for limits, stops and margin checks.",

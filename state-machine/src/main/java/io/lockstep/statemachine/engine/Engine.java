@@ -296,9 +296,7 @@ public final class Engine implements Inputs {
     /** To be called before the entry is applied. */
     public void onQuarantine(Quarantine quarantine) {
         levels.endRestore();
-        if (levels.has(Behaviour.OWNED_POSITIONS)) {
-            outbox.cause(0); // a member that has just loaded a snapshot lacks that of the previous input
-        }
+        outbox.cause(outbox.inheritedCauseNs());
         strategies.calls().setQuarantine(quarantine);
         for (int id = 0; id < strategies.end(); id++) {
             final StrategySlot slot = strategies.find(id);

@@ -15,12 +15,24 @@ public final class Slots<T> {
 
     public void put(int id, T thing) {
         if (id >= things.length) {
-            final @Nullable Object[] old = things;
-            things = new @Nullable Object[Math.max(id + 1, old.length * 2)];
-            System.arraycopy(old, 0, things, 0, old.length);
+            grow(id + 1);
         }
         things[id] = thing;
         end = Math.max(end, id + 1);
+    }
+
+    /** For snapshots: raises {@link #end} to where numbers that are free now had brought it. */
+    public void restoreEnd(int formerEnd) {
+        if (formerEnd > things.length) {
+            grow(formerEnd);
+        }
+        end = Math.max(end, formerEnd);
+    }
+
+    private void grow(int length) {
+        final @Nullable Object[] old = things;
+        things = new @Nullable Object[Math.max(length, old.length * 2)];
+        System.arraycopy(old, 0, things, 0, old.length);
     }
 
     /** Frees a number; {@link #end} stays. */

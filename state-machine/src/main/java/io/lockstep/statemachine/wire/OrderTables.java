@@ -11,6 +11,8 @@ import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowEncoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowEncoder;
+import io.lockstep.codecs.snapshot.OutboxCauseRowDecoder;
+import io.lockstep.codecs.snapshot.OutboxCauseRowEncoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowEncoder;
 import io.lockstep.statemachine.engine.EngineState;
@@ -276,6 +278,17 @@ final class OrderTables {
         outbox.restoreOrigin(
                 entry, row.epoch(), row.gatewayId(), row.committedNs(), row.deadlineNs(), row.causeTimeNs());
         order.attempt().restoreRequest(entry);
+        return row.encodedLength();
+    }
+
+    static void writeCause(SnapshotRows rows, Outbox outbox) {
+        if (outbox.inheritedCauseNs() != 0) {
+            rows.done(rows.begin(new OutboxCauseRowEncoder()).causeTimeNs(outbox.inheritedCauseNs()));
+        }
+    }
+
+    static int readCause(OutboxCauseRowDecoder row, Outbox outbox) {
+        outbox.cause(row.causeTimeNs());
         return row.encodedLength();
     }
 

@@ -2,6 +2,8 @@ package io.lockstep.statemachine.wire;
 
 import io.lockstep.codecs.snapshot.AttemptOwnerRowDecoder;
 import io.lockstep.codecs.snapshot.AttemptOwnerRowEncoder;
+import io.lockstep.codecs.snapshot.FormerPortfolioRowDecoder;
+import io.lockstep.codecs.snapshot.FormerPortfolioRowEncoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowEncoder;
 import io.lockstep.codecs.snapshot.OwnerRowDecoder;
@@ -39,6 +41,22 @@ final class OwnerTables {
                 }
             }
         }
+    }
+
+    static void writeFormerPortfolios(SnapshotRows rows, Slots<Shard> shards) {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            final int highestId = shard == null ? -1 : shard.owners().end() - 1;
+            if (shard != null && highestId >= 0 && shard.owners().find(highestId) == null) {
+                rows.done(
+                        rows.begin(new FormerPortfolioRowEncoder()).shardId(id).strategyId(highestId));
+            }
+        }
+    }
+
+    static int read(FormerPortfolioRowDecoder row, EngineState state) {
+        state.shards().get(row.shardId()).owners().restoreEnd(row.strategyId() + 1);
+        return row.encodedLength();
     }
 
     private static void write(SnapshotRows rows, int shardId, Owner owner) {

@@ -22,6 +22,7 @@ import io.lockstep.codecs.snapshot.EnvironmentRowDecoder;
 import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
 import io.lockstep.codecs.snapshot.FinerStepRowDecoder;
+import io.lockstep.codecs.snapshot.FormerPortfolioRowDecoder;
 import io.lockstep.codecs.snapshot.HedgeRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.KillFileRowDecoder;
@@ -36,6 +37,7 @@ import io.lockstep.codecs.snapshot.OrderFiltersRowDecoder;
 import io.lockstep.codecs.snapshot.OrderIdsRowDecoder;
 import io.lockstep.codecs.snapshot.OrderPurposeRowDecoder;
 import io.lockstep.codecs.snapshot.OrderRowDecoder;
+import io.lockstep.codecs.snapshot.OutboxCauseRowDecoder;
 import io.lockstep.codecs.snapshot.OutboxRowDecoder;
 import io.lockstep.codecs.snapshot.OwnerRowDecoder;
 import io.lockstep.codecs.snapshot.OwnerTagsRowDecoder;
@@ -265,6 +267,8 @@ public final class SnapshotReader {
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
             case HedgeRowDecoder.TEMPLATE_ID -> HedgeTable.read(wrap(new HedgeRowDecoder(), buffer, at), state);
             case OwnerRowDecoder.TEMPLATE_ID -> OwnerTables.read(wrap(new OwnerRowDecoder(), buffer, at), state);
+            case FormerPortfolioRowDecoder.TEMPLATE_ID ->
+                OwnerTables.read(wrap(new FormerPortfolioRowDecoder(), buffer, at), state);
             case OwnerTagsRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new OwnerTagsRowDecoder(), buffer, at), state);
             case AttemptOwnerRowDecoder.TEMPLATE_ID ->
@@ -280,6 +284,8 @@ public final class SnapshotReader {
                 RetirementMessages.read(wrap(new RetiredShardRowDecoder(), buffer, at), engine);
             case TimerRowDecoder.TEMPLATE_ID -> timer(wrap(new TimerRowDecoder(), buffer, at));
             case OrderRowDecoder.TEMPLATE_ID -> OrderTables.readOrder(wrap(orderRow, buffer, at), state);
+            case OutboxCauseRowDecoder.TEMPLATE_ID ->
+                OrderTables.readCause(wrap(new OutboxCauseRowDecoder(), buffer, at), engine.outbox());
             case OutboxRowDecoder.TEMPLATE_ID ->
                 OrderTables.readOutbox(wrap(outboxRow, buffer, at), state, engine.outbox());
             default -> throw corrupt("unknown row " + templateId);

@@ -68,11 +68,13 @@ public final class SnapshotWriter {
         new ScopeTables.Writer(writer.rows).write(state);
         writer.timers(state);
         new OrderTables.Writer(writer.rows).write(state);
+        OrderTables.writeCause(writer.rows, host.engine().outbox());
         RecoveryTables.write(writer.rows, state);
         DeploymentTables.write(writer.rows, state.deployments());
         BudgetTable.write(writer.rows, state.scopes().budget());
         SpotFundsTable.write(writer.rows, state.shards());
         OwnerTables.write(writer.rows, state.shards());
+        OwnerTables.writeFormerPortfolios(writer.rows, state.shards());
         RetirementMessages.write(writer.rows, state.shards());
         OwnerTables.writeAccounts(writer.rows, state.accounts());
         LostStopTable.write(writer.rows, state.shards());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class QuarantineTest implements StrategyFactory {
-    private final StoryWorld world = new StoryWorld(this);
+    private StoryWorld world = new StoryWorld(this);
     private @Nullable Quarantine ofNextEntry;
     private int runningId = StrategyCalls.NONE;
 
@@ -117,9 +117,21 @@ final class QuarantineTest implements StrategyFactory {
         run("time +1ms");
 
         final var cancel = world.host().state().accounts().get(0).firstUnsettled();
-        assertThat(Objects.requireNonNull(cancel).causeTimeNs())
-                .as("a snapshot does not have it")
-                .isZero();
+        assertThat(Objects.requireNonNull(cancel).causeTimeNs()).isZero();
+    }
+
+    @Test
+    void shouldTakeThatCauseBelowLevel9AlsoAfterARestart() {
+        world = new StoryWorld(this);
+        run("begun-at-level 8");
+        hold();
+        run("time +1ms", "quote 0 50@99 50@101", "restart");
+        final long quoteNs = world.log().timeNs();
+        ofNextEntry = id -> id == 1;
+        run("time +1ms");
+
+        final var cancel = world.host().state().accounts().get(0).firstUnsettled();
+        assertThat(Objects.requireNonNull(cancel).causeTimeNs()).isEqualTo(quoteNs);
     }
 
     @Test

@@ -124,7 +124,7 @@ final class OrderAdmission implements ExitPolicy.Admission {
             return !shard.positionSide().permits(terms.side().sign()) && !terms.isReduceOnly()
                     ? RejectReason.POSITION_SIDE
                     : RejectReason.REDUCE_ONLY;
-        } else if (!shard.orders().followPosition() && shard.owners().end() == 0) {
+        } else if (!shard.orders().followPosition() && !shard.owners().includePortfolio()) {
             return RejectReason.NONE;
         } else if (senderId != Owner.OPERATOR && isMarketClose(proposal) && Claims.isShardClosing(shard)) {
             return RejectReason.REDUCE_ONLY;

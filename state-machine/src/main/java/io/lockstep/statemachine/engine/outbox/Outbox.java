@@ -33,6 +33,11 @@ public final class Outbox {
         causeTimeNs = receiveTimeNs;
     }
 
+    /** For snapshots: the cause that the next input inherits if it is quarantined. From behaviour level 9, it inherits none. */
+    public long inheritedCauseNs() {
+        return levels.has(Behaviour.OWNED_POSITIONS) ? 0 : causeTimeNs;
+    }
+
     /** Asks for the order's latest attempt to be placed. */
     public OutboxEntry place(SyntheticOrder order, long placeWithinNs) {
         final OutboxEntry entry = append(OutboxKind.PLACE, order);

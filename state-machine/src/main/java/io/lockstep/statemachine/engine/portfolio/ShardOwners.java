@@ -116,9 +116,18 @@ public final class ShardOwners {
         return legs.find(strategyId);
     }
 
-    /** Every portfolio's id is below this. */
+    /** Above the id of every portfolio that has ever had this shard. Older behaviour levels decide by it, so snapshots store it. */
     public int end() {
         return legs.end();
+    }
+
+    public void restoreEnd(int end) {
+        legs.restoreEnd(end);
+    }
+
+    /** Below behaviour level 11, a portfolio that has dropped this shard still counts. */
+    public boolean includePortfolio() {
+        return (levels.has(Behaviour.DROPPED_PAIRS) ? count() : end()) > 0;
     }
 
     public int count() {
