@@ -338,7 +338,15 @@ public enum Behaviour {
     HEDGED_TRADES(
             11,
             "A hedged position is one trade with a stored phase, for limits, stops and margin checks.",
-            "Limits and stops treated its legs as separate trades, so they could block a hedge or leave one leg open.");
+            "Limits and stops treated its legs as separate trades, so they could block a hedge or leave one leg open."),
+    WHOLE_VALUATION(
+            11,
+            "A leg of a hedged position without prices is valued by its partner and their last basis.",
+            "During one exchange's outage, a loss limit tripped for a loss that had not happened."),
+    ACCOUNT_MARGIN(
+            11,
+            "Under cross margin, the distance to liquidation is at most the move at which the account fails if its coins move together.",
+            "An account with eight hedged coins was liquidated while each of them seemed far from its liquidation price.");
 
     private final int level;
     private final String what;

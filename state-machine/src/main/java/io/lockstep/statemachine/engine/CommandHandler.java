@@ -258,6 +258,7 @@ final class CommandHandler implements CommandInputs {
         if (levels.current() != before && levels.has(Behaviour.OWNED_MONEY)) {
             desk.policy().commands().reviewAll();
         }
+        strategies.hedges().linkAll(shards);
         if (!hadHedges && levels.has(Behaviour.HEDGED_POSITIONS)) {
             hedges.adoptPairs();
         }

@@ -37,6 +37,7 @@ import io.lockstep.statemachine.engine.risk.DiskSpace;
 import io.lockstep.statemachine.engine.risk.Disks;
 import io.lockstep.statemachine.engine.risk.LimitValidator;
 import io.lockstep.statemachine.engine.risk.LossReview;
+import io.lockstep.statemachine.engine.risk.MarginWatch;
 import io.lockstep.statemachine.engine.risk.Margins;
 import io.lockstep.statemachine.engine.risk.Portfolio;
 import io.lockstep.statemachine.engine.risk.RiskEngine;
@@ -112,6 +113,7 @@ public final class Engine implements Inputs {
     private final VenueDesk venues;
     private final Retirements retirements;
     private final HedgeDesk hedges;
+    private final MarginWatch marginWatch;
 
     public Engine(Outputs out, StrategyFactory strategyFactory, ExitParts.Factory legacy, ExitParts.Factory today) {
         strategies = new StrategyRuntime(limits, levels, clock, timers, orders, proposals, out, strategyFactory);
@@ -163,6 +165,7 @@ public final class Engine implements Inputs {
                 new ExitParts(state(), strategies, desk, proposalDesk, risk, backstopOrders, bookkeeper, passes, out);
         policies.install(legacy.create(parts), today.create(parts));
         hedges = new HedgeDesk(parts, margins);
+        marginWatch = new MarginWatch(shards, strategies.hedges(), margins, valuation.sums());
         commands = new CommandHandler(parts, proposals, flattening, lossReview, changes, hedges, policies);
         venues = new VenueDesk(parts, leases, supervision, corrections, changes, policies);
     }
@@ -334,6 +337,7 @@ public final class Engine implements Inputs {
 
     @Override
     public RejectReason carryOutProposals() {
+        marginWatch.afterInput();
         return isSettled() ? RejectReason.NONE : carryOutChanges();
     }
 
@@ -450,7 +454,7 @@ public final class Engine implements Inputs {
 
     /** For backtests, which have no log. */
     public CandleInputs candles() {
-        return new CandleInputs(clock, desk, strategies);
+        return new CandleInputs(clock, desk, strategies, marginWatch);
     }
 
     /** From now on every risk check is shown: for replays that answer why, and why not. */

@@ -48,6 +48,7 @@ final class MarginComparison {
         }
         compare("maintenance margin", named, margins.maintenanceUnits(shard), model.maintenance(expected));
         compare("distance", named, margins.liquidationDistancePpm(shard), model.liquidationDistance(expected));
+        compare("nearest distance", named, margins.knownDistancePpm(shard), model.knownDistance(expected));
     }
 
     private void compare(String what, String of, long known, @Nullable BigInteger expected) {

@@ -4,6 +4,7 @@ import static io.lockstep.simulation.model.Amounts.PPM;
 import static io.lockstep.simulation.model.Amounts.known;
 import static io.lockstep.simulation.model.Amounts.sum;
 import static io.lockstep.simulation.model.Amounts.whole;
+import static java.util.Objects.requireNonNull;
 
 import io.lockstep.statemachine.engine.ledger.LedgerKind;
 import io.lockstep.statemachine.engine.order.Side;
@@ -132,7 +133,53 @@ public final class ModelMargins {
         final BigInteger cost = flips && shard.marginMode == MarginMode.ISOLATED
                 ? known(shard.instrument.value(mark, units))
                 : sum(world.cost(shard), known(shard.instrument.value(mark, added)));
-        return cost == null ? null : distance(shard, units, cost, behind(shard, cost, true));
+        return cost == null ? null : nearestDistance(shard, units, cost);
+    }
+
+    /** The distance that the guard of hedged positions and the margin warning use. */
+    public BigInteger knownDistance(ModelShard shard) {
+        final BigInteger distance = world.position(shard).signum() == 0 || !isKnown(shard)
+                ? null
+                : nearestDistance(shard, world.position(shard), world.cost(shard));
+        return distance == null ? ENDLESS : distance;
+    }
+
+    /** The smaller of a position's own distance, and the move of all coins at which its account fails. */
+    private @Nullable BigInteger nearestDistance(ModelShard shard, BigInteger units, BigInteger cost) {
+        final BigInteger behind = behind(shard, cost, true);
+        final BigInteger own = distance(shard, units, cost, behind);
+        if (own == null || behind == null || shard.marginMode != MarginMode.CROSS) {
+            return own;
+        }
+        final BigInteger others = beside(shard).stream()
+                .filter(each -> each != shard && each.marginMode == MarginMode.CROSS)
+                .filter(each -> each.instrument.isInverse() == shard.instrument.isInverse())
+                .map(each -> netValue(each, world.position(each)))
+                .reduce(BigInteger.ZERO, BigInteger::add);
+        final boolean isAsset = units.signum() > 0 != shard.instrument.isInverse();
+        if (others.signum() != (isAsset ? 1 : -1)) {
+            return own;
+        }
+        final BigInteger exposed = others.add(netValue(shard, units)).abs();
+        final BigInteger spare = behind.add(netValue(shard, units))
+                .subtract(cost)
+                .add(whole(
+                        tier(shard, units, requireNonNull(worth(shard, units))).deduction()));
+        if (spare.signum() <= 0) {
+            return BigInteger.ZERO;
+        }
+        final BigInteger valueThere = isAsset ? exposed.subtract(spare) : exposed.add(spare);
+        return valueThere.signum() <= 0
+                ? own
+                : own.min(spare.multiply(PPM).divide(shard.instrument.isInverse() ? valueThere : exposed));
+    }
+
+    /** A priced position's value, negative if it is owed, less the part that its tier's rate keeps. */
+    private BigInteger netValue(ModelShard shard, BigInteger units) {
+        final BigInteger worth = requireNonNull(worth(shard, units));
+        final BigInteger whole = units.signum() > 0 != shard.instrument.isInverse() ? PPM : PPM.negate();
+        return worth.multiply(whole.subtract(whole(tier(shard, units, worth).ratePpm())))
+                .divide(PPM);
     }
 
     private @Nullable BigInteger distance(

@@ -1,7 +1,6 @@
 package io.lockstep.backtest.cell;
 
 import io.lockstep.statemachine.engine.Slots;
-import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.strategy.CandleInputs;
 import io.lockstep.statemachine.engine.strategy.Strategy;
@@ -61,8 +60,7 @@ final class ClosePublisher {
         for (int i = 0; i < candles.size(); i++) {
             final TickCandle candle = candles.get(i);
             if (candle.movesPrice()) {
-                final Book book = instruments.get(candle.instrumentId()).engineBook();
-                book.onTrade(log.nowNs(), book.bidTicks(), book.bidLots()); // dates the price to this instant
+                engine.onClose(instruments.get(candle.instrumentId()).engineBook());
                 if (isIgnored) {
                     engine.traceQuote(candle.instrumentId());
                 }

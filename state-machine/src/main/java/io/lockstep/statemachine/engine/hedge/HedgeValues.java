@@ -51,5 +51,6 @@ public final class HedgeValues {
         for (int i = 0; i < position.settings.length; i++) {
             position.settings[i] = visitor.visit(position.settings[i]);
         }
+        position.basis().visit(visitor);
     }
 }

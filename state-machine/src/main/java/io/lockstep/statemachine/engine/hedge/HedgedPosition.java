@@ -2,6 +2,7 @@ package io.lockstep.statemachine.engine.hedge;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Basis;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.time.Timers;
 
@@ -16,6 +17,7 @@ public final class HedgedPosition {
     private final int ownerId;
     private final HedgeLeg first;
     private final HedgeLeg second;
+    private final Basis basis;
     final long[] settings = new long[HedgeSetting.values().length];
 
     long targetUnits;
@@ -77,6 +79,7 @@ public final class HedgedPosition {
         this.ownerId = ownerId;
         first = new HedgeLeg(firstShard, secondShard, ownerId);
         second = new HedgeLeg(secondShard, firstShard, ownerId);
+        basis = new Basis(ownerId, firstShard, secondShard);
         targetUnits = first.units();
         timerId = Timers.NONE;
         for (HedgeSetting setting : HedgeSetting.values()) {
@@ -171,6 +174,15 @@ public final class HedgedPosition {
 
     public HedgeLeg second() {
         return second;
+    }
+
+    public Basis basis() {
+        return basis;
+    }
+
+    /** Whether its last review found a leg within {@link HedgeSetting#LEAVE_AT_PPM} of its liquidation. */
+    public boolean isNearLiquidation() {
+        return isNearLiquidation;
     }
 
     HedgeLeg leg(Shard shard) {

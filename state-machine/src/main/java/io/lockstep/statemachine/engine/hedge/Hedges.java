@@ -21,6 +21,7 @@ public final class Hedges {
     private final Slots<HedgedPosition> due = new Slots<>();
     private int dueCount;
     private int count;
+    private long revision;
 
     public Hedges(EngineClock clock, Timers timers, Levels levels) {
         this.clock = clock;
@@ -81,7 +82,28 @@ public final class Hedges {
         first.owners().get(ownerId).setHedge(position);
         second.owners().get(ownerId).setHedge(position);
         count++;
+        link(position);
         return position;
+    }
+
+    /** The behaviour level has been raised. */
+    public void linkAll(Slots<Shard> shards) {
+        final Slots<HedgedPosition> positions = list(shards);
+        for (int i = 0; i < positions.end(); i++) {
+            link(positions.get(i));
+        }
+    }
+
+    private void link(HedgedPosition position) {
+        if (levels.has(Behaviour.WHOLE_VALUATION)) {
+            position.basis().link();
+            revision++;
+        }
+    }
+
+    /** Rises when a position is linked or released; 0 in a cell that has had none. */
+    public long revision() {
+        return revision;
     }
 
     /** Ends the supervision of the position that has this leg, if there is one. */
@@ -93,6 +115,8 @@ public final class Hedges {
             timers.cancel(position.timerId);
             position.wakeOwner();
             position.isDue = false;
+            position.basis().unlink();
+            revision++;
             count--;
         }
     }

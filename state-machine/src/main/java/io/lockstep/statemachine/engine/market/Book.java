@@ -28,6 +28,7 @@ public final class Book {
     private long fundingRatePpb;
     private long nextFundingNs;
     private long markedNs;
+    private @Nullable LegPrice leg;
 
     private final Dependents dependents = new Dependents();
     private final BookFeeds feeds = new BookFeeds();
@@ -124,6 +125,7 @@ public final class Book {
         // From here on the quote must succeed.
         setTop(venueSequence, newBidTicks, newBidLots, newAskTicks, newAskLots);
         setUpdated(nowNs);
+        onQuoted(nowNs);
         return RejectReason.NONE;
     }
 
@@ -175,7 +177,44 @@ public final class Book {
             return RejectReason.INVALID_VALUE;
         }
         restoreMark(newMarkTicks, newIndexTicks, newFundingRatePpb, newNextFundingNs, nowNs);
+        if (leg != null) {
+            leg.onPrice();
+        }
         return RejectReason.NONE;
+    }
+
+    /** The best quote has just been set. */
+    public void onQuoted(long nowNs) {
+        if (leg != null) {
+            leg.quotedNs = nowNs;
+            leg.onPrice();
+        }
+    }
+
+    /** Null unless this is a leg of a hedged position, from behaviour level 11. */
+    public @Nullable LegPrice leg() {
+        return leg;
+    }
+
+    LegPrice makeLeg() {
+        if (leg == null) {
+            leg = new LegPrice(this);
+        }
+        return leg;
+    }
+
+    void endLeg() {
+        leg = null;
+    }
+
+    /** Whether {@link #reportedTicks} is an estimate, because this leg of a hedged position has no quotes. */
+    public boolean isEstimated() {
+        return leg != null && leg.lacksQuotes();
+    }
+
+    /** The price at which reports value a position: the mid price, or its estimate; 0 before the first price. */
+    public long reportedTicks() {
+        return leg != null && leg.lacksQuotes() ? leg.ticks() : twiceMidTicks() / 2;
     }
 
     private void setUpdated(long timeNs) {
@@ -187,6 +226,7 @@ public final class Book {
         final boolean newer = depthSequence > quoteSequence && bids.size() > 0 && asks.size() > 0;
         if (newer && bids.priceTicks(0) < asks.priceTicks(0)) {
             setTop(depthSequence, bids.priceTicks(0), bids.quantityLots(0), asks.priceTicks(0), asks.quantityLots(0));
+            onQuoted(updatedNs);
         }
     }
 

@@ -55,7 +55,7 @@ public final class PortfolioFunds {
             if (capital.get() > 0) {
                 sum += leg.pnlUnits();
             } else if (leg.position().units() != 0) {
-                final long valueUnits = leg.position().valueUnits(leg.priceTicks());
+                final long valueUnits = leg.valueUnits();
                 sum += isSpot(leg.shard())
                         ? valueUnits
                         : valueUnits - leg.position().costUnits();

@@ -330,7 +330,11 @@ public final class PortfolioLeg {
 
     /** Realised and unrealised, after fees and funding. */
     public long pnlUnits() {
-        return position.realisedUnits() + position.valueUnits(priceTicks()) - position.costUnits();
+        return position.realisedUnits() + valueUnits() - position.costUnits();
+    }
+
+    long valueUnits() {
+        return position.valueUnits(shard.book().isEstimated() ? shard.book().reportedTicks() : priceTicks());
     }
 
     public boolean isWarm() {

@@ -102,7 +102,7 @@ public final class LimitUse {
 
     /** How far the profit is below an earlier value. */
     private long loss(RiskScope scope, long fromUnits) {
-        final long profit = profitUnits(scope);
+        final long profit = Money.sum(profitUnits(scope), Math.max(0, portfolio.basisCorrectionUnits(scope)));
         return profit == UNKNOWN || scope.day() == RiskScope.NO_DAY ? UNKNOWN : Math.max(0, fromUnits - profit);
     }
 }

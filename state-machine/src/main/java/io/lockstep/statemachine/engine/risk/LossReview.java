@@ -14,6 +14,7 @@ import io.lockstep.statemachine.engine.time.Timers;
 /**
  * Looks once a second at what each limited scope has lost, since midnight UTC and since its highest profit, and halts it
  * where that is too much. Where a price is missing the last one counts, so that the losses of others do not go unnoticed.
+ * While the legs of a hedged position disagree, a loss or a peak counts only if it holds both at their own prices and at their basis.
  */
 public final class LossReview {
     private static final long PERIOD_NS = 1_000_000_000L;
@@ -110,14 +111,17 @@ public final class LossReview {
                 && !limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
             return;
         }
-        final long profit = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
-        if (profit == Money.OVERFLOW) {
+        final long atOwnPrices = portfolio.profitUnits(scope, levels.has(Behaviour.LOSSES_AT_LAST_PRICES));
+        final long atBasis = Money.sum(atOwnPrices, portfolio.basisCorrectionUnits(scope));
+        if (atBasis == Money.OVERFLOW) {
             return;
         }
+        final long profit = Math.max(atOwnPrices, atBasis);
+        final long certainProfit = Math.min(atOwnPrices, atBasis);
         final long today = clock.nowNs() / DAY_NS;
         final boolean isFirst = scope.day() == RiskScope.NO_DAY;
-        final long dayStart = isFirst || today != scope.day() ? profit : scope.dayStartUnits();
-        final long peak = isFirst ? profit : Math.max(profit, scope.peakUnits());
+        final long dayStart = isFirst || today != scope.day() ? atBasis : scope.dayStartUnits();
+        final long peak = isFirst ? atBasis : Math.max(certainProfit, scope.peakUnits());
         scope.restoreProfit(today, dayStart, peak);
         if (limits.has(RiskLimit.BUDGET_LIFETIME_NS)) {
             scopes.budget().setLossUnits(dayStart - profit);

@@ -33,7 +33,10 @@ public final class Margins {
             ShardSum unrealised,
             ShardSum initial,
             ShardSum collateral,
-            ShardSum unlockedCollateral) {}
+            ShardSum unlockedCollateral,
+            ShardSum linearSlope,
+            ShardSum inverseSlope,
+            ShardSum grossSlope) {}
 
     public Margins(Valuation valuation, Summation summation) {
         this.valuation = valuation;
@@ -71,7 +74,34 @@ public final class Margins {
                 summation.of(wallet, shard -> shard.leverage() > 0 ? valuation.unrealised(shard) : 0),
                 summation.of(wallet, shard -> ownInitialUnits(shard, Side.BUY, 0)),
                 summation.of(wallet, crossProfit, crossMaintenance),
-                summation.of(wallet, crossProfit, crossMaintenance, locked));
+                summation.of(wallet, crossProfit, crossMaintenance, locked),
+                summation.of(wallet, shard -> shard.instrument().kind().isInverse() ? 0 : crossSlopeUnits(shard)),
+                summation.of(wallet, shard -> shard.instrument().kind().isInverse() ? crossSlopeUnits(shard) : 0),
+                summation.of(wallet, shard -> Math.abs(crossSlopeUnits(shard))));
+    }
+
+    private long crossSlopeUnits(Shard shard) {
+        return isIn(MarginMode.CROSS, shard)
+                ? slopeUnits(shard, shard.position().units())
+                : 0;
+    }
+
+    /** A position's signed value less its maintenance rate: if that value grows by 1%, the spare margin changes by 1% of this. */
+    private long slopeUnits(Shard shard, long units) {
+        final long worth = worthUnits(shard, units);
+        if (worth == 0 || worth == Money.OVERFLOW) {
+            return worth;
+        }
+        final long ratePpm = shard.brackets().maintenancePpm(tier(shard, units, worth));
+        return Money.multiplyDivide(worth, (isOwed(shard, units) ? -PPM : PPM) - ratePpm, PPM);
+    }
+
+    private static int tier(Shard shard, long units, long worth) {
+        return shard.brackets().tier(worth, Math.abs(units) / shard.instrument().unitsPerLot());
+    }
+
+    private static boolean isOwed(Shard shard, long units) {
+        return units > 0 == shard.instrument().kind().isInverse();
     }
 
     private static boolean isIn(MarginMode mode, Shard shard) {
@@ -169,9 +199,7 @@ public final class Margins {
         final long costUnits = startsAnew
                 ? shard.instrument().valueUnits(markTicks, units)
                 : Money.sum(shard.position().costUnits(), shard.instrument().valueUnits(markTicks, addedUnits));
-        return costUnits == Money.OVERFLOW
-                ? Money.OVERFLOW
-                : distancePpm(shard, units, costUnits, marginUnits(shard, costUnits, true));
+        return costUnits == Money.OVERFLOW ? Money.OVERFLOW : nearestDistancePpm(shard, units, costUnits);
     }
 
     /** The estimated liquidation price of the shard's position; 0 if it has none, or its margin is unknown. */
@@ -185,14 +213,76 @@ public final class Margins {
         return ticks == Long.MAX_VALUE ? 0 : Math.max(0, ticks);
     }
 
-    /** The distance to {@link #liquidationTicks} in parts per million; {@link Long#MAX_VALUE} if there is none, or it is unknown. */
+    /**
+     * The move that liquidates the position, in parts per million: to {@link #liquidationTicks}, or less if it {@linkplain
+     * #failsWithAccount fails with its account}. {@link Long#MAX_VALUE} if there is none, or it is unknown.
+     */
     public long knownDistancePpm(Shard shard) {
         if (shard.position().units() == 0 || !isKnown(shard)) {
             return Long.MAX_VALUE;
         }
-        final long costUnits = shard.position().costUnits();
-        final long ppm = distancePpm(shard, shard.position().units(), costUnits, marginUnits(shard, costUnits, true));
+        final long ppm = nearestDistancePpm(
+                shard, shard.position().units(), shard.position().costUnits());
         return ppm == Money.OVERFLOW ? Long.MAX_VALUE : ppm;
+    }
+
+    /** Whether the wallet's other cross positions, taken together, lose on the same move as this one if all coins move alike. */
+    public boolean failsWithAccount(Shard shard) {
+        return otherSlopeUnits(shard, shard.position().units()) != 0;
+    }
+
+    /** The slope of the wallet's other cross positions if they add to the loss of this position; otherwise 0. */
+    private long otherSlopeUnits(Shard shard, long units) {
+        if (units == 0 || shard.marginMode() != MarginMode.CROSS || !valuation.judgesAccounts()) {
+            return 0;
+        }
+        final WalletSums sums = sums(shard);
+        final long slope =
+                (shard.instrument().kind().isInverse() ? sums.inverseSlope : sums.linearSlope).total(0, shard, 0);
+        return slope != Money.OVERFLOW && slope < 0 == isOwed(shard, units) ? slope : 0;
+    }
+
+    private long nearestDistancePpm(Shard shard, long units, long costUnits) {
+        final long marginUnits = marginUnits(shard, costUnits, true);
+        final long ownPpm = distancePpm(shard, units, costUnits, marginUnits);
+        final long otherSlope = ownPpm == Money.OVERFLOW ? 0 : otherSlopeUnits(shard, units);
+        if (otherSlope == 0) {
+            return ownPpm;
+        }
+        final long ownSlope = slopeUnits(shard, units);
+        final long slope = Math.abs(Money.sum(ownSlope, otherSlope));
+        final long deduction = shard.brackets().deductionUnits(tier(shard, units, worthUnits(shard, units)));
+        final long spare = Money.sum(Money.sum(marginUnits, deduction), Money.sum(ownSlope, -costUnits));
+        if (slope <= 0 || spare == Money.OVERFLOW) {
+            return Money.OVERFLOW;
+        } else if (spare >= slope && !isOwed(shard, units)) {
+            return ownPpm; // the account survives even if these positions become worthless
+        }
+        // The value of an inverse contract changes with the reciprocal of its price.
+        final long divisor =
+                shard.instrument().kind().isInverse() ? Money.sum(slope, units > 0 ? spare : -spare) : slope;
+        final long ppm = spare <= 0 ? 0 : divisor <= 0 ? Money.OVERFLOW : Money.multiplyDivide(spare, PPM, divisor);
+        return ppm == Money.OVERFLOW ? ownPpm : Math.min(ownPpm, ppm);
+    }
+
+    /** The spare margin of the wallet's cross positions, above what they must keep. */
+    private long spareUnits(Shard of) {
+        return sums(of).unlockedCollateral.total(of.accounts().walletUnits(), null, 0);
+    }
+
+    /** No linear cross position of the wallet is nearer to its liquidation than this; {@link Long#MAX_VALUE} if it is unknown. */
+    long nearestCrossDistancePpm(Shard of) {
+        final long gross = sums(of).grossSlope.total();
+        final long ppm = gross <= 0 ? Money.OVERFLOW : Money.multiplyDivide(Math.max(0, spareUnits(of)), PPM, gross);
+        return ppm == Money.OVERFLOW ? Long.MAX_VALUE : ppm;
+    }
+
+    /** The deposit with which a position that {@link #failsWithAccount} survives a move of all coins, of less than 100%. */
+    public long accountShortfallUnits(Shard shard, long movePpm) {
+        final long units = shard.position().units();
+        final long slope = Math.abs(slopeUnits(shard, units) + otherSlopeUnits(shard, units));
+        final long divisor = shard.instrument().kind().isInverse() ? PPM - Long.signum(units) * movePpm : PPM;
+        return Money.multiplyDivide(slope, movePpm, divisor) - spareUnits(shard);
     }
 
     private long distancePpm(Shard shard, long units, long costUnits, long marginUnits) {
@@ -223,15 +313,14 @@ public final class Margins {
             return Money.OVERFLOW;
         }
         final MarginBrackets brackets = shard.brackets();
-        final int tier = brackets.tier(worth, Math.abs(units) / instrument.unitsPerLot());
-        final boolean isOwed = units > 0 == instrument.kind().isInverse();
+        final int tier = tier(shard, units, worth);
         final long spare = Money.sum(margin, brackets.deductionUnits(tier));
         final long spareAtNothing = Money.sum(spare, -costUnits);
         if (spareAtNothing == Money.OVERFLOW) {
             return Money.OVERFLOW;
         }
         final long ratePpm = brackets.maintenancePpm(tier);
-        if (isOwed) {
+        if (isOwed(shard, units)) {
             final long worthThere = Money.multiplyDivide(spareAtNothing, PPM, PPM + ratePpm);
             return worthThere <= 0 ? alreadyTicks(units) : instrument.ticksOf(worthThere, Math.abs(units));
         }

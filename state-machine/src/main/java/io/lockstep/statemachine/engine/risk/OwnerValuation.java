@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine.risk;
 
 import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.LegPrice;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.OwnPosition;
 import io.lockstep.statemachine.engine.portfolio.Owner;
@@ -30,6 +32,29 @@ record OwnerValuation(Valuation valuation) {
             }
         }
         return profit;
+    }
+
+    /** How much higher an owner's PnL on a hedged leg is at the confirmed basis than at the leg's own price. */
+    long basisCorrection(Shard shard, int ownerId) {
+        final LegPrice leg = shard.book().leg();
+        if (leg == null || !isHedged(shard, ownerId)) {
+            return 0;
+        }
+        final Instrument instrument = shard.instrument();
+        final long units = shard.owners().units(ownerId);
+        final long ownValue = instrument.valueUnits(valuation.ticks(shard.book(), true), units);
+        return valuation.inReporting(
+                instrument.settleAssetId(),
+                Money.sum(instrument.valueUnits(leg.ticksAtBasis(), units), -ownValue),
+                true);
+    }
+
+    private static boolean isHedged(Shard shard, int ownerId) {
+        Owner owner = shard.owners().operator();
+        while (owner != null && (owner.hedge() == null || (ownerId != Owner.ANY && ownerId != owner.id()))) {
+            owner = owner.next();
+        }
+        return owner != null;
     }
 
     private long profit(Shard shard, Owner owner, boolean atAnyAge) {

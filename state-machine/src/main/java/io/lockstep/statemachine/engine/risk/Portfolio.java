@@ -27,7 +27,8 @@ public final class Portfolio {
         NET_OF_SELLS,
         USED,
         PROFIT,
-        PROFIT_AT_LAST_PRICES
+        PROFIT_AT_LAST_PRICES,
+        BASIS_CORRECTION
     }
 
     private final Slots<Shard> shards;
@@ -88,6 +89,15 @@ public final class Portfolio {
     /** @param atAnyAge whether the last prices count, however old, where there are no fresh ones */
     public long profitUnits(RiskScope scope, boolean atAnyAge) {
         return total(atAnyAge ? Measure.PROFIT_AT_LAST_PRICES : Measure.PROFIT, scope, null, Side.BUY, 0);
+    }
+
+    /**
+     * How much higher the PnL is if the legs of hedged positions have kept their confirmed basis. While one leg may only be late with a
+     * move, the true PnL lies between {@link #profitUnits} with and without this amount.
+     */
+    public long basisCorrectionUnits(RiskScope scope) {
+        final long units = total(Measure.BASIS_CORRECTION, scope, null, Side.BUY, 0);
+        return units == Money.OVERFLOW ? 0 : units;
     }
 
     BudgetUse useOf(Budget budget) {
@@ -153,6 +163,7 @@ public final class Portfolio {
             }
             case PROFIT -> owners.profit(shard, ownerId, atAnyAge);
             case PROFIT_AT_LAST_PRICES -> owners.profit(shard, ownerId, true);
+            case BASIS_CORRECTION -> owners.basisCorrection(shard, ownerId);
         };
     }
 

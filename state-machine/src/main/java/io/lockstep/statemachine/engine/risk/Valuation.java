@@ -11,6 +11,7 @@ import io.lockstep.statemachine.engine.ledger.LedgerAccount;
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.Books;
 import io.lockstep.statemachine.engine.market.Instrument;
+import io.lockstep.statemachine.engine.market.LegPrice;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.sum.IncrementalSummation;
@@ -90,10 +91,20 @@ public final class Valuation {
 
     /** The valuation price, or 0 if there is none. The terms of a sum must read all prices here. */
     long ticks(Book book, boolean atAnyAge) {
+        final LegPrice leg = book.leg();
+        if (leg != null) {
+            leg.onRead(sums, STALE_AFTER_NS);
+            return atAnyAge || leg.isFresh(clock.nowNs(), STALE_AFTER_NS) ? leg.ticks() : 0;
+        }
         sums.onPriceRead(book, STALE_AFTER_NS);
         return atAnyAge
                 ? book.lastValuationTicks(clock.nowNs(), STALE_AFTER_NS)
                 : book.valuationTicks(clock.nowNs(), STALE_AFTER_NS);
+    }
+
+    /** The last price at which limits value a position, however old; 0 before the first. */
+    public long lastTicks(Book book) {
+        return ticks(book, true);
     }
 
     /** What a shard's lots are worth: long is positive, also where inverse. */
@@ -122,6 +133,11 @@ public final class Valuation {
     /** Whether limits count each owner's own trades, and fees at their value when they were paid. */
     boolean separatesOwners() {
         return levels.has(Behaviour.OWNED_MONEY);
+    }
+
+    /** Whether the distance to a liquidation under cross margin is also that of the account. */
+    boolean judgesAccounts() {
+        return levels.has(Behaviour.ACCOUNT_MARGIN);
     }
 
     /** Whether a shard is retired, or has only a spot remainder that no order can sell. Its last price then suffices. */

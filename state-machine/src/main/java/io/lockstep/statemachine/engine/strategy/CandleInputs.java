@@ -2,10 +2,12 @@ package io.lockstep.statemachine.engine.strategy;
 
 import io.lockstep.statemachine.engine.market.Book;
 import io.lockstep.statemachine.engine.market.EngineCandle;
+import io.lockstep.statemachine.engine.market.LegPrice;
 import io.lockstep.statemachine.engine.order.OrderDesk;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.TriggerBy;
 import io.lockstep.statemachine.engine.portfolio.StrategyPortfolio;
+import io.lockstep.statemachine.engine.risk.MarginWatch;
 import io.lockstep.statemachine.engine.time.EngineClock;
 
 /**
@@ -17,11 +19,13 @@ public final class CandleInputs {
     private final EngineClock clock;
     private final OrderDesk desk;
     private final StrategyRuntime strategies;
+    private final MarginWatch marginWatch;
 
-    public CandleInputs(EngineClock clock, OrderDesk desk, StrategyRuntime strategies) {
+    public CandleInputs(EngineClock clock, OrderDesk desk, StrategyRuntime strategies, MarginWatch marginWatch) {
         this.clock = clock;
         this.desk = desk;
         this.strategies = strategies;
+        this.marginWatch = marginWatch;
     }
 
     /**
@@ -30,6 +34,7 @@ public final class CandleInputs {
      */
     public void onPathPrice(Book book, long priceTicks, long lots) {
         setPrice(book, priceTicks, priceTicks, lots);
+        marginWatch.skipInput();
         desk.onPrice(book, TriggerBy.QUOTE);
         desk.onPrice(book, TriggerBy.LAST);
         desk.onPrice(book, TriggerBy.MARK);
@@ -41,6 +46,16 @@ public final class CandleInputs {
         book.onTrade(clock.nowNs(), bidTicks, lots);
         if (!book.instrument().kind().isSpot()) {
             book.onMark(clock.nowNs(), bidTicks, book.indexTicks(), book.fundingRatePpb(), book.nextFundingNs());
+        }
+        book.onQuoted(clock.nowNs());
+    }
+
+    /** To be called for each closed candle, once all books have their closes. */
+    public void onClose(Book book) {
+        book.onTrade(clock.nowNs(), book.bidTicks(), book.bidLots()); // dates the price to this instant
+        final LegPrice leg = book.leg();
+        if (leg != null) {
+            leg.onClose();
         }
     }
 

@@ -44,7 +44,7 @@ public final class IncrementalSummation implements Summation {
     }
 
     /** Rises with every change that may affect all terms. */
-    long revision() {
+    public long revision() {
         return invalidations + books.revision() + levels.current();
     }
 

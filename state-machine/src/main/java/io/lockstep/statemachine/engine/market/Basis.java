@@ -1,0 +1,148 @@
+package io.lockstep.statemachine.engine.market;
+
+import io.lockstep.statemachine.engine.Money;
+import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgeValues;
+
+/**
+ * The last confirmed ratio between the prices of a hedged position's legs. It is stored as one price of each leg, so ticks, contract
+ * sizes and multiples such as 1000SHIB need no conversion.
+ *
+ * <p>The legs' prices never arrive together, so one pair of them cannot tell a new basis from a move that one leg has not reported yet.
+ * Two samples give each leg a range of prices, and the basis changes only as far as no prices in those ranges explain it.
+ */
+public final class Basis {
+    /** One leg may report a move this much later than the other. */
+    private static final long SAMPLE_INTERVAL_NS = 1_000_000_000L;
+
+    private final Shard first;
+    private final Shard second;
+    private final int ownerId;
+
+    private boolean isLinked;
+
+    /** Both are 0 until both legs have had a price. */
+    private long firstTicks;
+
+    private long secondTicks;
+    private long sampledNs;
+    private long sampledFirstTicks;
+    private long sampledSecondTicks;
+
+    public Basis(int ownerId, Shard first, Shard second) {
+        this.ownerId = ownerId;
+        this.first = first;
+        this.second = second;
+    }
+
+    /** From now on each leg can be valued by the other, starting at their current prices. */
+    public void link() {
+        if (!isLinked) {
+            isLinked = true;
+            first.book().makeLeg().add(this);
+            second.book().makeLeg().add(this);
+            invalidateSums();
+            onPrice();
+        }
+    }
+
+    public void unlink() {
+        if (isLinked) {
+            isLinked = false;
+            leg(first).remove(this);
+            leg(second).remove(this);
+            invalidateSums();
+        }
+    }
+
+    public boolean isLinked() {
+        return isLinked;
+    }
+
+    private void invalidateSums() {
+        first.dependents().invalidate();
+        first.book().dependents().invalidate();
+        second.dependents().invalidate();
+        second.book().dependents().invalidate();
+    }
+
+    private static LegPrice leg(Shard shard) {
+        return shard.book().makeLeg();
+    }
+
+    /** An order of all bases that a restore from a snapshot keeps. */
+    long rank() {
+        return ((long) ownerId << Integer.SIZE) | first.shardId();
+    }
+
+    boolean isKnown() {
+        return firstTicks != 0;
+    }
+
+    LegPrice partnerOf(Book book) {
+        return leg(book == first.book() ? second : first);
+    }
+
+    /** The price of a leg that matches a price of its partner; 0 if it is out of range. */
+    long ticksOf(Book book, long partnerTicks) {
+        final long ticks = book == first.book()
+                ? Money.multiplyDivide(partnerTicks, firstTicks, secondTicks)
+                : Money.multiplyDivide(partnerTicks, secondTicks, firstTicks);
+        return Prices.isPrice(ticks) ? ticks : 0;
+    }
+
+    void onPrice() {
+        final long oldestNs = Math.min(leg(first).pricedNs(), leg(second).pricedNs());
+        final long newestNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
+        if (!isKnown()) {
+            confirm(leg(first).ownTicks(), leg(second).ownTicks());
+            sample();
+        } else if (oldestNs - sampledNs >= SAMPLE_INTERVAL_NS && newestNs - oldestNs <= LegPrice.SILENT_AFTER_NS) {
+            final long firstLow = Math.min(sampledFirstTicks, leg(first).ownTicks());
+            final long firstHigh = Math.max(sampledFirstTicks, leg(first).ownTicks());
+            final long secondLow = Math.min(sampledSecondTicks, leg(second).ownTicks());
+            final long secondHigh = Math.max(sampledSecondTicks, leg(second).ownTicks());
+            if (ticksOf(second.book(), firstHigh) < secondLow) {
+                confirm(firstHigh, secondLow);
+            } else if (ticksOf(first.book(), secondHigh) < firstLow) {
+                confirm(firstLow, secondHigh);
+            }
+            sample();
+        }
+    }
+
+    /** The closes of two candles are prices of the same moment, so they need no second sample. */
+    void onClose() {
+        if (leg(first).pricedNs() == leg(second).pricedNs()) {
+            confirm(leg(first).ownTicks(), leg(second).ownTicks());
+            sample();
+        }
+    }
+
+    private void confirm(long newFirstTicks, long newSecondTicks) {
+        if (newFirstTicks > 0 && newSecondTicks > 0) {
+            firstTicks = newFirstTicks;
+            secondTicks = newSecondTicks;
+            invalidateSums();
+        }
+    }
+
+    private void sample() {
+        sampledNs = Math.max(leg(first).pricedNs(), leg(second).pricedNs());
+        sampledFirstTicks = leg(first).ownTicks();
+        sampledSecondTicks = leg(second).ownTicks();
+    }
+
+    /** Its part of a snapshot, which is empty unless it is linked. */
+    public void visit(HedgeValues.Visitor visitor) {
+        if (isLinked) {
+            firstTicks = visitor.visit(firstTicks);
+            secondTicks = visitor.visit(secondTicks);
+            sampledNs = visitor.visit(sampledNs);
+            sampledFirstTicks = visitor.visit(sampledFirstTicks);
+            sampledSecondTicks = visitor.visit(sampledSecondTicks);
+            leg(first).quotedNs = visitor.visit(leg(first).quotedNs);
+            leg(second).quotedNs = visitor.visit(leg(second).quotedNs);
+        }
+    }
+}
