@@ -631,4 +631,20 @@
             <field name="value" id="5" type="int64"/>
         </group>
     </sbe:message>
+
+    <sbe:message name="FundingRow" id="180" description="A shard's latest funding payments, from behaviour level 11.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <group name="values" id="2" description="The time, amount, announced rate and mark price of each, the newest first.">
+            <field name="value" id="3" type="int64"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="PositionHistoryRow" id="181" description="An owner's past positions in a derivative, from behaviour level 11.">
+        <field name="shardId" id="1" type="ShardId"/>
+        <field name="ownerId" id="2" type="StrategyId"/>
+        <group name="positions" id="3">
+            <field name="timeNs" id="4" type="TimeNs" description="The venue's."/>
+            <field name="units" id="5" type="Units"/>
+        </group>
+    </sbe:message>
 </sbe:messageSchema>

@@ -4,6 +4,7 @@ import io.lockstep.archivetools.metrics.ExitType;
 import io.lockstep.archivetools.metrics.Fill;
 import io.lockstep.archivetools.metrics.Trades;
 import io.lockstep.events.pnl.Pnl;
+import io.lockstep.events.pnl.PnlKey;
 import io.lockstep.events.pnl.ShardParts;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.Shard;
@@ -106,6 +107,7 @@ final class ShardRecord {
             if (ownUnits != 0 || own.units() != 0) {
                 pass(trades, nowNs, execution, ownUnits, parts.grossUnits(before, id), ownFeesUnits);
             }
+            trades.onFunding(shard.shardId(), parts.fundingUnits(before, id));
         } else {
             if (isOwn && !followsShard) {
                 followsShard = true;
@@ -127,6 +129,8 @@ final class ShardRecord {
                     trades.discardIfWithoutPnl(shard.shardId());
                 }
                 followsShard = selection.strategy() == null || lots(units()) != 0;
+            } else if (selection.hasStrategy(PnlKey.MANUAL)) {
+                trades.onFunding(shard.shardId(), parts.fundingUnits(before, ShardParts.SHARED));
             }
         }
         remember();

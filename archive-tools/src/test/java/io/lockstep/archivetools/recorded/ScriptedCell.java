@@ -226,12 +226,17 @@ public final class ScriptedCell {
     }
 
     public void funding(BigDecimal usdt) {
+        funding(usdt, Duration.ZERO);
+    }
+
+    public void funding(BigDecimal usdt, Duration age) {
         send(
                 GATEWAY,
                 begin(GATEWAY, new FundingReportEncoder())
                         .shardId(PERPETUAL)
                         .epoch(epoch(PERPETUAL))
                         .transactionId(serial)
+                        .venueTimeNs(nowNs - age.toNanos())
                         .amountUnits(scaled(usdt, 8)));
     }
 

@@ -202,6 +202,34 @@ final class StatementTest {
         return rows.valueStream().map(row -> row.get(field).decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
+    @Test
+    void shouldGiveLateFundingToTheTradeThatHasEarnedIt(@TempDir Path data) throws IOException {
+        final BigDecimal price = number("50000");
+        final ScriptedCell cell = new ScriptedCell(data, START);
+        cell.balance(1, "USDT", number("100000"));
+        cell.start(1, "early", folder.resolve("holder.jar"));
+        cell.start(2, "late", folder.resolve("holder.jar"));
+        for (final String[] step : new String[][] {{"1", "-0.4"}, {"1", "0"}, {"2", "0.39"}}) {
+            cell.elapse(Duration.ofMinutes(10));
+            cell.set(Integer.parseInt(step[0]), "size", number(step[1]));
+            cell.quote(ScriptedCell.PERPETUAL, price);
+            cell.fill(price, BigDecimal.ZERO, "USDT");
+        }
+        cell.funding(number("2"), Duration.ofMinutes(15));
+        cell.save();
+
+        final JsonNode early = report("--data-dir", data, "--strategy", "early");
+        assertThat(early.get("funding").decimalValue()).isEqualByComparingTo("2");
+        assertThat(sum(early.get("tradeList"), "profit")).isEqualByComparingTo("2");
+        assertThat(report("--data-dir", data, "--strategy", "late").get("fundingList"))
+                .isEmpty();
+        assertThat(JSON.readTree(run(0, new CommandLine(new PnlMain()), "--json", "--data-dir", data))
+                        .get("byStrategy"))
+                .filteredOn(row -> row.get("funding").decimalValue().signum() != 0)
+                .extracting(row -> row.get("strategy").asText())
+                .containsExactly("early");
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 31", "5, 29", "13, 13"})
     void shouldEqualPnlForEveryStrategyAccountAndDay(int firstDay, int lastDay) throws IOException {

@@ -346,7 +346,11 @@ public enum Behaviour {
     ACCOUNT_MARGIN(
             11,
             "Under cross margin, the distance to liquidation is at most the move at which the account fails if its coins move together.",
-            "An account with eight hedged coins was liquidated while each of them seemed far from its liquidation price.");
+            "An account with eight hedged coins was liquidated while each of them seemed far from its liquidation price."),
+    FUNDING_TIME(
+            11,
+            "Each owner gets the funding of its own position at the funding time, also if the owners' positions offset each other.",
+            "A payment was divided by the positions at its arrival. An owner who had closed got nothing, and one who had just opened could get many times the payment.");
 
     private final int level;
     private final String what;

@@ -255,6 +255,12 @@ final class CommandHandler implements CommandInputs {
         if (!desk.policy().equals(policy)) {
             desk.policy().commands().takeOver();
         }
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null) {
+                shard.owners().funding().onPositionsChanged(0); // the owners' histories begin with their positions
+            }
+        }
         if (levels.current() != before && levels.has(Behaviour.OWNED_MONEY)) {
             desk.policy().commands().reviewAll();
         }

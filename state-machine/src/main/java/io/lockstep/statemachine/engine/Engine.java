@@ -148,11 +148,11 @@ public final class Engine implements Inputs {
         changes = new ChangeDesk(
                 clock, timers, limits, levels, sessions, scopes, supervision, lossReview, corrections, terms, out);
 
-        market = new MarketHandler(limits, clock, books, outbox, orders, desk, strategies, levels, out);
+        market = new MarketHandler(limits, clock, books, shards, outbox, orders, desk, strategies, levels, out);
         recovery = new Recovery(
                 recoveryState, clock, accounts, scopes, orders, supervision, changes, hooks(), levels, out);
         gateways = new GatewayHandler(
-                levels, accounts, shards, leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
+                state(), leases, executions, reconciliation, supervision, recovery, risk.spotFunds());
         final LimitValidator validator = new LimitValidator(levels, shards, scopes, portfolio, valuation, margins);
         retirements = new Retirements(state(), leases, strategies);
         configuration =

@@ -45,6 +45,8 @@ public final class EngineInvariants {
     private static @Nullable String ofShard(EngineState state, Shard shard) {
         if (shard.scope().cause() == StateCause.PASS_LIMIT) {
             return "the rules did not settle";
+        } else if (!shard.owners().funding().isUpToDate()) {
+            return "a change of an owner's position is missing from its history";
         }
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             final PortfolioLeg leg = owner.leg();

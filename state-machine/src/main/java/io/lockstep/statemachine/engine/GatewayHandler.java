@@ -13,6 +13,7 @@ import io.lockstep.statemachine.engine.risk.MarginMode;
 import io.lockstep.statemachine.engine.risk.SpotFunds;
 import io.lockstep.statemachine.engine.risk.StateCause;
 import io.lockstep.statemachine.engine.risk.Supervision;
+import io.lockstep.statemachine.engine.time.EngineClock;
 import org.agrona.collections.IntArrayList;
 
 /**
@@ -29,11 +30,10 @@ final class GatewayHandler implements GatewayInputs {
     private final Supervision supervision;
     private final Recovery recovery;
     private final SpotFunds funds;
+    private final EngineClock clock;
 
     GatewayHandler(
-            Levels levels,
-            Slots<Account> accounts,
-            Slots<Shard> shards,
+            EngineState state,
             Leases leases,
             Executions executions,
             Reconciliation reconciliation,
@@ -41,9 +41,10 @@ final class GatewayHandler implements GatewayInputs {
             Recovery recovery,
             SpotFunds funds) {
         this.funds = funds;
-        this.levels = levels;
-        this.accounts = accounts;
-        this.shards = shards;
+        levels = state.levels();
+        accounts = state.accounts();
+        shards = state.shards();
+        clock = state.clock();
         this.leases = leases;
         this.executions = executions;
         this.reconciliation = reconciliation;
@@ -140,22 +141,25 @@ final class GatewayHandler implements GatewayInputs {
         if (shard == null) {
             return RejectReason.UNKNOWN_SHARD;
         }
-        return reconciliation.onFunding(fundedSide(shard, amountUnits), transactionId, amountUnits, venueTimeNs);
+        final long paidNs = clock.orWallNs(venueTimeNs);
+        return reconciliation.onFunding(
+                fundedSide(shard, amountUnits, paidNs), transactionId, amountUnits, venueTimeNs, paidNs);
     }
 
-    /** Venues report funding by symbol. If both of its sides are open, the signs of the amount and the rate select one. */
-    private Shard fundedSide(Shard reported, long amountUnits) {
+    /** Venues report funding by symbol. If both of its sides were open, the signs of the amount and the rate select one. */
+    private Shard fundedSide(Shard reported, long amountUnits, long paidNs) {
         if (reported.positionSide() == PositionSide.NET || !levels.has(Behaviour.HEDGED_FUNDING)) {
             return reported;
         }
         final boolean isOfLong = (amountUnits < 0) == (reported.book().fundingRatePpb() >= 0);
         for (int id = 0; id < shards.end(); id++) {
             final Shard other = shards.find(id);
+            final int side = other != null && other.book() == reported.book() && other.account() == reported.account()
+                    ? other.owners().funding().paidSide(paidNs)
+                    : 0;
             if (other != null
-                    && other.book() == reported.book()
-                    && other.account() == reported.account()
-                    && other.position().lots() != 0
-                    && (reported.position().lots() == 0 || (other.position().lots() > 0) == isOfLong)) {
+                    && side != 0
+                    && (reported.owners().funding().paidSide(paidNs) == 0 || (side > 0) == isOfLong)) {
                 return other;
             }
         }

@@ -23,6 +23,7 @@ final class MarketHandler implements MarketInputs {
     private final Limits limits;
     private final EngineClock clock;
     private final Books books;
+    private final Slots<Shard> shards;
     private final Outbox outbox;
     private final SyntheticOrders orders;
     private final OrderDesk desk;
@@ -34,6 +35,7 @@ final class MarketHandler implements MarketInputs {
             Limits limits,
             EngineClock clock,
             Books books,
+            Slots<Shard> shards,
             Outbox outbox,
             SyntheticOrders orders,
             OrderDesk desk,
@@ -43,6 +45,7 @@ final class MarketHandler implements MarketInputs {
         this.limits = limits;
         this.clock = clock;
         this.books = books;
+        this.shards = shards;
         this.outbox = outbox;
         this.orders = orders;
         this.desk = desk;
@@ -146,13 +149,29 @@ final class MarketHandler implements MarketInputs {
         if (mayBeSeveral() && !book.takesMark(sourceId, clock.nowNs())) {
             return RejectReason.NONE;
         }
+        final long dueNs = book.nextFundingNs();
+        final long dueRatePpb = book.fundingRatePpb();
         final RejectReason reason = book.onMark(clock.nowNs(), markTicks, indexTicks, fundingRatePpb, nextFundingNs);
         if (reason == RejectReason.NONE) {
             outbox.cause(receiveTimeNs);
+            if (dueNs > 0 && nextFundingNs > dueNs) {
+                onFundingTime(book, Math.min(dueNs, clock.wallNs()), dueRatePpb);
+            }
             desk.onPrice(book, TriggerBy.MARK);
             strategies.onMark(instrumentId);
         }
         return reason;
+    }
+
+    private void onFundingTime(Book book, long timeNs, long ratePpb) {
+        for (int id = 0; id < shards.end(); id++) {
+            final Shard shard = shards.find(id);
+            if (shard != null
+                    && shard.book() == book
+                    && shard.owners().funding().onFundingTime(timeNs, ratePpb)) {
+                out.positionChanged(shard);
+            }
+        }
     }
 
     @Override

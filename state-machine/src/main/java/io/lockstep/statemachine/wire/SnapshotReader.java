@@ -23,6 +23,7 @@ import io.lockstep.codecs.snapshot.FeedsRowDecoder;
 import io.lockstep.codecs.snapshot.FillFractionsRowDecoder;
 import io.lockstep.codecs.snapshot.FinerStepRowDecoder;
 import io.lockstep.codecs.snapshot.FormerPortfolioRowDecoder;
+import io.lockstep.codecs.snapshot.FundingRowDecoder;
 import io.lockstep.codecs.snapshot.HedgeRowDecoder;
 import io.lockstep.codecs.snapshot.InstrumentRowDecoder;
 import io.lockstep.codecs.snapshot.KillFileRowDecoder;
@@ -43,6 +44,7 @@ import io.lockstep.codecs.snapshot.OwnerRowDecoder;
 import io.lockstep.codecs.snapshot.OwnerTagsRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioRowDecoder;
 import io.lockstep.codecs.snapshot.PortfolioStateRowDecoder;
+import io.lockstep.codecs.snapshot.PositionHistoryRowDecoder;
 import io.lockstep.codecs.snapshot.RateRowDecoder;
 import io.lockstep.codecs.snapshot.RecentOrderRowDecoder;
 import io.lockstep.codecs.snapshot.RecoveryExitsRowDecoder;
@@ -266,6 +268,10 @@ public final class SnapshotReader {
             case LostStopRowDecoder.TEMPLATE_ID ->
                 LostStopTable.read(wrap(new LostStopRowDecoder(), buffer, at), state.shards());
             case HedgeRowDecoder.TEMPLATE_ID -> HedgeTable.read(wrap(new HedgeRowDecoder(), buffer, at), state);
+            case FundingRowDecoder.TEMPLATE_ID ->
+                FundingTable.read(wrap(new FundingRowDecoder(), buffer, at), state.shards());
+            case PositionHistoryRowDecoder.TEMPLATE_ID ->
+                FundingTable.read(wrap(new PositionHistoryRowDecoder(), buffer, at), state.shards());
             case OwnerRowDecoder.TEMPLATE_ID -> OwnerTables.read(wrap(new OwnerRowDecoder(), buffer, at), state);
             case FormerPortfolioRowDecoder.TEMPLATE_ID ->
                 OwnerTables.read(wrap(new FormerPortfolioRowDecoder(), buffer, at), state);

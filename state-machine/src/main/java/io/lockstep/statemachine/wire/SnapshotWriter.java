@@ -80,6 +80,7 @@ public final class SnapshotWriter {
         LostStopTable.write(writer.rows, state.shards());
         VenueTables.write(writer.rows, state);
         HedgeTable.write(writer.rows, state.shards());
+        FundingTable.write(writer.rows, state.shards());
         writer.rows.end();
     }
 

@@ -83,6 +83,7 @@ final class StoryBooks {
                         log.begin(log.fundingReport)
                                 .shardId(id)
                                 .epoch(world.epoch(id))
+                                .venueTimeNs(option(w, "atMs", 0) * 1_000_000L)
                                 .transactionId(Long.parseLong(w[2]))
                                 .amountUnits(Decimals.parse(w[3], -8));
                     case "fill-ids" ->

@@ -32,6 +32,7 @@ public final class ModelInstrument {
     public long lastTrade;
     public long mark;
     long fundingPpb;
+    long nextFundingNs;
     long markedNs;
     List<Input.Tier> tiers = List.of();
     /** By price, the best first. */

@@ -179,7 +179,14 @@ final class ModelMarkets {
             return RejectReason.INVALID_VALUE;
         }
         instrument.mark = mark.mark();
+        final long dueNs = instrument.nextFundingNs;
+        for (ModelShard shard : world.shards.values()) {
+            if (shard.instrument == instrument && !instrument.isSpot() && dueNs > 0 && mark.next() > dueNs) {
+                shard.funding.onFundingTime(world, Math.min(dueNs, world.nowNs), instrument.fundingPpb);
+            }
+        }
         instrument.fundingPpb = mark.fundingPpb();
+        instrument.nextFundingNs = mark.next();
         instrument.markedNs = world.nowNs;
         orders.onPrice(instrument, TriggerBy.MARK);
         return RejectReason.NONE;
@@ -196,6 +203,7 @@ final class ModelMarkets {
             instrument.lastTrade = 0;
             instrument.mark = 0;
             instrument.fundingPpb = 0;
+            instrument.nextFundingNs = 0;
         } else if (feed.origin() != MarketOrigin.UNKNOWN
                 && List.of(MarketOrigin.UNKNOWN, MarketOrigin.EXCHANGE).contains(instrument.origin)) {
             instrument.origin = feed.origin();

@@ -191,7 +191,7 @@ final class ModelReports {
             return RejectReason.UNKNOWN_SHARD;
         }
         final String settle = shard.instrument.settleAsset();
-        final ModelShard funded = funded(shard, funding.amount());
+        final ModelShard funded = funded(shard, funding.amount(), funding.venueNs());
         final RejectReason reason = book(
                 shard.account,
                 funding.transaction(),
@@ -199,6 +199,10 @@ final class ModelReports {
                 funding.venueNs(),
                 new LedgerKey(LedgerKind.FUNDING, funded.id, settle),
                 settle);
+        if (reason == RejectReason.NONE && !shard.instrument.isSpot()) {
+            funded.funding.onPayment(world, funding.venueNs(), funding.amount());
+            return reason;
+        }
         for (ModelProber strategy : world.strategies.values()) {
             if (reason == RejectReason.NONE
                     && strategy.shard == funded
@@ -212,15 +216,14 @@ final class ModelReports {
     }
 
     /** In hedge mode, funding belongs to the open side; if both are open, to the one that the rate makes pay or receive it. */
-    private ModelShard funded(ModelShard named, long amount) {
+    private ModelShard funded(ModelShard named, long amount, long timeNs) {
         final int sign = (amount < 0) == (named.instrument.fundingPpb >= 0) ? 1 : -1;
         return world.shards.values().stream()
                 .filter(each -> named.side != PositionSide.NET
                         && each.account == named.account
                         && each.instrument == named.instrument)
-                .filter(each -> world.positionLots(each).signum() != 0)
-                .filter(each -> world.positionLots(named).signum() == 0
-                        || world.positionLots(each).signum() == sign)
+                .filter(each -> each.funding.paidSide(timeNs) != 0)
+                .filter(each -> named.funding.paidSide(timeNs) == 0 || each.funding.paidSide(timeNs) == sign)
                 .findFirst()
                 .orElse(named);
     }

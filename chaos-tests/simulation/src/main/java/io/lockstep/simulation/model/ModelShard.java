@@ -45,6 +45,8 @@ public final class ModelShard {
     BigInteger converted = BigInteger.ZERO;
     BigInteger convertedValue = BigInteger.ZERO;
 
+    final ModelFunding funding = new ModelFunding(this);
+
     long greatestTradeRank;
 
     final Set<Long> trades = new LinkedHashSet<>();

@@ -73,6 +73,7 @@ final class ModelTrades {
             final ModelProber strategy = Objects.requireNonNull(world.strategies.get(order.strategy));
             book(strategy, side.sign() * fill.lots(), fill.price(), feeValue);
         }
+        shard.funding.onPositions(world, fill.venueNs());
         shard.isUnowned |= order == null && isOfLostOrder(fill);
         reviewOwner(shard);
         return true;
@@ -168,6 +169,7 @@ final class ModelTrades {
         reviewOwner(shard);
         world.ledger.lastPosted().forEach(world.differences::corrected);
         coins.divide(shard, before.units, true, false);
+        shard.funding.onPositions(world, world.nowNs);
         return true;
     }
 

@@ -36,6 +36,7 @@ final class PnlWatch {
 
     private final ClusterObserver observer;
     private final VenueFills fills;
+    private final FundingWatch funding;
     private final Map<Owner, Long> cashUnits = new HashMap<>();
     private Map<Owner, Figures> before = Map.of();
     private Map<Owner, Figures> after = Map.of();
@@ -43,6 +44,7 @@ final class PnlWatch {
     PnlWatch(ClusterObserver observer, VenueFills fills) {
         this.observer = observer;
         this.fills = fills;
+        funding = new FundingWatch(observer);
     }
 
     /** In 10^-8 USDT. */
@@ -67,6 +69,7 @@ final class PnlWatch {
         before = after;
         after = new HashMap<>();
         IntStream.range(0, TradedWorld.SHARDS).forEach(shardId -> read(shardId, step.state()));
+        funding.onStep(step, this::change);
         final boolean isBooking =
                 step.output(new PositionChangedDecoder(), _ -> true).isPresent() || step.posts(PostingReason.FUNDING);
         if (isBooking || !after.equals(before)) {
@@ -78,7 +81,10 @@ final class PnlWatch {
     private void check(Owner owner, Step step, boolean isBooking) {
         final long reportedUnits =
                 after.getOrDefault(owner, Figures.NONE).cashUnits - before.getOrDefault(owner, Figures.NONE).cashUnits;
-        final Flow flow = expected(owner, step);
+        final Flow trade = expected(owner, step);
+        final long fundingUnits =
+                step.state().levels().current() >= FundingWatch.LEVEL ? funding.receivedUnits(owner) : 0;
+        final Flow flow = new Flow(trade.cashUnits + fundingUnits, trade.toleranceUnits, trade.cause);
         final boolean isRight = Math.abs(reportedUnits - flow.cashUnits) <= flow.toleranceUnits + ROUNDING_UNITS;
         cashUnits.merge(owner, isRight ? reportedUnits : flow.cashUnits, Long::sum);
         // Level 9 reports the PnL of removed pairs only as one sum.
@@ -100,14 +106,16 @@ final class PnlWatch {
         final Message input = step.input();
         if (applied.isPresent()) {
             return ofFill(owner, fills.of(applied.get()), step.posts(PostingReason.ADJUSTMENT), midTicks);
-        } else if (input != null && step.posts(PostingReason.FUNDING)) {
-            final FundingReportDecoder funding = input.as(new FundingReportDecoder());
+        } else if (input != null
+                && step.posts(PostingReason.FUNDING)
+                && step.state().levels().current() < FundingWatch.LEVEL) {
+            final FundingReportDecoder report = input.as(new FundingReportDecoder());
             final long netUnits = sum(owner.shardId(), this::units);
             // Venues report funding by symbol, so in hedge mode the report does not name the side.
             final long amountUnits =
                     step.output(new PositionChangedDecoder(), each -> each.shardId() == owner.shardId())
                                     .isPresent()
-                            ? funding.amountUnits()
+                            ? report.amountUnits()
                             : 0;
             return new Flow(
                     netUnits != 0 ? amountUnits * units(owner) / netUnits : owner.isOperator() ? amountUnits : 0,

@@ -102,6 +102,10 @@ public record LiveStrategy(EngineState state, StrategySlot slot) {
                 .collect(Collectors.toMap(Parameter::name, each -> each, (first, _) -> first));
     }
 
+    long fundingUnits(Shard shard) {
+        return shard.owners().get(slot.strategyId()).view().fundingUnits();
+    }
+
     /** Its position in a shard. Below behaviour level 9, a tick strategy has the part that no portfolio strategy owns. */
     long units(Shard shard) {
         return share(shard, shard.position().units(), OwnPosition::units);

@@ -55,13 +55,15 @@ public final class StrategyAccount implements EventListener {
         private long enginePaidUnits;
         private long engineFeesUnits;
         private long engineFundingUnits;
+        private long ownFundingUnits;
 
         private Instant latestTrade = Instant.MIN;
 
         /** A restored cell books the trades up to this time again. */
         private Instant countedUntil = Instant.MIN;
 
-        private Holding(String name, Shard shard) {
+        private Holding(String name, Shard shard, long ownFundingUnits) {
+            this.ownFundingUnits = ownFundingUnits;
             this.name = name;
             this.shard = shard;
             engineFundingUnits = shard.position().fundingUnits();
@@ -141,7 +143,8 @@ public final class StrategyAccount implements EventListener {
         if (strategy != null) {
             for (final Shard shard : strategy.shards()) {
                 final Holding holding = holdings.computeIfAbsent(
-                        shard.shardId(), id -> new Holding(new Names(strategy.state()).shard(id), shard));
+                        shard.shardId(),
+                        id -> new Holding(new Names(strategy.state()).shard(id), shard, strategy.fundingUnits(shard)));
                 holding.shard = shard;
                 update(strategy, holding, null);
             }
@@ -185,7 +188,7 @@ public final class StrategyAccount implements EventListener {
                 - holding.engineFeesUnits
                 + thirdAssetFees.takeNew(strategy.state(), shard).getOrDefault(strategy.asset(), 0L);
         final long paid = shard.position().costUnits() - shard.position().realisedUnits() - holding.enginePaidUnits;
-        bookFunding(holding);
+        bookFunding(holding, strategy.fundingUnits(shard));
         holding.enginePaidUnits += paid;
         holding.engineUnits += units;
         holding.engineFeesUnits = shard.position().feesUnits();
@@ -226,12 +229,16 @@ public final class StrategyAccount implements EventListener {
         return time.isAfter(holding.countedUntil);
     }
 
-    /** Funding is paid on the shard's net position, and shared in proportion. */
-    private void bookFunding(Holding holding) {
+    /** Below behaviour level 11, the engine keeps no funding figure for a portfolio, so the shard's is shared in proportion. */
+    private void bookFunding(Holding holding, long ownUnits) {
         final Position position = holding.shard.position();
         final long paid = position.fundingUnits() - holding.engineFundingUnits;
         holding.engineFundingUnits += paid;
-        if (paid != 0 && position.units() != 0) {
+        final long ownPaid = ownUnits - holding.ownFundingUnits;
+        holding.ownFundingUnits = ownUnits;
+        if (holding.shard.owners().funding().isByTime()) {
+            fundingUnits += ownPaid;
+        } else if (paid != 0 && position.units() != 0) {
             fundingUnits += Money.multiplyDivide(
                     paid, Long.signum(position.units()) * holding.units, Math.abs(position.units()));
         } else if (holding.latestTrade.isAfter(Instant.MIN)) {

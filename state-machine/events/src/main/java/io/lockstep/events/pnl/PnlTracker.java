@@ -116,7 +116,7 @@ public final class PnlTracker implements EventListener {
         final long convertedUnits = Objects.requireNonNullElse(fees.remove(asset), 0L);
         final Map<Integer, Pnl> settled = after.settledSince(before, convertedUnits);
         settled.forEach((id, change) -> sink.onChange(shard, name(tracked, id), asset, change));
-        if (settled.isEmpty()) { // such as funding that arrives after the close
+        if (settled.isEmpty()) { // below behaviour level 11, such as funding that arrives after the close
             sink.onChange(
                     shard,
                     lastTrader(shard),

@@ -34,6 +34,9 @@ public final class ShardParts {
     private final long costUnits;
     private final Map<Integer, Part> strategies = new TreeMap<>();
 
+    /** By owner, see {@link Owner#bookedFundingUnits}. It is empty before the first booking. */
+    private final Map<Integer, Long> funding = new TreeMap<>();
+
     /** The owners with a position; the shared part is last. */
     private final List<Integer> holders = new ArrayList<>();
 
@@ -57,7 +60,9 @@ public final class ShardParts {
                 new Pnl(whole.realisedUnits(), 0, whole.feesUnits(), whole.fundingUnits()),
                 whole.units(),
                 whole.costUnits());
+        parts.funding.put(SHARED, shard.owners().operator().bookedFundingUnits());
         for (Owner owner = shard.owners().operator().next(); owner != null; owner = owner.next()) {
+            parts.funding.put(owner.id(), owner.bookedFundingUnits());
             final OwnPosition own = ownPosition(shard, owner.id());
             if (own != null) {
                 parts.strategies.put(
@@ -127,7 +132,7 @@ public final class ShardParts {
     }
 
     /**
-     * Divides one booking's realised PnL, fees and funding among those who hold a position before or after it.
+     * Divides one booking's realised PnL and fees among those who hold a position before or after it, and its funding as the engine has.
      *
      * @param convertedFeeUnits the value of its fee in a third asset
      */
@@ -142,21 +147,22 @@ public final class ShardParts {
                 .mapToLong(id -> Math.abs(units(id) - before.units(id)))
                 .sum();
         Pnl rest = whole;
+        for (final int id : funding.keySet()) {
+            final Pnl own = new Pnl(0, 0, 0, fundingUnits(before, id));
+            if (!own.equals(Pnl.ZERO)) {
+                settled.put(id, own);
+                rest = rest.minus(own);
+            }
+        }
         for (final int id : owners) {
             final long ownUnits = Math.abs(units(id) - before.units(id));
             final long feeUnits = units == before.units
                     ? bookedFees(before, id) // an assignment
                     : ownUnits == 0 ? 0 : Money.multiplyDivide(rest.feesUnits(), ownUnits, tradedUnits);
-            final long grossUnits = grossUnits(before, id);
-            final long fundingUnits = whole.fundingUnits() == 0 ? 0 : grossUnits;
             final Pnl own = id == owners.getLast()
                     ? rest
-                    : new Pnl(
-                            grossUnits - fundingUnits + extraCost(id) - before.extraCost(id),
-                            0,
-                            feeUnits,
-                            fundingUnits);
-            settled.put(id, own);
+                    : new Pnl(grossUnits(before, id) + extraCost(id) - before.extraCost(id), 0, feeUnits, 0);
+            settled.merge(id, own, Pnl::plus);
             rest = rest.minus(own);
             tradedUnits -= ownUnits;
         }
@@ -173,11 +179,21 @@ public final class ShardParts {
         return part(ownerId).costUnits - before.part(ownerId).costUnits - grossUnits(before, ownerId);
     }
 
-    /** The PnL that a booking has realised for a strategy at its own cost, or its funding. */
+    /** The PnL that a booking has realised for a strategy at its own cost, before fees and funding. */
     public long grossUnits(ShardParts before, int ownerId) {
         return before.part(ownerId).units == 0 || !strategies.containsKey(ownerId)
                 ? 0
-                : part(ownerId).netUnits - before.part(ownerId).netUnits + bookedFees(before, ownerId);
+                : part(ownerId).netUnits
+                        - before.part(ownerId).netUnits
+                        + bookedFees(before, ownerId)
+                        - fundingUnits(before, ownerId);
+    }
+
+    /** The funding that a booking has given an owner, who may have closed its position since the funding time. */
+    public long fundingUnits(ShardParts before, int ownerId) {
+        return before.funding.isEmpty()
+                ? 0
+                : funding.getOrDefault(ownerId, 0L) - before.funding.getOrDefault(ownerId, 0L);
     }
 
     /** A new version of a strategy counts its fees from zero. */

@@ -21,6 +21,7 @@ import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
 import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.Valuation;
+import io.lockstep.statemachine.engine.time.EngineClock;
 import org.jspecify.annotations.Nullable;
 
 /** Rules 1 and 2: whose position a trade changes. */
@@ -31,6 +32,7 @@ final class Attribution implements ExitPolicy.Trades {
     private final Slots<Shard> shards;
     private final SyntheticOrders orders;
     private final Outputs out;
+    private final EngineClock clock;
     private final LostFills lost;
     private final Links links;
     private final NewExits exits;
@@ -70,6 +72,7 @@ final class Attribution implements ExitPolicy.Trades {
         shards = parts.state().shards();
         orders = parts.state().orders();
         out = parts.out();
+        clock = parts.state().clock();
         this.lost = lost;
         this.links = links;
         this.exits = exits;
@@ -114,13 +117,17 @@ final class Attribution implements ExitPolicy.Trades {
     public void attribute(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
         final boolean sharesFee = rules.separateMoney();
         final long feeUnits = trade.feeUnits() + (sharesFee ? convertFee(shard, fill, trade) : 0);
-        if (order != null && order.role() == OrderRole.ENTRY && bookToSoleHolder(order, trade, feeUnits)) {
-            return;
+        if (order == null || order.role() != OrderRole.ENTRY || !bookToSoleHolder(order, trade, feeUnits)) {
+            transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
+            transfers.shareFee(sharesFee ? feeUnits : 0);
+            ownFeeUnits = sharesFee ? 0 : feeUnits;
+            divide(shard, order, fill, trade);
         }
-        transfers.begin(shard.position().units() - trade.unitsBefore(), trade.priceTicks());
+        shard.owners().funding().onPositionsChanged(clock.orWallNs(fill.venueTimeNs()));
+    }
+
+    private void divide(Shard shard, @Nullable SyntheticOrder order, ExecutionReport fill, Trade trade) {
         isDivided = true;
-        transfers.shareFee(sharesFee ? feeUnits : 0);
-        ownFeeUnits = sharesFee ? 0 : feeUnits;
         filledLots = fill.quantityLots();
         bookedUnits = Math.abs(transfers.restUnits());
         // A fill also looks late if the venue's clock has stepped back.
@@ -409,6 +416,7 @@ final class Attribution implements ExitPolicy.Trades {
         attributeOutside(shard, priceTicks, false);
         transfers.give(shard, Owner.OPERATOR, transfers.restUnits(), 0);
         Transfers.finish(shard);
+        shard.owners().funding().onPositionsChanged(clock.wallNs());
         out.positionChanged(shard);
         ends.afterTransfer(shard, ExitPolicy.Commands.NO_OWNER);
         reconciler.add(shard);

@@ -214,6 +214,7 @@ final class OwnerCommands implements ExitPolicy.Commands {
 
     private void publish(Shard shard) {
         Transfers.finish(shard);
+        shard.owners().funding().onPositionsChanged(parts.state().clock().wallNs());
         parts.out().positionChanged(shard);
         ends.afterTransfer(shard, NO_OWNER);
         reconciler.add(shard);

@@ -138,11 +138,7 @@ public final class Bookkeeper {
     public boolean bookFunding(Shard shard, long amountUnits, long transactionId) {
         group.begin(shard.account().accountId(), PostingReason.FUNDING, transactionId);
         group.move(shard.accounts().funding, shard.accounts().wallet, amountUnits);
-        final boolean isPosted = post(shard);
-        if (isPosted) {
-            shard.owners().onFunding(shard, amountUnits);
-        }
-        return isPosted;
+        return post(shard);
     }
 
     /** Into the venue account, or with a negative amount out of it. */

@@ -51,13 +51,15 @@ public final class Reconciliation {
         this.out = out;
     }
 
-    public RejectReason onFunding(Shard shard, long transactionId, long amountUnits, long venueTimeNs) {
+    /** @param paidNs the venue's time, or the engine's if the report has none */
+    public RejectReason onFunding(Shard shard, long transactionId, long amountUnits, long venueTimeNs, long paidNs) {
         final RejectReason reason = check(shard.account(), transactionId, amountUnits);
         if (reason != RejectReason.NONE) {
             return reason;
         }
         final boolean booked = bookkeeper.bookFunding(shard, amountUnits, transactionId);
         if (booked) {
+            shard.owners().funding().onPayment(amountUnits, paidNs);
             out.positionChanged(shard);
         }
         return finish(shard.account(), transactionId, amountUnits, venueTimeNs, booked);

@@ -39,10 +39,12 @@ public final class Owner {
     private final long[] state = new long[PAUSED_UNTIL_NS + 1];
     private final OwnPosition own;
     private final Position view;
+    private final PositionHistory history = new PositionHistory();
 
     private @Nullable PortfolioLeg leg;
     private OwnPosition position;
     private @Nullable HedgedPosition hedge;
+    private long bookedFundingUnits;
 
     // Derived from the orders that it has sent.
     private long buyLots;
@@ -161,14 +163,36 @@ public final class Owner {
         state[FEES] += feeUnits;
     }
 
+    /** For a payment at an earlier time. A trade that has begun since then has no part in it. */
+    void bookFunding(long amountUnits, long timeNs) {
+        position.bookFunding(amountUnits);
+        bookedFundingUnits += amountUnits;
+        state[FUNDING] += amountUnits;
+        if (leg != null && leg.trade().history().size() > 0 && !history.hasOpenedAfter(timeNs)) {
+            leg.trade().history().addFunding(amountUnits);
+        }
+    }
+
+    /** Below behaviour level 11. */
     void bookFunding(long amountUnits) {
         position().bookFunding(amountUnits);
+        bookedFundingUnits += amountUnits;
         if (leg == null || hedge != null) {
             state[FUNDING] += amountUnits;
         }
         if (leg != null) {
             leg.trade().onFunding(amountUnits);
         }
+    }
+
+    /** The funding in {@link #realisedUnits} since this object was created. Reports use its changes; it is not part of the state. */
+    public long bookedFundingUnits() {
+        return bookedFundingUnits;
+    }
+
+    /** The operator's includes the suspense account. */
+    public PositionHistory history() {
+        return history;
     }
 
     /** Takes over a shard's whole position with its history, so that a strategy sees the same figures as before. */

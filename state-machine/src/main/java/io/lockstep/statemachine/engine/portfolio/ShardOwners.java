@@ -2,7 +2,6 @@ package io.lockstep.statemachine.engine.portfolio;
 
 import io.lockstep.statemachine.engine.Behaviour;
 import io.lockstep.statemachine.engine.Levels;
-import io.lockstep.statemachine.engine.Money;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.hedge.HedgedPosition;
@@ -19,11 +18,13 @@ public final class ShardOwners {
     private final Shard owned;
     private final Levels levels;
     private final Owner operator;
+    private final ShardFunding funding;
 
     public ShardOwners(Shard shard, Levels levels) {
         owned = shard;
         this.levels = levels;
         operator = new Owner(Owner.OPERATOR, shard);
+        funding = new ShardFunding(shard, levels);
     }
 
     /** False below behaviour level 9, where the operator and all tick strategies share one position. */
@@ -174,14 +175,8 @@ public final class ShardOwners {
         return isExit(order) ? order.isTriggered() : leg != null && order.side().sign() * leg.lots() < 0;
     }
 
-    /** Funding is paid on the net position, and shared in proportion. */
-    public void onFunding(Shard shard, long amountUnits) {
-        final long net = shard.position().units();
-        for (Owner owner = operator; net != 0 && owner != null; owner = owner.next) {
-            final long part = Money.multiplyDivide(
-                    amountUnits, Long.signum(net) * owner.position().units(), Math.abs(net));
-            owner.bookFunding(part == Money.OVERFLOW ? 0 : part);
-        }
+    public ShardFunding funding() {
+        return funding;
     }
 
     /** The part of the position that no strategy has as its own. */

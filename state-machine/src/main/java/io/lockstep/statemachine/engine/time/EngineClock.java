@@ -43,6 +43,11 @@ public final class EngineClock {
         return nowNs - aheadNs;
     }
 
+    /** The time that a venue has reported, or {@link #wallNs} if it has reported none. */
+    public long orWallNs(long venueTimeNs) {
+        return venueTimeNs > 0 ? venueTimeNs : wallNs();
+    }
+
     public void restoreAhead(long durationNs) {
         aheadNs = durationNs;
     }
