@@ -268,6 +268,7 @@ final class CommandHandler implements CommandInputs {
         if (!hadHedges && levels.has(Behaviour.HEDGED_POSITIONS)) {
             hedges.adoptPairs();
         }
+        hedges.onLevelRaised();
         return reason;
     }
 

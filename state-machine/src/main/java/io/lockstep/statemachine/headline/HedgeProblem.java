@@ -58,8 +58,9 @@ public record HedgeProblem(
             return of(state, position, Kind.UNHEDGED, new Wait(wait.leg(), cause));
         }
         final boolean isBlocked = !wait.cause().equals(HedgeCauses.NO_FILL);
-        if (position.isLeaving() && !position.isFlat() && (isBlocked || position.isPaused())) {
-            return of(state, position, Kind.EXIT_BLOCKED, position.isPaused() ? pause : wait);
+        final boolean isHeldByPause = position.isPaused() && !position.isUrgent();
+        if (position.isLeaving() && !position.isFlat() && (isBlocked || isHeldByPause)) {
+            return of(state, position, Kind.EXIT_BLOCKED, isHeldByPause ? pause : wait);
         } else if (position.isPaused() && slot != null && !slot.isStopped()) {
             return of(state, position, Kind.PAUSED, pause);
         }

@@ -11,6 +11,8 @@ import io.lockstep.statemachine.engine.hedge.Hedges;
 
 /** The snapshot rows of hedged positions. */
 final class HedgeTable {
+    private static final int MAX_VALUES = 128;
+
     private HedgeTable() {}
 
     static void write(SnapshotRows rows, Slots<Shard> shards) {
@@ -21,7 +23,7 @@ final class HedgeTable {
                     .ownerId(position.ownerId())
                     .firstShardId(position.first().shard().shardId())
                     .secondShardId(position.second().shard().shardId());
-            final HedgeRowEncoder.ValuesEncoder values = row.valuesCount(SnapshotRows.GROUP);
+            final HedgeRowEncoder.ValuesEncoder values = row.valuesCount(MAX_VALUES);
             HedgeValues.visit(position, value -> {
                 values.next().value(value);
                 return value;
@@ -42,7 +44,7 @@ final class HedgeTable {
                 state.shards().get(row.firstShardId()),
                 state.shards().get(row.secondShardId()));
         final HedgeRowDecoder.ValuesDecoder values = row.values();
-        HedgeValues.visit(position, value -> values.hasNext() ? values.next().value() : value);
+        HedgeValues.visitAll(position, value -> values.hasNext() ? values.next().value() : value);
         if (values.hasNext()) {
             throw new CorruptSnapshotException(
                     "a hedged position has " + values.count() + " values, which is too many");

@@ -175,7 +175,8 @@ final class DecisionExecutor {
 
     /** Whether the pending target or one of this decision is on the other side, so that the exits belong to that position. */
     private boolean isReversed(PortfolioLeg leg, int side) {
-        boolean isReversed = leg.targetSide() == -side;
+        final HedgedPosition hedge = leg.hedge();
+        boolean isReversed = leg.targetSide() == -side || (hedge != null && hedge.awaitsNextTrade());
         for (int i = 0; i < decision.size(); i++) {
             isReversed |= hedgedSide(i, leg.shard().shardId()) == -side;
             isReversed |= decision.kind(i).isTarget()

@@ -1,6 +1,7 @@
 package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.ListKind;
 import io.lockstep.statemachine.engine.order.OrderEdits;
 import io.lockstep.statemachine.engine.order.OrderRole;
@@ -50,7 +51,9 @@ final class Lifetimes {
         }
         final long openingLots = Holdings.openingLots(order);
         if (Holdings.closableLots(order) == 0) {
-            onFlat(order);
+            if (!awaitsHedgedTrade(order)) {
+                onFlat(order);
+            }
             return;
         }
         order.purpose().setHasPosition(true);
@@ -60,6 +63,12 @@ final class Lifetimes {
         if (order.strategyId() != order.ownerId() && order.strategyId() != Owner.OPERATOR && order.isStop()) {
             detachFromSender(order);
         }
+    }
+
+    /** The exits of a hedged trade stay while one leg is flat, because the engine may buy that leg back, or enter again. */
+    private static boolean awaitsHedgedTrade(SyntheticOrder exit) {
+        final HedgedPosition hedge = exit.shard().owners().hedge(exit.ownerId());
+        return hedge != null && exit.isArmed() && hedge.isClosedBy(exit.shard(), exit.side());
     }
 
     /** A level raise can give a strategy's stop to another owner. That strategy must then be unable to cancel or suspend it. */

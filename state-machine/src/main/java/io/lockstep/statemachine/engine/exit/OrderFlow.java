@@ -40,6 +40,7 @@ final class OrderFlow implements ExitPolicy.Attempts {
     @Override
     public boolean waitsOnTrigger(SyntheticOrder order) {
         links.onTrigger(order);
+        TradeEnds.onTrigger(order);
         return order.role().isExit() || links.awaitsOthers(order);
     }
 

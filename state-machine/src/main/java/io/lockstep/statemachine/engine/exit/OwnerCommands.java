@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.exit;
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.Slots;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.ExitPolicy;
@@ -20,6 +21,7 @@ import io.lockstep.statemachine.engine.risk.ExitRules;
 import io.lockstep.statemachine.engine.risk.RiskScope;
 import io.lockstep.statemachine.engine.risk.Scope;
 import io.lockstep.statemachine.engine.strategy.StrategySlot;
+import org.jspecify.annotations.Nullable;
 
 /** An operator's commands and the loss limits, on the positions of the operator and of tick strategies. */
 final class OwnerCommands implements ExitPolicy.Commands {
@@ -74,6 +76,21 @@ final class OwnerCommands implements ExitPolicy.Commands {
                 reconciler.onTrade(shard);
             }
         }
+    }
+
+    @Override
+    public void review(Shard shard) {
+        reconciler.onTrade(shard);
+    }
+
+    @Override
+    public void keepClosing(Shard shard, int ownerId) {
+        ends.keepClosing(shard, ownerId);
+    }
+
+    @Override
+    public void cancelRemainders(Shard shard, int ownerId) {
+        ends.cancelRemainders(shard, ownerId);
     }
 
     private static void adoptTrades(Shard shard) {
@@ -256,6 +273,16 @@ final class OwnerCommands implements ExitPolicy.Commands {
         if (reason == RejectReason.NONE) {
             publish(shard);
         }
+        if (reason == RejectReason.NONE && fromId != toId) {
+            onAssigned(shard.owners().hedge(fromId));
+            onAssigned(shard.owners().hedge(toId));
+        }
         return reason;
+    }
+
+    private static void onAssigned(@Nullable HedgedPosition position) {
+        if (position != null) {
+            position.onAssigned();
+        }
     }
 }

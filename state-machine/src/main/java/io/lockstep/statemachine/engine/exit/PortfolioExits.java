@@ -1,5 +1,6 @@
 package io.lockstep.statemachine.engine.exit;
 
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.OrderRole;
 import io.lockstep.statemachine.engine.order.OrderState;
@@ -34,6 +35,8 @@ final class PortfolioExits extends ExitOrders {
     /** A full close's remainder below the venue's minimum is closed as soon as it can be. */
     @Override
     public void beginPass(PortfolioLeg leg) {
+        TradeEnds.review(leg);
+        leg.nextExits().review();
         final Target target = leg.target();
         if (target.isManual() && target.value() == 0 && leg.lots() != 0 && leg.side() == 0) {
             leg.trade().setRemainder(true);
@@ -110,6 +113,7 @@ final class PortfolioExits extends ExitOrders {
 
     @Override
     public void update(PortfolioLeg leg) {
+        leg.nextExits().review();
         if (!leg.target().isClosingOut() && !leg.trade().hasRemainder()) {
             leg.trade().setTriggeredExit(null);
         }
@@ -134,7 +138,9 @@ final class PortfolioExits extends ExitOrders {
 
         final boolean protects = side != 0 && side == exits.side();
         if (!protects) {
-            exits.setBestTicks(0);
+            if (!isBetweenFills(leg)) {
+                exits.setBestTicks(0);
+            }
             if (!awaitsEntry(leg, targetSide, entry)) {
                 reportRemainder(leg);
                 exits.clearLevels();
@@ -153,6 +159,12 @@ final class PortfolioExits extends ExitOrders {
         if (leg.hasClosableRemainder()) {
             closeRemainder(leg, working);
         }
+    }
+
+    /** Whether the leg is flat within a hedged trade, which may buy it back. Its trailing stop then continues. */
+    private static boolean isBetweenFills(PortfolioLeg leg) {
+        final HedgedPosition hedge = leg.hedge();
+        return hedge != null && leg.exits().side() * hedge.side(leg.shard()) > 0;
     }
 
     /** A remainder has no stop, so it waits only for an entry that makes it part of a new position. */

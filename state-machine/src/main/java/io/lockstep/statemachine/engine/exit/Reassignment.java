@@ -81,7 +81,7 @@ final class Reassignment {
         if (leg == null) {
             exits.stop(shard, ownerId, side, Holdings.lots(shard, ownerId, side), ticks);
         } else {
-            leg.requestExit(ExitKind.STOP_LOSS, ticks);
+            leg.setExit(ExitKind.STOP_LOSS, ticks);
         }
     }
 

@@ -2,6 +2,8 @@ package io.lockstep.statemachine.engine.exit;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.HedgedPosition;
+import io.lockstep.statemachine.engine.hedge.Phase;
 import io.lockstep.statemachine.engine.order.Algorithm;
 import io.lockstep.statemachine.engine.order.BackstopPlan;
 import io.lockstep.statemachine.engine.order.ExitParts;
@@ -17,11 +19,13 @@ import io.lockstep.statemachine.engine.portfolio.Owner;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.portfolio.Target;
 import io.lockstep.statemachine.engine.protection.OwnerStops;
+import io.lockstep.statemachine.engine.protection.Protection;
 import io.lockstep.statemachine.engine.risk.ExitRules;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rule 6: ends an owner's trade, for commands, callbacks, loss limits and the trades of others. It cancels the owner's entries, closes
- * what they still fill, and leaves the exits until the position is flat.
+ * what they still fill, and leaves the exits until the position is flat. If the position is a leg, the whole hedged trade ends.
  */
 final class TradeEnds {
     private final ExitRules rules;
@@ -43,6 +47,15 @@ final class TradeEnds {
 
     /** @param isForced whether the close passes a kill and needs no prices */
     void close(Shard shard, int ownerId, boolean isForced) {
+        final HedgedPosition hedge = shard.owners().hedge(ownerId);
+        if (hedge != null && hedge.hasPhase()) {
+            hedge.dropNextTrade();
+            if (!isForced && !hedge.isSuspended()) {
+                hedge.end(Phase.Urgency.URGENT); // its slices close neither leg while the other cannot trade
+                return;
+            }
+            hedge.endAt(shard);
+        }
         cancelEntries(shard, ownerId, isForced);
         final PortfolioLeg leg = shard.owners().find(ownerId);
         final long lots = Holdings.lots(shard, ownerId, Holdings.closingSide(shard, ownerId));
@@ -50,6 +63,74 @@ final class TradeEnds {
             leg.close(isForced);
         } else if (lots > 0 && !hasClose(shard, ownerId, lots, isForced)) {
             exits.close(shard, Owner.OPERATOR, ownerId, lots, isForced);
+        }
+    }
+
+    /** An exit that closes a whole leg at market ends the hedged trade, even if that leg has no fill yet. */
+    static void onTrigger(SyntheticOrder exit) {
+        final HedgedPosition hedge = exit.shard().owners().hedge(exit.ownerId());
+        if (hedge != null
+                && exit.role().isExit()
+                && exit.terms().type().isAtMarket()
+                && hedge.isClosedBy(exit.shard(), exit.side())
+                && Protection.coveredLots(exit) >= Math.max(1, Holdings.lots(exit))) {
+            hedge.endAt(exit.shard());
+        }
+    }
+
+    /** So does a portfolio's close, except that of a leg which the strategy trades itself and has hedged. */
+    static void review(PortfolioLeg leg) {
+        final HedgedPosition hedge = leg.hedge();
+        final Target target = leg.target();
+        if (hedge == null || leg.side() == 0 || !isClosing(target)) {
+            return;
+        }
+        final boolean isHedgedTrade = hedge.hedgesFills() && hedge.first().shard() == leg.shard();
+        if (!isHedgedTrade || target.isClosingOut() || target.isManual()) {
+            hedge.endAt(leg.shard());
+        }
+    }
+
+    private static boolean isClosing(Target target) {
+        return target.isClosingOut()
+                || (target.isPending() && target.value() == 0 && !target.limit().isSet());
+    }
+
+    /** See {@link ExitPolicy.Commands#keepClosing}. */
+    void keepClosing(Shard shard, int ownerId) {
+        final Side side = Holdings.closingSide(shard, ownerId);
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if ((order.ownerId() == ownerId || order.ownerId() == Owner.ANY)
+                    && order.side() == side
+                    && order.terms().isImmediate()
+                    && (order.attempt().liveLots() > 0 || (order.isReady() && !isRemainder(order)))) {
+                return;
+            }
+        }
+        final PortfolioLeg leg = shard.owners().find(ownerId);
+        if (leg == null) {
+            exits.close(shard, Owner.OPERATOR, ownerId, Holdings.lots(shard, ownerId, side), false);
+        } else if (!isClosing(leg.target())) {
+            leg.close(false);
+        }
+    }
+
+    private static boolean isRemainder(SyntheticOrder exit) {
+        return !OrderSizes.isTradable(exit.shard(), exit.side().sign() * exit.leavesLots());
+    }
+
+    /** See {@link ExitPolicy.Commands#cancelRemainders}. A portfolio ends its own. */
+    void cancelRemainders(Shard shard, int ownerId) {
+        for (SyntheticOrder order = shard.orders().first(); order != null; order = order.nextInShard()) {
+            if (order.ownerId() == ownerId
+                    && order.role().isExit()
+                    && order.isReady()
+                    && order.purpose().hasPosition()
+                    && !order.purpose().isSweep()
+                    && isRemainder(order)
+                    && shard.owners().find(ownerId) == null) {
+                worker.cancel(order, RejectReason.REDUCE_ONLY);
+            }
         }
     }
 
@@ -107,8 +188,16 @@ final class TradeEnds {
         for (Owner owner = shard.owners().operator(); owner != null; owner = owner.next()) {
             final int side = Transfers.tradeSide(shard, owner, shard.owners().units(owner.id()));
             if (side != 0) {
+                endHedge(shard, owner.hedge());
                 abandon(shard, owner, side, true);
             }
+        }
+    }
+
+    private static void endHedge(Shard shard, @Nullable HedgedPosition hedge) {
+        if (hedge != null) {
+            hedge.dropNextTrade();
+            hedge.endAt(shard);
         }
     }
 

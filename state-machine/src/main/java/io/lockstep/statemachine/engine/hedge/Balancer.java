@@ -19,8 +19,8 @@ final class Balancer {
         this.orders = orders;
     }
 
-    /** Notes changes from outside, and the beginning and end of an imbalance. */
-    void observe(HedgedPosition position, boolean hasLostLeg) {
+    /** Notes the beginning and end of an imbalance. */
+    void observe(HedgedPosition position) {
         final long units = Math.abs(position.imbalanceUnits());
         final boolean isImbalanced = units > 0 && units > position.toleratedUnits();
         if (isImbalanced && !position.isImbalanced()) {
@@ -39,27 +39,18 @@ final class Balancer {
             position.unseenNs = 0;
         }
         position.fillAgeNs = 0;
-        final boolean isReduced =
-                hasLostLeg || isReduced(position, position.first()) || isReduced(position, position.second());
-        position.first().knownUnits = position.first().units();
-        position.second().knownUnits = position.second().units();
-        if (isReduced || position.isFollowing) {
-            final long heldUnits =
-                    position.first().isFlat() ? 0 : position.first().units();
-            position.retarget(Math.clamp(position.targetUnits, Math.min(0, heldUnits), Math.max(0, heldUnits)));
-            position.coolDown();
-            position.hasFollowed = true;
-            position.isFollowing = isReduced
-                    || isImbalanced
-                    || !position.isIdle()
-                    || reducibleLots(position, position.first()) + reducibleLots(position, position.second()) > 0;
-        }
     }
 
     /** A fee for another pair, which takes a few of the leg's coins, does not count. */
-    private static boolean isReduced(HedgedPosition position, HedgeLeg leg) {
+    static boolean isReduced(HedgedPosition position, HedgeLeg leg) {
         final long lostUnits = Long.signum(leg.knownUnits) * (leg.knownUnits - leg.units());
-        return (lostUnits > 0 && (position.isImbalanced() || lostUnits >= leg.minUnits())) || leg.isBeingClosed();
+        return lostUnits > 0 && (position.isImbalanced() || lostUnits >= leg.minUnits());
+    }
+
+    /** Whether a leg has yet to follow a reduction of the other. */
+    static boolean hasToReduce(HedgedPosition position) {
+        return position.isImbalanced()
+                || reducibleLots(position, position.first()) + reducibleLots(position, position.second()) > 0;
     }
 
     private static long reducibleLots(HedgedPosition position, HedgeLeg leg) {
@@ -95,7 +86,7 @@ final class Balancer {
             return;
         }
         final Side side = side(position);
-        final boolean onlyReduces = position.isFollowing
+        final boolean onlyReduces = position.mustReduce
                 || (position.hasFollowed && units <= position.toleratedUnits())
                 || Math.abs(first.units()) < first.minUnits();
         final long secondLots = second.nearestLots(side, units, onlyReduces);
@@ -104,8 +95,8 @@ final class Balancer {
         }
         final boolean secondWorks = isPossible(position, second, side, secondLots);
         final boolean hasFailed = isLate && units > position.toleratedUnits() && (!secondWorks || second.failures > 1);
-        if (position.isFollowing || hasFailed) {
-            final long firstLots = first.nearestLots(side, units, position.isFollowing);
+        if (position.mustReduce || hasFailed) {
+            final long firstLots = first.nearestLots(side, units, position.mustReduce);
             if (isPossible(position, first, side, firstLots) && send(position, first, side, firstLots)) {
                 countFailure(position);
                 return;
@@ -134,21 +125,22 @@ final class Balancer {
     }
 
     private boolean send(HedgedPosition position, HedgeLeg leg, Side side, long lots) {
-        final boolean isAtMarket =
-                position.isFollowing || position.imbalanceAgeNs() >= position.get(HedgeSetting.CHASE_NS);
+        final boolean isAtMarket = position.mustReduce
+                || position.isUrgent()
+                || position.imbalanceAgeNs() >= position.get(HedgeSetting.CHASE_NS);
         return clock.nowNs() >= leg.retryAtNs
                 && orders.take(position, leg, HedgeRole.HEDGE, side, HedgeOrders.partLots(leg, side, lots), isAtMarket);
     }
 
     /** Once for each imbalance. The cooldown counts from the last order that restores the balance. */
     private void countFailure(HedgedPosition position) {
-        if (!position.isFollowing && position.failedNs < position.imbalanceNs) {
+        if (!position.mustReduce && position.failedNs < position.imbalanceNs) {
             final boolean isRecent =
                     clock.nowNs() - position.failedNs - position.get(HedgeSetting.COOLDOWN_NS) <= FAILURE_MEMORY_NS;
             position.failures = isRecent || position.isPaused() ? position.failures + 1 : 1;
             position.failedNs = clock.nowNs();
             position.sliceNs = 0;
-        } else if (!position.isFollowing && !position.isNearLiquidation) {
+        } else if (!position.mustReduce && !position.isNearLiquidation) {
             position.failedNs = clock.nowNs();
         }
     }

@@ -3,6 +3,7 @@ package io.lockstep.statemachine.engine.hedge;
 import io.lockstep.statemachine.engine.EngineState;
 import io.lockstep.statemachine.engine.PassLimit;
 import io.lockstep.statemachine.engine.RejectReason;
+import io.lockstep.statemachine.engine.Slots;
 import io.lockstep.statemachine.engine.order.ExitParts;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderDesk;
@@ -16,7 +17,7 @@ import io.lockstep.statemachine.engine.strategy.arbitrage.PairStrategy;
 import io.lockstep.statemachine.engine.time.TimerKind;
 import io.lockstep.statemachine.engine.time.Timers;
 
-/** Keeps hedged positions hedged. A review decides from the current positions and orders, so there is no intermediate step to get stuck in. */
+/** Keeps hedged positions hedged. A review first updates the {@link Phase}, and then sends the orders that follow from it. */
 public final class HedgeDesk {
     /** Market events also cause reviews, so the timer of a blocked position slows down to this fraction of the obstacle's age. */
     private static final long BACKOFF_DIVISOR = 8;
@@ -27,6 +28,7 @@ public final class HedgeDesk {
     private final PassLimit passes;
     private final OrderDesk desk;
     private final HedgeOrders orders;
+    private final HedgePolicies policies;
     private final Balancer balancer;
     private final Slicer slicer;
     private final OwnOrders ownOrders;
@@ -39,8 +41,9 @@ public final class HedgeDesk {
         desk = parts.desk();
         orders = new HedgeOrders(parts, margins);
         balancer = new Balancer(state.clock(), orders);
-        slicer = new Slicer(state.clock(), orders);
-        ownOrders = new OwnOrders(hedges, orders);
+        policies = new HedgePolicies(parts, orders);
+        slicer = new Slicer(state.clock(), orders, policies);
+        ownOrders = new OwnOrders(hedges, orders, policies);
         desk.attach(ownOrders);
     }
 
@@ -78,11 +81,11 @@ public final class HedgeDesk {
         }
         final RejectReason obstacle = position.obstacle;
         position.obstacle = RejectReason.NONE;
-        balancer.observe(position, hasLostLeg);
-        reviewLeaving(position);
+        observe(position, hasLostLeg);
         if (!position.isSuspended) {
-            if (orders.areLegsKnown(position)) {
+            if (orders.areLegsKnown(position) && !awaitsAssignment(position)) {
                 balancer.balance(position);
+                policies.current().afterBalance(position);
             }
             ownOrders.review(position);
             slicer.work(position, slot != null && slot.state() == StrategyState.RUNNING);
@@ -94,21 +97,18 @@ public final class HedgeDesk {
         schedule(position);
     }
 
-    private void reviewLeaving(HedgedPosition position) {
+    private void observe(HedgedPosition position, boolean hasLostLeg) {
+        balancer.observe(position);
         position.isNearLiquidation =
                 isNearLiquidation(position, position.first()) || isNearLiquidation(position, position.second());
-        if (position.isLeaving && position.isFlat() && orders.areLegsKnown(position)) {
-            position.isLeaving = false;
-            position.wakeOwner();
-        } else if (position.isNearLiquidation && !position.isFlat()) {
-            if (!position.isLeaving && position.failedNs != 0) {
-                // The liquidation would not wait for the cooldown of an earlier failure.
-                position.failedNs =
-                        Math.min(position.failedNs, state.clock().nowNs() - position.get(HedgeSetting.COOLDOWN_NS));
-            }
-            leave(position);
-            position.coolDown();
-        }
+        policies.current().observe(position, hasLostLeg);
+        position.first().knownUnits = position.first().units();
+        position.second().knownUnits = position.second().units();
+    }
+
+    private boolean awaitsAssignment(HedgedPosition position) {
+        return position.assignedNs != 0
+                && state.clock().nowNs() - position.assignedNs < position.get(HedgeSetting.GIVE_UP_NS);
     }
 
     /** Closing a leg helps only if it is on the side of the venue's position. */
@@ -117,21 +117,15 @@ public final class HedgeDesk {
                 && margins.knownDistancePpm(leg.shard()) < position.get(HedgeSetting.LEAVE_AT_PPM);
     }
 
-    private static void leave(HedgedPosition position) {
-        if (!position.isLeaving) {
-            position.isLeaving = true;
-            position.retarget(0);
-        }
-    }
-
     /** Keeps one timer, for the first time at which a decision can change without an input. */
     private void schedule(HedgedPosition position) {
         final long nowNs = state.clock().nowNs();
         long dueNs = earlier(Long.MAX_VALUE, position.first().retryAtNs, 0);
         dueNs = earlier(dueNs, position.second().retryAtNs, 0);
-        dueNs = earlier(dueNs, position.isFollowing ? 0 : position.growAtNs, 0);
+        dueNs = earlier(dueNs, position.mustReduce ? 0 : position.growAtNs, 0);
         dueNs = earlier(dueNs, position.failedNs, position.get(HedgeSetting.COOLDOWN_NS));
         dueNs = earlier(dueNs, position.imbalanceNs, position.get(HedgeSetting.GIVE_UP_NS));
+        dueNs = earlier(dueNs, position.assignedNs, position.get(HedgeSetting.GIVE_UP_NS));
         dueNs = earlier(dueNs, position.sliceNs, position.get(HedgeSetting.SLICE_INTERVAL_NS));
         dueNs = earlier(dueNs, position.sliceNs, position.get(HedgeSetting.MAKER_FOR_NS));
         dueNs = earlier(dueNs, position.pricedNs, position.get(HedgeSetting.REPRICE_NS));
@@ -187,24 +181,24 @@ public final class HedgeDesk {
         return wasPaused;
     }
 
-    private static void resume(HedgedPosition position, StrategyAction action) {
+    private void resume(HedgedPosition position, StrategyAction action) {
         position.failures = 0;
         position.failedNs = 0;
         position.isSuspended = false;
         position.first().clearFailures();
         position.second().clearFailures();
         if (action == StrategyAction.START) {
-            position.isLeaving = false;
+            policies.current().onStart(position);
             position.growAtNs = 0;
             position.hedgesFills &= !position.isFlat(); // the new start requests it again, if it still wants it
         } else if (action != StrategyAction.RESUME) {
-            leave(position);
+            policies.current().onExit(position);
         }
     }
 
     /** Each leg closes by itself. One that cannot raises the alert of a delayed close, which names it. */
     private void close(HedgedPosition position, HedgeLeg leg) {
-        position.isFollowing = true;
+        position.mustReduce = true;
         if (!leg.isFlat()) {
             desk.policy()
                     .commands()
@@ -214,6 +208,13 @@ public final class HedgeDesk {
                             leg.units() > 0 ? Side.SELL : Side.BUY,
                             leg.lotsOf(Math.abs(leg.units())),
                             true);
+        }
+    }
+
+    public void onLevelRaised() {
+        final Slots<HedgedPosition> positions = Hedges.list(state.shards());
+        for (int i = 0; i < positions.end(); i++) {
+            policies.onLevelRaised(positions.get(i));
         }
     }
 

@@ -3,9 +3,9 @@ package io.lockstep.statemachine.engine.hedge;
 import io.lockstep.statemachine.engine.Shard;
 import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.HedgeRole;
-import io.lockstep.statemachine.engine.order.OrderType;
 import io.lockstep.statemachine.engine.order.Side;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.NextExits;
 import io.lockstep.statemachine.engine.portfolio.OrderSizes;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +27,11 @@ public final class HedgeLeg {
 
     long retryAtNs;
 
+    /** Whether a stop or a close ends the trade on this leg, without waiting for the other. */
+    boolean closesAlone;
+
+    final long[] nextExits = new long[NextExits.FIELDS];
+
     HedgeLeg(Shard shard, Shard other, int ownerId) {
         this.shard = shard;
         this.ownerId = ownerId;
@@ -36,6 +41,16 @@ public final class HedgeLeg {
 
     public Shard shard() {
         return shard;
+    }
+
+    int ownerId() {
+        return ownerId;
+    }
+
+    /** Null unless the owner is a portfolio or bot. */
+    @Nullable
+    PortfolioLeg portfolioLeg() {
+        return shard.owners().find(ownerId);
     }
 
     public long units() {
@@ -112,20 +127,6 @@ public final class HedgeLeg {
             }
         }
         return unitsOf(lots);
-    }
-
-    /** Whether a stop, a command or a loss limit is closing the leg. */
-    boolean isBeingClosed() {
-        final PortfolioLeg leg = shard.owners().find(ownerId);
-        boolean isClosing =
-                leg != null && (leg.target().isClosingOut() || leg.target().isManual());
-        for (SyntheticOrder order = firstOrder(); order != null; order = nextOrder(order)) {
-            isClosing |= order.role().isExit()
-                    && order.hedgeRole() == HedgeRole.NONE
-                    && order.isTriggered()
-                    && order.terms().type() != OrderType.LIMIT;
-        }
-        return isClosing && !isFlat();
     }
 
     /** Whether only exits are open. */

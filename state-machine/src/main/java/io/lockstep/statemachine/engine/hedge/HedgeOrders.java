@@ -67,7 +67,7 @@ final class HedgeOrders {
     }
 
     /** Rule 2: the same for a leg of a slice, which gets no priority, and must leave enough margin. */
-    RejectReason checkSlice(HedgedPosition position, HedgeLeg leg, Side side, long lots) {
+    RejectReason checkSlice(HedgedPosition position, HedgeLeg leg, HedgeRole role, Side side, long lots) {
         final Shard shard = leg.shard();
         final boolean reduces = lots <= leg.freeLots(side);
         final NotSentCause cause = NotSentCause.of(shard.account().notSentCode());
@@ -75,7 +75,7 @@ final class HedgeOrders {
             return cause.reason();
         }
         final RejectReason reason =
-                shard.inDoubt() > 0 ? RejectReason.SHARD_IN_DOUBT : check(position, leg, HedgeRole.SLICE, side, lots);
+                shard.inDoubt() > 0 ? RejectReason.SHARD_IN_DOUBT : check(position, leg, role, side, lots);
         if (reason != RejectReason.NONE
                 || reduces
                 || !margins.isKnown(shard)
@@ -95,8 +95,12 @@ final class HedgeOrders {
                 : RejectReason.NONE;
     }
 
-    /** Whether the second leg could hedge a trade of the first. It records the obstacle if not. */
-    boolean canHedge(HedgedPosition position, Side firstSide, long units) {
+    /**
+     * Whether the second leg could hedge a trade of the first. It records the obstacle if not.
+     *
+     * @param newLots the part of that trade which has no open order yet
+     */
+    boolean canHedge(HedgeRules rules, HedgedPosition position, Side firstSide, long units, long newLots) {
         if (!areLegsKnown(position)) {
             return false;
         }
@@ -111,7 +115,7 @@ final class HedgeOrders {
         } else if (lots == 0) {
             lots = second.nearestLots(side, second.minUnits(), reduces);
         }
-        return passes(position, second, checkSlice(position, second, side, lots));
+        return passes(position, second, rules.checkHedge(position, side, lots, newLots));
     }
 
     /** After a loss of records, an imbalance may only be a fill that has not been recovered yet. */

@@ -5,6 +5,7 @@ import io.lockstep.statemachine.engine.market.Instrument;
 import io.lockstep.statemachine.engine.order.HedgeRole;
 import io.lockstep.statemachine.engine.order.OrderState;
 import io.lockstep.statemachine.engine.order.SyntheticOrder;
+import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 
 /** Records what has become of a hedged position's orders. */
 final class HedgeOutcomes {
@@ -32,6 +33,7 @@ final class HedgeOutcomes {
 
     static void onFill(HedgedPosition position, SyntheticOrder order, long priceTicks, long lots, long nowNs) {
         final HedgeLeg leg = position.leg(order.shard());
+        position.assignedNs = 0;
         if (order.hedgeRole() != HedgeRole.NONE || isHedgedOrder(position, order)) {
             leg.knownUnits = leg.units();
             leg.clearFailures();
@@ -57,6 +59,13 @@ final class HedgeOutcomes {
                 && order.strategyId() == position.ownerId()
                 && order.hedgeRole() == HedgeRole.NONE
                 && !order.role().isExit()
-                && !order.isBackstop();
+                && !order.isBackstop()
+                && !(position.hasPhase() && isOperatorClose(position.first(), order));
+    }
+
+    /** A portfolio sends the operator's close as its own order. */
+    private static boolean isOperatorClose(HedgeLeg leg, SyntheticOrder order) {
+        final PortfolioLeg owner = leg.portfolioLeg();
+        return owner != null && owner.target().isManual() && owner.target().orderId() == order.orderId();
     }
 }

@@ -5,6 +5,8 @@ import io.lockstep.statemachine.engine.RejectReason;
 /** The numbers of a hedged position, in the order in which snapshots store them. */
 public final class HedgeValues {
     private static final RejectReason[] REASONS = RejectReason.values();
+    private static final Phase[] PHASES = Phase.values();
+    private static final Phase.Urgency[] URGENCIES = Phase.Urgency.values();
 
     /** A writer returns the value that it gets, and a reader the stored one. */
     @FunctionalInterface
@@ -14,7 +16,37 @@ public final class HedgeValues {
 
     private HedgeValues() {}
 
+    /** A position of behaviour level 10 has no phase, and its hash covers none. */
     public static void visit(HedgedPosition position, Visitor visitor) {
+        visitBalance(position, visitor);
+        if (position.hasPhase()) {
+            visitPhase(position, visitor);
+        }
+    }
+
+    /** For a reader, which does not know yet whether there is a phase. */
+    public static void visitAll(HedgedPosition position, Visitor visitor) {
+        visitBalance(position, visitor);
+        visitPhase(position, visitor);
+    }
+
+    private static void visitPhase(HedgedPosition position, Visitor visitor) {
+        position.phase = PHASES[(int) visitor.visit(position.phase.ordinal())];
+        position.urgency = URGENCIES[(int) visitor.visit(position.urgency.ordinal())];
+        position.side = (int) visitor.visit(position.side);
+        position.assignedNs = visitor.visit(position.assignedNs);
+        visitPhase(position.first(), visitor);
+        visitPhase(position.second(), visitor);
+    }
+
+    private static void visitPhase(HedgeLeg leg, Visitor visitor) {
+        leg.closesAlone = visitor.visit(leg.closesAlone ? 1 : 0) != 0;
+        for (int i = 0; i < leg.nextExits.length; i++) {
+            leg.nextExits[i] = visitor.visit(leg.nextExits[i]);
+        }
+    }
+
+    private static void visitBalance(HedgedPosition position, Visitor visitor) {
         position.targetUnits = visitor.visit(position.targetUnits);
         position.sliceUnits = visitor.visit(position.sliceUnits);
         position.goalUnits = visitor.visit(position.goalUnits);
@@ -43,7 +75,7 @@ public final class HedgeValues {
         position.fillAgeNs = visitor.visit(position.fillAgeNs);
         position.isLeaving = visitor.visit(position.isLeaving ? 1 : 0) != 0;
         position.isNearLiquidation = visitor.visit(position.isNearLiquidation ? 1 : 0) != 0;
-        position.isFollowing = visitor.visit(position.isFollowing ? 1 : 0) != 0;
+        position.mustReduce = visitor.visit(position.mustReduce ? 1 : 0) != 0;
         position.hasFollowed = visitor.visit(position.hasFollowed ? 1 : 0) != 0;
         position.isSuspended = visitor.visit(position.isSuspended ? 1 : 0) != 0;
         position.isSecondBlocked = visitor.visit(position.isSecondBlocked ? 1 : 0) != 0;

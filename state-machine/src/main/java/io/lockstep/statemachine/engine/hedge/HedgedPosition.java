@@ -2,9 +2,13 @@ package io.lockstep.statemachine.engine.hedge;
 
 import io.lockstep.statemachine.engine.RejectReason;
 import io.lockstep.statemachine.engine.Shard;
+import io.lockstep.statemachine.engine.hedge.Phase.Urgency;
 import io.lockstep.statemachine.engine.market.Basis;
+import io.lockstep.statemachine.engine.order.Side;
+import io.lockstep.statemachine.engine.portfolio.NextExits;
 import io.lockstep.statemachine.engine.portfolio.PortfolioLeg;
 import io.lockstep.statemachine.engine.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /** Two legs of one owner that must offset each other: see {@code ops/docs/trading/hedging.md}. Requests take effect after the callback. */
 public final class HedgedPosition {
@@ -19,6 +23,15 @@ public final class HedgedPosition {
     private final HedgeLeg second;
     private final Basis basis;
     final long[] settings = new long[HedgeSetting.values().length];
+
+    Phase phase = Phase.NONE;
+    Urgency urgency = Urgency.TARGET;
+
+    /** The sign of the first leg in the current trade; 0 between trades. */
+    int side;
+
+    /** When the operator last assigned a leg; 0 after any later fill. */
+    long assignedNs;
 
     long targetUnits;
     long sliceUnits;
@@ -58,11 +71,14 @@ public final class HedgedPosition {
     long timerId;
     boolean hedgesFills;
     boolean holdsSize;
+
+    /** Only at behaviour level 10, in place of the urgency. */
     boolean isLeaving;
+
     boolean isNearLiquidation;
 
     /** A leg was reduced from outside, so only reductions may restore the balance. */
-    boolean isFollowing;
+    boolean mustReduce;
 
     /** Following can leave a tolerated imbalance, which is not bought back until the first leg grows again. */
     boolean hasFollowed;
@@ -73,6 +89,10 @@ public final class HedgedPosition {
 
     /** False between inputs. */
     boolean isDue;
+
+    /** The list of all positions, in no particular order. */
+    @Nullable
+    HedgedPosition next;
 
     HedgedPosition(Hedges all, int ownerId, Shard firstShard, Shard secondShard) {
         this.all = all;
@@ -87,8 +107,83 @@ public final class HedgedPosition {
         }
     }
 
-    /** The engine moves the first leg to this signed quantity. Ignored while it {@linkplain #isLeaving leaves} the position. */
-    public void requestTarget(long lots) {
+    void beginPhases() {
+        side = first.isFlat() ? 0 : Long.signum(first.units());
+        phase = Phase.after(this);
+    }
+
+    /** False at behaviour level 10. */
+    public boolean hasPhase() {
+        return phase != Phase.NONE;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    /** Ends the trade, or raises the urgency of its end. A target on the other side stays, as the next trade. */
+    public void end(Urgency newUrgency) {
+        if (hasPhase() && newUrgency.compareTo(urgency) > 0) {
+            urgency = newUrgency;
+            retarget(hasNextTarget() ? targetUnits : 0);
+            if (newUrgency == Urgency.URGENT) {
+                first.retryAtNs = 0;
+            }
+            markChanged();
+        }
+    }
+
+    /** Ends the trade because this leg is being closed alone, or has been. */
+    public void endAt(Shard shard) {
+        if (hasPhase() && !leg(shard).closesAlone) {
+            leg(shard).closesAlone = true;
+            mustReduce = true;
+            end(Urgency.AT_ONCE);
+            markChanged();
+        }
+    }
+
+    /** A closed trade stays closed, so a close also drops the target of a reversal. */
+    public void dropNextTrade() {
+        if (hasNextTarget()) {
+            retarget(0);
+            markChanged();
+        }
+    }
+
+    private boolean hasNextTarget() {
+        return side * Long.signum(targetUnits) < 0;
+    }
+
+    /** Whether the exits that the owner sets now belong to its next trade. */
+    public boolean awaitsNextTrade() {
+        return hasNextTarget() || (hedgesFills && side != 0 && first.isFlat());
+    }
+
+    /** The storage of {@link NextExits} for a leg. */
+    public long[] nextExits(Shard shard) {
+        return leg(shard).nextExits;
+    }
+
+    /** The sign of a leg in the current trade, even while that leg is flat; 0 between trades. */
+    public int side(Shard shard) {
+        return shard == first.shard() ? side : -side;
+    }
+
+    /** Whether exits on this side of a leg belong to the trade, or to the trade that is about to be entered. */
+    public boolean isClosedBy(Shard shard, Side exitSide) {
+        final int firstSide = side != 0 ? side : Long.signum(targetUnits);
+        return hasPhase() && exitSide.sign() == (shard == first.shard() ? -firstSide : firstSide);
+    }
+
+    /** The operator may be about to assign the other leg too, so no order restores the balance for {@code giveUpNs}. */
+    public void onAssigned() {
+        assignedNs = hasPhase() ? all.nowNs() : 0;
+    }
+
+    /** The engine moves the first leg to this signed quantity. While it {@linkplain #isLeaving leaves} a trade, only the other side counts. */
+    public void requestTarget(long wantedLots) {
+        final long lots = urgency == Urgency.TARGET || side * Long.signum(wantedLots) < 0 ? wantedLots : 0;
         final long units = first.unitsOf(lots);
         if (!isLeaving && (hedgesFills || lots != targetLots())) {
             if (Long.signum(first.units()) * units < Math.abs(first.units())
@@ -144,8 +239,8 @@ public final class HedgedPosition {
         wakeOwner(second);
     }
 
-    private void wakeOwner(HedgeLeg leg) {
-        final PortfolioLeg owner = leg.shard().owners().find(ownerId);
+    private static void wakeOwner(HedgeLeg leg) {
+        final PortfolioLeg owner = leg.portfolioLeg();
         if (owner != null) {
             owner.markChanged();
         }
@@ -158,6 +253,17 @@ public final class HedgedPosition {
         targetUnits = units;
         sliceUnits = 0;
         sliceNs = 0;
+    }
+
+    /** Rule 5: the target falls to what is left of the first leg. */
+    void follow() {
+        final long heldUnits = first.isFlat() ? 0 : first.units();
+        retarget(
+                hasNextTarget()
+                        ? targetUnits
+                        : Math.clamp(targetUnits, Math.min(0, heldUnits), Math.max(0, heldUnits)));
+        coolDown();
+        hasFollowed = true;
     }
 
     void coolDown() {
@@ -240,9 +346,14 @@ public final class HedgedPosition {
         return isSuspended;
     }
 
-    /** Whether an exit command, or the distance to a liquidation, closes both legs. */
+    /** Whether the engine closes both legs, whatever the target. */
     public boolean isLeaving() {
-        return isLeaving;
+        return isLeaving || urgency != Urgency.TARGET;
+    }
+
+    /** Whether it closes them without intervals and maker orders, even if it is paused. */
+    public boolean isUrgent() {
+        return urgency.compareTo(Urgency.URGENT) >= 0;
     }
 
     /** Whether it holds nothing, and has no order but exits. */

@@ -22,6 +22,7 @@ public final class Hedges {
     private int dueCount;
     private int count;
     private long revision;
+    private @Nullable HedgedPosition head;
 
     public Hedges(EngineClock clock, Timers timers, Levels levels) {
         this.clock = clock;
@@ -71,6 +72,9 @@ public final class Hedges {
             release(ownerId, first);
             release(ownerId, second);
             position = restore(ownerId, first, second);
+            if (levels.has(Behaviour.HEDGED_TRADES)) {
+                position.beginPhases();
+            }
             add(position);
         }
         return position;
@@ -81,6 +85,8 @@ public final class Hedges {
         final HedgedPosition position = new HedgedPosition(this, ownerId, first, second);
         first.owners().get(ownerId).setHedge(position);
         second.owners().get(ownerId).setHedge(position);
+        position.next = head;
+        head = position;
         count++;
         link(position);
         return position;
@@ -117,8 +123,26 @@ public final class Hedges {
             position.isDue = false;
             position.basis().unlink();
             revision++;
+            removeFromList(position);
             count--;
         }
+    }
+
+    private void removeFromList(HedgedPosition position) {
+        if (head == position) {
+            head = position.next;
+        }
+        for (HedgedPosition each = head; each != null; each = each.next) {
+            if (each.next == position) {
+                each.next = position.next;
+            }
+        }
+    }
+
+    /** The others follow by {@link HedgedPosition#next}. A restart changes their order, so no decision may depend on it. */
+    @Nullable
+    HedgedPosition first() {
+        return head;
     }
 
     /** All positions, by first shard and owner. It allocates, so it is for snapshots and readers. */

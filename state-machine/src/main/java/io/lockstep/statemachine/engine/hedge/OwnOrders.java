@@ -13,8 +13,10 @@ import io.lockstep.statemachine.engine.strategy.Proposal;
 final class OwnOrders implements OrderDesk.HedgeGuard {
     private final Hedges hedges;
     private final HedgeOrders orders;
+    private final HedgePolicies policies;
 
-    OwnOrders(Hedges hedges, HedgeOrders orders) {
+    OwnOrders(Hedges hedges, HedgeOrders orders, HedgePolicies policies) {
+        this.policies = policies;
         this.hedges = hedges;
         this.orders = orders;
     }
@@ -26,7 +28,7 @@ final class OwnOrders implements OrderDesk.HedgeGuard {
         final boolean isHedged = position.hedgesFills && leg == position.first();
         if (purpose.hedgeRole() != HedgeRole.NONE
                 || purpose.role().isExit()
-                || (purpose.role().reduces() && (!isHedged || leg.isBeingClosed()))) {
+                || (purpose.role().reduces() && (!isHedged || policies.current().closesLeg(leg, proposal.terms())))) {
             return RejectReason.NONE;
         } else if (isHedged) {
             position.markChanged();
@@ -46,10 +48,10 @@ final class OwnOrders implements OrderDesk.HedgeGuard {
         final long units =
                 first.unitsOf(first.shard().owners().workingLots(position.ownerId(), side)) + first.unitsOf(moreLots);
         final boolean isCoolingDown = hedges.nowNs() < position.growAtNs && units > -side.sign() * first.units();
-        return !position.isLeaving
+        return !position.isLeaving()
                 && !isCoolingDown
                 && !Slicer.awaitsHedge(position, hedges.nowNs())
-                && orders.canHedge(position, side, units);
+                && orders.canHedge(policies.current(), position, side, units, moreLots);
     }
 
     /** Cancels the waiting orders whose fills could not be hedged, or would disturb the engine's own. */
@@ -66,13 +68,14 @@ final class OwnOrders implements OrderDesk.HedgeGuard {
 
     private void review(HedgedPosition position, HedgeLeg leg) {
         for (SyntheticOrder order = leg.firstOrder(); order != null; order = leg.nextOrder(order)) {
-            final boolean waits =
-                    !order.terms().isImmediate() || (order.state() == OrderState.WAITING && !leg.isBeingClosed());
+            final boolean waits = !order.terms().isImmediate()
+                    || (order.state() == OrderState.WAITING
+                            && !policies.current().closesLeg(leg, order.terms()));
             if (!waits || order.hedgeRole() != HedgeRole.NONE || order.role().isExit()) {
                 continue;
             }
             if (!HedgeOutcomes.isHedgedOrder(position, order)) {
-                if (!order.role().reduces() || position.isLeaving) {
+                if (!order.role().reduces() || position.isLeaving()) {
                     orders.cancel(order, RejectReason.HEDGED_LEG);
                 }
             } else if (!isAllowed(position, order.side(), 0)) {

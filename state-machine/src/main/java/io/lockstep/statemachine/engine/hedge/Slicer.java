@@ -10,21 +10,29 @@ import io.lockstep.statemachine.engine.time.EngineClock;
 final class Slicer {
     private final EngineClock clock;
     private final HedgeOrders orders;
+    private final HedgePolicies policies;
 
-    Slicer(EngineClock clock, HedgeOrders orders) {
+    Slicer(EngineClock clock, HedgeOrders orders, HedgePolicies policies) {
+        this.policies = policies;
         this.clock = clock;
         this.orders = orders;
     }
 
     /** Whether a hedge that is failing, or has failed, forbids further trades of the first leg. */
     static boolean awaitsHedge(HedgedPosition position, long nowNs) {
-        return position.isFollowing
-                || (position.isPaused() && !position.isNearLiquidation)
-                || (position.failedNs != 0 && nowNs - position.failedNs < position.get(HedgeSetting.COOLDOWN_NS))
+        final boolean isCoolingDown =
+                position.failedNs != 0 && nowNs - position.failedNs < position.get(HedgeSetting.COOLDOWN_NS);
+        return position.mustReduce
+                || (position.isPaused() && !takesAtMarket(position))
+                || (isCoolingDown && !(position.isUrgent() && position.isNearLiquidation))
                 || (position.isImbalanced()
                         && (position.second().failures > 0
                                 || position.imbalanceAgeNs() > position.get(HedgeSetting.GIVE_UP_NS)
                                 || Balancer.uncoveredUnits(position) > position.toleratedUnits()));
+    }
+
+    private static boolean takesAtMarket(HedgedPosition position) {
+        return position.isUrgent() || position.isNearLiquidation;
     }
 
     /** @param isActive whether the owner's target applies */
@@ -34,7 +42,7 @@ final class Slicer {
         final Side side = leftUnits > 0 ? Side.BUY : Side.SELL;
         final boolean grows = first.isFlat() || side.sign() * first.units() > 0;
         final boolean mayMove = leftUnits != 0
-                && (position.isLeaving || (isActive && !position.hedgesFills))
+                && (position.isLeaving() || (isActive && !position.hedgesFills))
                 && !awaitsHedge(position, clock.nowNs())
                 && !(grows && (position.holdsSize || clock.nowNs() < position.growAtNs));
         for (SyntheticOrder order = first.firstOrder(); order != null; order = first.nextOrder(order)) {
@@ -44,9 +52,14 @@ final class Slicer {
                 reviewResting(position, order, mayMove);
             }
         }
-        if (mayMove && position.isIdle() && !position.isImbalanced() && clock.nowNs() >= first.retryAtNs) {
+        final HedgeRules rules = policies.current();
+        if (mayMove
+                && !rules.awaitsOrders(first)
+                && !rules.awaitsOrders(position.second())
+                && !position.isImbalanced()
+                && clock.nowNs() >= first.retryAtNs) {
             send(position, side, Math.abs(leftUnits), grows);
-        } else if (isActive && leftUnits == 0 && position.targetUnits != 0 && first.isFlat()) {
+        } else if (isActive && leftUnits == 0 && wantedUnits(position) != 0 && first.isFlat()) {
             orders.passes(
                     position,
                     first.minUnits() == position.minUnits() ? first : position.second(),
@@ -54,15 +67,19 @@ final class Slicer {
         }
     }
 
+    private static long wantedUnits(HedgedPosition position) {
+        return position.phase.closes() ? 0 : position.targetUnits;
+    }
+
     /** The remaining quantity; 0 if it is below a leg's minimum order. The other side is reached through a flat position. */
-    private static long leftUnits(HedgedPosition position) {
+    private long leftUnits(HedgedPosition position) {
         final HedgeLeg first = position.first();
         final long heldUnits = first.units();
-        if (!first.isFlat() && Long.signum(heldUnits) != Long.signum(position.targetUnits)) {
+        if (!first.isFlat() && Long.signum(heldUnits) != Long.signum(wantedUnits(position))) {
             return -heldUnits;
         }
-        final long units = position.targetUnits - heldUnits;
-        final boolean isResting = position.sliceNs != 0 && !first.isIdle();
+        final long units = wantedUnits(position) - heldUnits;
+        final boolean isResting = position.sliceNs != 0 && policies.current().awaitsOrders(first);
         return units != 0 && (isResting || Math.abs(units) >= position.minUnits()) ? units : 0;
     }
 
@@ -74,14 +91,18 @@ final class Slicer {
         final boolean isNew = restUnits < Math.min(minUnits, leftUnits);
         if (isNew
                 && position.sliceNs != 0
+                && !position.isUrgent()
                 && clock.nowNs() - position.sliceNs < position.get(HedgeSetting.SLICE_INTERVAL_NS)) {
             return;
         }
         final long units = isNew ? nextSlice(position, leftUnits, minUnits) : restUnits;
         // An increase is not split at the maximum order, which would defeat that limit.
         final long lots = grows ? first.lotsOf(units) : HedgeOrders.partLots(first, side, first.lotsOf(units));
-        if (!orders.passes(position, first, orders.checkSlice(position, first, side, lots))
-                || !orders.canHedge(position, side, first.unitsOf(lots))) {
+        final boolean rests =
+                mayRest(position, isNew ? clock.nowNs() : position.sliceNs) && first.unitsOf(lots) >= first.minUnits();
+        final HedgeRules rules = policies.current();
+        if (!orders.passes(position, first, rules.checkSlice(position, side, lots, rests))
+                || !orders.canHedge(rules, position, side, first.unitsOf(lots), lots)) {
             return;
         }
         if (position.isPaused() && leadWithSecond(position, side.opposite(), first.unitsOf(lots))) {
@@ -91,11 +112,12 @@ final class Slicer {
             position.goalUnits = first.units() + side.sign() * units;
             position.sliceNs = clock.nowNs();
         }
-        if (mayRest(position) && first.unitsOf(lots) >= first.minUnits()) {
+        rules.onSlice(position, side);
+        if (rests) {
             position.pricedNs = clock.nowNs();
             orders.rest(position, side, lots);
         } else {
-            orders.take(position, first, HedgeRole.SLICE, side, lots, position.isNearLiquidation);
+            orders.take(position, first, HedgeRole.SLICE, side, lots, takesAtMarket(position));
         }
     }
 
@@ -104,7 +126,7 @@ final class Slicer {
         final HedgeLeg second = position.second();
         final long lots = second.nearestLots(side, units, true);
         if (lots > 0 && clock.nowNs() >= second.retryAtNs) {
-            position.isFollowing = orders.take(
+            position.mustReduce = orders.take(
                     position, second, HedgeRole.SLICE, side, HedgeOrders.partLots(second, side, lots), true);
         }
         return lots > 0;
@@ -119,18 +141,18 @@ final class Slicer {
         return leftUnits - units < minUnits ? leftUnits : units;
     }
 
-    private boolean mayRest(HedgedPosition position) {
-        return position.sliceNs != 0
-                && clock.nowNs() - position.sliceNs < position.get(HedgeSetting.MAKER_FOR_NS)
-                && !position.isNearLiquidation;
+    private boolean mayRest(HedgedPosition position, long sliceNs) {
+        return sliceNs != 0
+                && clock.nowNs() - sliceNs < position.get(HedgeSetting.MAKER_FOR_NS)
+                && !takesAtMarket(position);
     }
 
     private void reviewResting(HedgedPosition position, SyntheticOrder order, boolean mayMove) {
         final HedgeLeg first = position.first();
         final long ticks = first.touchTicks(order.side().opposite());
-        if (!mayMove || !mayRest(position) || first.shard().inDoubt() > 0) {
+        if (!mayMove || !mayRest(position, position.sliceNs) || first.shard().inDoubt() > 0) {
             orders.cancel(order, RejectReason.NONE);
-        } else if (!orders.canHedge(position, order.side(), first.unitsOf(order.leavesLots()))) {
+        } else if (!orders.canHedge(policies.current(), position, order.side(), first.unitsOf(order.leavesLots()), 0)) {
             orders.cancel(order, RejectReason.HEDGE_BLOCKED);
         } else if (order.state().isOnBook()
                 && order.goal() == SyntheticOrder.Goal.FILL

@@ -133,6 +133,15 @@ public record ExitPolicy(
         /** The rules have changed with the behaviour level. */
         default void reviewAll() {}
 
+        /** The hedged trade on this shard has changed its phase, which may end its exits. */
+        default void review(Shard shard) {}
+
+        /** Closes a leg of a hedged trade that is ending, unless an order is closing it already. */
+        default void keepClosing(Shard shard, int ownerId) {}
+
+        /** A hedged trade begins. It takes over the remainder of the last one, whose exits may still wait for the venue's minimum. */
+        default void cancelRemainders(Shard shard, int ownerId) {}
+
         /** Closes a portfolio's whole position. */
         default void endTrade(PortfolioLeg leg, boolean isForced) {
             leg.close(isForced);

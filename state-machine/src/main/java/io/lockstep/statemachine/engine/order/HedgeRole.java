@@ -6,5 +6,7 @@ public enum HedgeRole {
     /** Moves the first leg toward the target. */
     SLICE,
     /** Reduces an imbalance, on either leg. */
-    HEDGE
+    HEDGE,
+    /** The hedge that an open order of the first leg will need. It is only checked, and never sent. */
+    PLANNED_HEDGE
 }

@@ -18,6 +18,9 @@ public final class Exits {
     /** One bit for each kind that was set during the current input. */
     private int changed;
 
+    /** The same for those that the strategy itself has set. */
+    private int requested;
+
     Exits(Shard shard, StateBlocks blocks, StateBlocks laterBlocks) {
         state = blocks.declare("the exits on shard " + shard.shardId(), FIELDS);
         lastStop = new LastStop(shard, laterBlocks);
@@ -35,6 +38,23 @@ public final class Exits {
     void request(ExitKind kind, long level) {
         setLevel(kind, level);
         changed |= 1 << kind.ordinal();
+    }
+
+    /** Returns whether it is the strategy's first request of this kind in the current input. */
+    boolean markRequested(ExitKind kind) {
+        final boolean isFirst = !isRequested(kind);
+        requested |= 1 << kind.ordinal();
+        return isFirst;
+    }
+
+    boolean isRequested(ExitKind kind) {
+        return (requested & (1 << kind.ordinal())) != 0;
+    }
+
+    void undoRequest(ExitKind kind, long level) {
+        setLevel(kind, level);
+        changed &= ~(1 << kind.ordinal());
+        requested &= ~(1 << kind.ordinal());
     }
 
     public void setLevel(ExitKind kind, long level) {
@@ -58,6 +78,7 @@ public final class Exits {
 
     public void acceptChanges() {
         changed = 0;
+        requested = 0;
     }
 
     public void clearLevels() {

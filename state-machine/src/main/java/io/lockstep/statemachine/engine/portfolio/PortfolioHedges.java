@@ -111,11 +111,34 @@ public final class PortfolioHedges {
         }
     }
 
-    /** The sign that a hedged target gives a leg; 0 without one. */
+    /** The strategy has closed one leg. */
+    static void onClose(@Nullable HedgedPosition position) {
+        cancelEntry(position);
+        if (position != null) {
+            position.dropNextTrade();
+        }
+    }
+
+    /** A trade has ended, and the rules for entries now apply to the target of the next one. */
+    public void reviewEntry(HedgedPosition position) {
+        final PortfolioLeg first = position.first().shard().owners().find(position.ownerId());
+        final PortfolioLeg second = position.second().shard().owners().find(position.ownerId());
+        final String refusal = first == null || second == null ? null : entryRefusal(first, second);
+        if (first != null && refusal != null) {
+            note(first, refusal);
+            position.requestTarget(0);
+        }
+    }
+
+    /** The sign that a hedged trade, or else a hedged target, gives a leg; 0 without either. */
     static int targetSide(PortfolioLeg leg) {
         final HedgedPosition position = leg.hedge();
-        return position == null
-                ? 0
+        if (position == null) {
+            return 0;
+        }
+        final int side = position.side(leg.shard());
+        return side != 0
+                ? side
                 : Long.signum(position.targetLots()) * (position.first().shard() == leg.shard() ? 1 : -1);
     }
 

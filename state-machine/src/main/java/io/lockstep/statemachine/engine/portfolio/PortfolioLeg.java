@@ -22,6 +22,7 @@ public final class PortfolioLeg {
     private final Target target;
     private final Exits exits;
     private final OpenTrade trade;
+    private final NextExits nextExits = new NextExits(this);
 
     /** Whether the rebalancer must look at it; false between inputs. */
     boolean needsWork;
@@ -42,7 +43,7 @@ public final class PortfolioLeg {
     /** @param value lots, or for a weight parts per billion of equity */
     public void requestTarget(Target.Kind kind, long value) {
         if (value == 0) {
-            PortfolioHedges.cancelEntry(hedge());
+            PortfolioHedges.onClose(hedge());
         }
         if (value == 0
                 && position.units() == 0
@@ -81,6 +82,12 @@ public final class PortfolioLeg {
 
     /** @param level see {@link Exits#level} */
     public void requestExit(ExitKind kind, long level) {
+        nextExits.beforeRequest(kind);
+        setExit(kind, level);
+    }
+
+    /** Unlike a strategy's request, this also applies to a hedged trade that is being reversed. */
+    public void setExit(ExitKind kind, long level) {
         exits.request(kind, level);
         trade.onExitRequested(kind);
         markChanged();
@@ -93,7 +100,7 @@ public final class PortfolioLeg {
                 && target.closeOut() != Target.CloseOut.EXIT_TRIGGERED
                 && OwnerStops.isNearer(
                         side, ticks, OwnerStops.nearestStopTicks(portfolio.orders(), shard, strategyId()))) {
-            requestExit(ExitKind.STOP_LOSS, ticks);
+            setExit(ExitKind.STOP_LOSS, ticks);
         }
     }
 
@@ -218,7 +225,7 @@ public final class PortfolioLeg {
         return lots != 0 && OrderSizes.isTradable(shard, -lots) ? Long.signum(lots) : 0;
     }
 
-    /** The sign of its own target, or of its part in a hedged target while it is flat. */
+    /** The sign of its own target, or of its part in a hedged trade or target while it is flat. */
     public int targetSide() {
         final int hedgedSide = PortfolioHedges.targetSide(this);
         return hedgedSide == 0 || target.isPending() || side() != 0 ? Long.signum(target.value()) : hedgedSide;
@@ -447,6 +454,10 @@ public final class PortfolioLeg {
 
     public Exits exits() {
         return exits;
+    }
+
+    public NextExits nextExits() {
+        return nextExits;
     }
 
     public OpenTrade trade() {

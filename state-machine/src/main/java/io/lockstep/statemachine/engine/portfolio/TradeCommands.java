@@ -47,7 +47,7 @@ public final class TradeCommands {
         if (isReversing || leg.target().closeOut() == Target.CloseOut.EXIT_TRIGGERED) {
             return RejectReason.WRONG_STATE;
         }
-        leg.requestExit(ExitKind.STOP_LOSS, ticks);
+        leg.setExit(ExitKind.STOP_LOSS, ticks);
         return RejectReason.NONE;
     }
 

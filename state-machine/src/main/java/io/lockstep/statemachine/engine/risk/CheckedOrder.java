@@ -34,6 +34,9 @@ final class CheckedOrder {
     /** Whether its stored role limits it to its owner's position. */
     boolean reducesByRole;
 
+    /** Whether it restores the balance of a hedged position. The cell's limits have admitted it with its slice, and do not apply again. */
+    boolean restoresBalance;
+
     void begin(SyntheticOrder of, long price, long newLots, long reserved) {
         begin(of.shard(), of.strategyId(), of.terms(), price, newLots, reserved);
         isLinked = of.listKind() == ListKind.BRACKET || of.listKind() == ListKind.OCO;
@@ -51,6 +54,7 @@ final class CheckedOrder {
         isLinked = false;
         isExit = false;
         reducesByRole = false;
+        restoresBalance = false;
     }
 
     Shard shard() {

@@ -46,6 +46,9 @@ final class MarginChecks {
 
     /** @param legacyScope the only scope in which the limit counts below {@link Behaviour#ENFORCED_LIMITS} */
     private long limit(CheckedOrder order, RiskLimit limit, Scope legacyScope) {
+        if (order.restoresBalance) {
+            return RiskLimit.NONE;
+        }
         final RiskScope[] all = scopes.of(order.shard(), order.strategyId);
         return levels.has(Behaviour.ENFORCED_LIMITS)
                 ? limit.tightestOf(all)

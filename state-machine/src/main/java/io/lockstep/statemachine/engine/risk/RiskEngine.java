@@ -231,7 +231,7 @@ public final class RiskEngine {
         if (reason == RejectReason.NONE && !(order.isOperatorClose() && order.valuedTicks() <= 0)) {
             reason = notional();
         }
-        if (order.isExit || order.hedgeRole() == HedgeRole.HEDGE) {
+        if (order.isExit || order.hedgeRole() == HedgeRole.HEDGE || order.hedgeRole() == HedgeRole.PLANNED_HEDGE) {
             return reason;
         }
         if (reason == RejectReason.NONE && !crossesNoOwnOrder()) {
@@ -395,7 +395,9 @@ public final class RiskEngine {
         final long bookableLots = levels.has(Behaviour.LARGE_BALANCES)
                 ? Long.MAX_VALUE / shard.instrument().unitsPerLot()
                 : Long.MAX_VALUE;
-        final long most = Math.min(shard.limit(RiskLimit.MAX_POSITION_LOTS), bookableLots);
+        order.restoresBalance = order.hedgeRole() == HedgeRole.HEDGE && levels.has(Behaviour.HEDGED_TRADES);
+        final long most =
+                order.restoresBalance ? bookableLots : Math.min(shard.limit(RiskLimit.MAX_POSITION_LOTS), bookableLots);
         if (!checks.show(Check.POSITION, reached, most, reached != Money.OVERFLOW && reached <= most)) {
             return RejectReason.POSITION_LIMIT;
         }

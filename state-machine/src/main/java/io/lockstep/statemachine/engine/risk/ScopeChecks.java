@@ -54,13 +54,18 @@ final class ScopeChecks {
     }
 
     RejectReason check(CheckedOrder order) {
-        final Shard shard = order.shard();
         if (isDuplicate(order)) {
             return RejectReason.DUPLICATE_ORDER;
         }
         final boolean reduces = order.reduces();
-        for (RiskScope scope : scopes.of(shard, order.strategyId)) {
-            RejectReason reason = openOrders(scope, order);
+        final RejectReason reason = order.restoresBalance ? RejectReason.NONE : limits(order, reduces);
+        return reason != RejectReason.NONE || (reduces && exitRules.withheldUnits(order) == 0) ? reason : means(order);
+    }
+
+    private RejectReason limits(CheckedOrder order, boolean reduces) {
+        for (RiskScope scope : scopes.of(order.shard(), order.strategyId)) {
+            RejectReason reason =
+                    order.hedgeRole() == HedgeRole.PLANNED_HEDGE ? RejectReason.NONE : openOrders(scope, order);
             if (reason == RejectReason.NONE
                     && scope.limits().limitExposure()
                     && !(portfolio.ownerOf(scope) < Owner.ANY ? order.reducesOwner() : reduces)) {
@@ -70,7 +75,7 @@ final class ScopeChecks {
                 return reason;
             }
         }
-        return reduces && exitRules.withheldUnits(order) == 0 ? RejectReason.NONE : means(order);
+        return RejectReason.NONE;
     }
 
     private boolean isDuplicate(CheckedOrder order) {
